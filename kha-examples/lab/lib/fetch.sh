@@ -35,9 +35,10 @@ kubernetes_fetch() {
     rm -f "$archive"
 }
 
-# kubernetes_instead: the same version from conda-forge, or else what can be had.
+# kubernetes_instead: the same version from conda-forge or from source, or else what can be had.
 kubernetes_instead() {
     if conda_takes "$version"; then kubernetes_from_conda "$version"; return; fi
+    if [ "$version" = "$source_version" ]; then kubernetes_from_source; return; fi
     if has_programs "$(version_folder "$conda_newest")"; then version=$conda_newest
     elif conda_takes "$conda_newest"; then kubernetes_from_conda "$conda_newest"
     else

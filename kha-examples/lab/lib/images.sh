@@ -31,6 +31,7 @@ make_images() {
     make_image keepalived "$folder" "$out/keepalived" "$out/keepalived.tar" kha.lab/keepalived:1
     make_image busybox "$folder" "$out/busybox" "$out/busybox.tar" kha.lab/busybox:1
     [ ! -x "$lab_cache/kubernetes/extras/flanneld" ] || make_image flannel "$folder" "$out/flannel" "$out/flannel.tar" kha.lab/flannel:0.14.0
+    [ ! -x "$lab_cache/kubernetes/extras/coredns" ] || make_image real-coredns "$folder" "$out/real-coredns" "$out/real-coredns.tar" kha.lab/coredns:1
     grep -m 1 /pause "$folder/image-names" >"$folder/pause-image"
     replace_folder "$out" "$folder/images"
 }
@@ -53,6 +54,9 @@ make_image() {
             entrypoint='["/pause"]' ;;
         coredns)
             image_add "$root" "$(compiled dns)" /coredns
+            entrypoint='["/coredns"]' ;;
+        real-coredns)
+            image_add "$root" "$lab_cache/kubernetes/extras/coredns" /coredns
             entrypoint='["/coredns"]' ;;
         k8s-dns-kube-dns) image_old_dns "$root" /kube-dns '"DNS_PORTS=10053","HTTP_PORTS=8081 10055"' ;;
         k8s-dns-dnsmasq-nanny) image_old_dns "$root" /dnsmasq-nanny '"DNS_PORTS=53","HTTP_PORTS="' ;;
