@@ -1,5 +1,6 @@
 package io.kha.examples;
 
+import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -63,13 +64,32 @@ class DrilledClusterTest extends OnTheLab {
         Files.writeString(Path.of("target", "drill.html"), report.toHtml());
         Files.writeString(Path.of("target", "drill.json"), report.toJson());
         assertTrue(report.passed(), report::toString);
-        for (var act : report.acts()) {
-            var limit = List.of(Drill.CONTROLLER_MANAGER, Drill.SCHEDULER).contains(act.part()) ? LEADER : VIP;
-            act.failovers()
-                    .forEach(t -> t.after().ifPresent(after -> assertTrue(after.compareTo(limit) <= 0, t::toString)));
-        }
         assertEquals(0, report.lostWrites());
         assertTrue(kha.plan(cluster).isEmpty(), () -> kha.plan(cluster).diff());
+        for (var act : report.acts()) {
+            var limit = switch (act.part()) {
+                case Drill.CONTROLLER_MANAGER, Drill.SCHEDULER -> LEADER;
+                case Drill.KEEPALIVED -> Duration.ofSeconds(1);
+                default -> VIP;
+            };
+            act.failovers()
+                    .forEach(t -> t.after().ifPresent(after -> assertTrue(after.compareTo(limit) <= 0, t::toString)));
+            assertTrue(act.longestOutage().compareTo(Duration.ofSeconds(6)) <= 0, report::toString);
+        }
+    }
+
+    /** A stopped load balancer is the slowest case: keepalived's check has to fail twice. */
+    @Test
+    @Order(5)
+    void theVipMovesQuicklyTenTimes() {
+        var drill = kha.drill(cluster, d -> d.parts(Drill.LOAD_BALANCER));
+        var times = Stream.generate(() -> kha.run(drill).orThrow())
+                .limit(10)
+                .map(report -> report.acts().get(0).failovers().get(0).after().orElseThrow().toMillis())
+                .sorted()
+                .toList();
+        System.out.println("    the VIP moved after " + times + " ms");
+        assertTrue(times.get(9) <= VIP.toMillis() && (times.get(4) + times.get(5)) / 2 <= 2500, times::toString);
     }
 
     private DrillReport drilled(Drill drill) {

@@ -1,5 +1,6 @@
 package io.kha.internal.engine;
 
+import io.kha.internal.recipe.VipPart;
 import io.kha.Cluster;
 import io.kha.ClusterStatus;
 import io.kha.Host;
@@ -78,6 +79,11 @@ public final class DrillTarget implements AutoCloseable {
                 .filter(part -> api || !part.hosts(cluster).contains(Fleet.API))
                 .toList();
         return engine.status(cluster, inventory, finding, off);
+    }
+
+    /** Who has the VIP now. Nothing else is asked, because the time until an answer is part of what a drill measures. */
+    public ClusterStatus vip(Set<Host> off) throws InterruptedException {
+        return engine.status(cluster, inventory, List.of(new VipPart()), off);
     }
 
     /**

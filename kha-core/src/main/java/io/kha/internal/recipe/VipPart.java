@@ -13,7 +13,7 @@ import java.util.Collection;
 import java.util.List;
 
 /** Finds the master that holds the VIP. */
-final class VipPart implements StatusPart {
+public final class VipPart implements StatusPart {
 
     @Override
     public Collection<Host> hosts(Cluster cluster) {
