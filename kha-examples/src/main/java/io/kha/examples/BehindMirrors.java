@@ -18,7 +18,7 @@ final class BehindMirrors {
                 "mirrored", c -> c.kubernetes("1.19.0")
                         .masters("10.10.252.215")
                         .workers("10.10.252.214", "10.10.252.213")
-                        .serviceSubnet("10.96.0.0/16")
+                        .serviceSubnet("10.10.0.0/16") // holds the hosts, of which the plan warns
                         .network(Cni.manifest("10.244.0.0/16", calico))
                         .programs(Programs.apt(a -> a.uri("https://mirror.example.org/kubernetes-el7/")
                                 .unsigned()))

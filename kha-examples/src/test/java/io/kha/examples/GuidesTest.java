@@ -1,5 +1,7 @@
 package io.kha.examples;
 
+import io.kha.Kha;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -28,7 +30,9 @@ class GuidesTest {
         Command.run(List.of("tar", "-cf", images.toString(), "-C", folder.toString(), "manifest.json"))
                 .orFail("tar");
         var cluster = ThreeMasters.cluster(images);
-        var port = ThreeMasters.run(SimulatedFleet.of(cluster), cluster);
+        var fleet = SimulatedFleet.of(cluster);
+        fleet.hosts().forEach(host -> host.write("/etc/os-release", ROCKY));
+        var port = ThreeMasters.run(fleet, cluster);
         assertEquals(11, port.addresses().size());
     }
 
@@ -38,8 +42,21 @@ class GuidesTest {
         var cluster = BehindMirrors.cluster(docker, Files.writeString(folder.resolve("calico.yaml"), NETWORK));
         var fleet = SimulatedFleet.of(cluster);
         fleet.hosts().forEach(host -> host.write("/etc/os-release", ROCKY));
+        assertTrue(cluster.warnings().stream().anyMatch(w -> w.where().equals("serviceSubnet")));
         var command = BehindMirrors.run(fleet, cluster).text().revealText();
         assertTrue(command.startsWith("kubeadm join 10.10.252.215:6443 --token "), command);
         assertEquals("[docker-ce-stable]\ngpgcheck=1\n", fleet.hosts().get(0).text("/etc/yum.repos.d/docker-ce.repo"));
+    }
+
+    @Test
+    void aKubeletThatDidNotComeBackIsMended() {
+        var cluster = AfterAReboot.cluster();
+        var fleet = SimulatedFleet.of(cluster);
+        try (var kha = Kha.over(fleet)) {
+            AfterAReboot.run(kha, cluster);
+            fleet.hosts().get(0).stop("kubelet.service");
+            assertFalse(kha.verify(cluster).healthy());
+            assertEquals(List.of(), AfterAReboot.run(kha, cluster).findings());
+        }
     }
 }

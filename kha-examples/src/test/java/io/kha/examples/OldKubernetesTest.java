@@ -116,10 +116,7 @@ class OldKubernetesTest extends OnTheLab {
         } finally {
             script.boot(holder);
         }
-        eventually("healthy", Duration.ofMinutes(3), () -> {
-            var findings = kha.verify(old).findings();
-            return findings.isEmpty() ? "" : findings.toString();
-        });
+        clean(old, "healthy", Duration.ofMinutes(3));
         var plan = kha.plan(old);
         assertTrue(plan.isEmpty(), plan::diff);
     }

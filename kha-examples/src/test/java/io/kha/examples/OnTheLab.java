@@ -74,8 +74,12 @@ abstract class OnTheLab {
 
     /** Waits until verify has nothing to say. */
     void clean(String what, Duration limit) {
+        clean(cluster, what, limit);
+    }
+
+    void clean(Cluster defined, String what, Duration limit) {
         eventually(what, limit, () -> {
-            var findings = findings();
+            var findings = kha.verify(defined).findings();
             return findings.isEmpty() ? "" : findings.toString();
         });
     }

@@ -48,7 +48,7 @@ final class Firewall implements Step {
     @Override
     public List<Read<?>> reads(Scope scope) {
         return scope.cluster().system().isFirewallOff()
-                ? ALL.stream().<Read<?>>map(Read.Unit::new).toList()
+                ? Stream.<Read<?>>concat(ALL.stream().map(Read.Unit::new), Stream.of(KubeadmRun.KUBELET)).toList()
                 : List.of(new Read.Unit(FIREWALLD), ZONES);
     }
 
@@ -136,7 +136,8 @@ final class Firewall implements Step {
                         + ops.stream()
                                 .map(op -> ((Op.Unit) op).name())
                                 .distinct()
-                                .collect(Collectors.joining(", ")),
+                                .collect(Collectors.joining(", "))
+ + (seen.get(KubeadmRun.KUBELET).exists() ? "; stopping empties iptables, so the node's services may not answer for half a minute" : ""),
                 ops);
     }
 }
