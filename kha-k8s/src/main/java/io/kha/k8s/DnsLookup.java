@@ -19,9 +19,11 @@ import java.util.regex.Pattern;
 final class DnsLookup extends ApiCheck {
     /**
      * Sends a question to an address, once a second for five seconds, and prints the first bytes of the answer. Each time from another port,
-     * as resolvers do: packets from the same one go on to a DNS pod that has just been replaced.
+     * as resolvers do: packets from the same one go on to a DNS pod that has just been replaced. dd makes one packet of the question: printf
+     * may end a packet at each line feed, which is also the length of "kubernetes".
      */
-    private static final String ASK = "for turn in 1 2 3 4 5; do exec 3<>\"/dev/udp/$0/53\" && env printf \"$1\" >&3;"
+    private static final String ASK = "for turn in 1 2 3 4 5; do exec 3<>\"/dev/udp/$0/53\" &&"
+            + " printf \"$1\" | dd bs=512 iflag=fullblock >&3 2>/dev/null;"
             + " said=$(timeout 1 dd bs=512 count=1 <&3 2>/dev/null | od -An -tx1 -N8); [ -z \"$said\" ] || break; done;"
             + " echo \"$said\"";
 
