@@ -19,7 +19,7 @@ import java.util.Map;
 /**
  * {@code dns/spread}: where all pods of the cluster's DNS are on one node, though others could take some, its Deployment is rolled. kubeadm
  * makes the pods while there is one node, and there they stay; "Creating a cluster with kubeadm" says to restart them when others have
- * joined. Where it has no affinity of its own it is given kubeadm's (from 1.25 on, kubernetes#110593), without which the scheduler may well put
+ * joined. Where it has no affinity of its own it is given one like kubeadm's (from 1.25 on, kubernetes#110593), without which the scheduler may well put
  * both on one node again.
  *
  * <p>Pods that a rollout brought to one node are left there until another set of nodes could take them, or an outage has put one of them in
@@ -79,13 +79,21 @@ final class DnsSpread extends ApiStep {
                 await(REST, PODS, replicas));
     }
 
-    /** The new label, and kubeadm's rule of 1.25 and later where there is none: rather not beside another of these pods. */
+    /**
+     * The new label, and the rule: rather not beside another pod with this label. kubeadm's rule counts the old pods too, so of two nodes both
+     * new pods would take the other one. Other rules than that stay.
+     */
     private static Map<String, Object> template(Doc deployment, String label) {
         var template = new HashMap<String, Object>(Map.of("metadata", Map.of("labels", Map.of(LABEL, label))));
-        if (deployment.at("spec", "template", "spec", "affinity").equals(Doc.NOTHING)) {
+        var affinity = deployment.at("spec", "template", "spec", "affinity");
+        var rules = affinity.at("podAntiAffinity", "preferredDuringSchedulingIgnoredDuringExecution")
+                .items();
+        if (affinity.equals(Doc.NOTHING)
+                || rules.size() == 1
+                        && rules.get(0).text("podAffinityTerm", "topologyKey").equals("kubernetes.io/hostname")) {
             var others = Map.of(
                     "labelSelector",
-                    Map.of("matchLabels", Map.of("k8s-app", "kube-dns")),
+                    Map.of("matchLabels", Map.of(LABEL, label)),
                     "topologyKey",
                     "kubernetes.io/hostname");
             var rule = Map.of(

@@ -193,6 +193,7 @@ class StepsTest {
                         .items()
                         .get(0)
                         .text("podAffinityTerm", "topologyKey"));
+        assertTrue(rule.toString().contains(set), "only new pods keep new pods away: " + rule);
         var own = coredns("").replace("\"metadata\"", "\"spec\":{\"affinity\":{}},\"metadata\"");
         change = assertInstanceOf(
                 Decision.Change.class, given.there(DnsSpread.DEPLOYMENT, own).decide(new DnsSpread()));
