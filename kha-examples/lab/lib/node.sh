@@ -148,6 +148,9 @@ node_ssh() {
 # node_crash NODE: power off without a word, so the cable goes first: the kernel would say goodbye for every connection. Its disk stays.
 node_crash() { unplug "$1"; cgroup_kill "$1"; }
 
+# node_wipe NODE: another machine takes its place.
+node_wipe() { node_crash "$1"; node_remove "$1"; node_make "$1"; write_known_hosts; node_boot "$1"; }
+
 node_remove() {
     local root; root=$(node_root "$1")
     cgroup_kill "$1"
