@@ -1,10 +1,8 @@
 package io.kha;
 
-import inet.ipaddr.IPAddress;
 import io.kha.internal.model.Draft;
 import io.kha.internal.model.DraftSettings;
 import io.kha.internal.model.Given;
-import io.kha.internal.model.Ip;
 import io.kha.internal.model.Shown;
 import io.kha.internal.model.Validation;
 import java.time.Instant;
@@ -145,11 +143,7 @@ public final class Cluster {
 
     /** The address of the cluster's DNS service: the tenth address in {@link #serviceSubnet()}. */
     public String clusterDns() {
-        return Ip.network(serviceSubnet())
-                .map(IPAddress::getLower)
-                .map(IPAddress::withoutPrefixLength)
-                .map(a -> a.increment(10).toCanonicalString())
-                .orElseThrow();
+        return draft.clusterDns();
     }
 
     /** The container runtime. The default is Docker before Kubernetes 1.24, and containerd from 1.24 on. */
@@ -180,6 +174,16 @@ public final class Cluster {
     /** What is done with the hosts' operating system. */
     public OperatingSystem system() {
         return draft.system();
+    }
+
+    /** The hosts that are taken out of the cluster. They are not among {@link #hosts()}. */
+    public List<Host> leaving() {
+        return draft.leaving();
+    }
+
+    /** How nodes are taken out of service. */
+    public Maintenance maintenance() {
+        return draft.maintenance();
     }
 
     /** Doubtful settings, each with its remedy. */
@@ -265,6 +269,23 @@ public final class Cluster {
         /** Sets the hosts that only run pods. */
         public Builder workers(Collection<Host> hosts) {
             set.workers = Given.list("workers", hosts);
+            return this;
+        }
+
+        /** Sets hosts that an apply takes out of the cluster and resets, by their addresses. Dead hosts need not answer. */
+        public Builder leaving(String... addresses) {
+            return leaving(Hosts.of(Objects.requireNonNull(addresses, "leaving")));
+        }
+
+        /** The same for hosts that have names. */
+        public Builder leaving(Collection<Host> hosts) {
+            set.leaving = Given.list("leaving", hosts);
+            return this;
+        }
+
+        /** Changes how nodes are taken out of service. The default is {@link Maintenance#defaults()}. */
+        public Builder maintenance(UnaryOperator<Maintenance> change) {
+            set.maintenance = Objects.requireNonNull(change.apply(set.maintenance), "maintenance");
             return this;
         }
 

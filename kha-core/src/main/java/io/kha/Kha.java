@@ -8,9 +8,11 @@ import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.HostNames;
 import io.kha.internal.engine.InventoryReader;
 import io.kha.internal.engine.SystemSource;
+import io.kha.internal.recipe.ResetRecipe;
 import io.kha.internal.recipe.StandardRecipe;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
+import io.kha.step.Inventory;
 import io.kha.step.Recipe;
 import io.kha.step.Source;
 import io.kha.step.StatusPart;
@@ -20,10 +22,12 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,8 +48,7 @@ public final class Kha implements AutoCloseable {
     private final ExecutorService own;
 
     private final boolean incomplete;
-    private boolean working;
-    private boolean closed;
+    private final Calls calls = new Calls();
 
     private Kha(Transport transport, Builder options) {
         Libraries.check();
@@ -185,7 +188,7 @@ public final class Kha implements AutoCloseable {
     public synchronized Plan plan(Cluster cluster, String... absent) {
         Objects.requireNonNull(cluster, "cluster");
         var names = HostNames.of(cluster, absent);
-        var plan = uninterrupted(() -> engine.plan(cluster, recipe, inventories.read(cluster), names));
+        var plan = calls.run(() -> engine.plan(cluster, recipe, inventories.read(cluster), names));
         return incomplete ? MissingApi.addTo(plan) : plan;
     }
 
@@ -216,7 +219,7 @@ public final class Kha implements AutoCloseable {
         Objects.requireNonNull(plan, "plan");
         Objects.requireNonNull(listener, "listener");
         Objects.requireNonNull(cancellation, "cancellation");
-        requireReady();
+        calls.requireReady();
         Problem.requireNone(plan.errors());
         if (incomplete) { // the plan was made elsewhere, and read
             throw MissingApi.exception();
@@ -227,10 +230,11 @@ public final class Kha implements AutoCloseable {
             return new Outcome.Applied(0, 0);
         }
         Runnable idle = listener instanceof Screen screen ? screen::redraw : () -> {};
-        Supplier<Outcome> run = () -> uninterrupted(() -> engine.apply(
+        var reset = ResetRecipe.of(plan);
+        Supplier<Outcome> run = () -> calls.run(() -> engine.apply(
                 plan,
-                recipe,
-                inventories.read(plan.cluster()),
+                reset.orElse(recipe),
+                reset.isPresent() ? Inventory.EMPTY : inventories.read(plan.cluster()),
                 accepted,
                 this.listener.andThen(event -> listener.accept(event.event())),
                 idle,
@@ -251,7 +255,7 @@ public final class Kha implements AutoCloseable {
      */
     public synchronized void takeOver(Cluster cluster) {
         Objects.requireNonNull(cluster, "cluster");
-        var silent = uninterrupted(() -> engine.takeOver(cluster));
+        var silent = calls.run(() -> engine.takeOver(cluster));
         if (!silent.isEmpty()) {
             throw new KhaException("some hosts were not taken over: " + String.join("; ", silent)
                     + ": make them reachable, then call takeOver again");
@@ -264,7 +268,7 @@ public final class Kha implements AutoCloseable {
      */
     public synchronized Report verify(Cluster cluster) {
         Objects.requireNonNull(cluster, "cluster");
-        var report = uninterrupted(() -> engine.verify(cluster, inventories.read(cluster), checks, parts));
+        var report = calls.run(() -> engine.verify(cluster, inventories.read(cluster), checks, parts));
         return incomplete ? MissingApi.addTo(report) : report;
     }
 
@@ -274,7 +278,7 @@ public final class Kha implements AutoCloseable {
      */
     public synchronized ClusterStatus status(Cluster cluster) {
         Objects.requireNonNull(cluster, "cluster");
-        return uninterrupted(() -> engine.status(cluster, inventories.read(cluster), parts));
+        return calls.run(() -> engine.status(cluster, inventories.read(cluster), parts));
     }
 
     /** Returns a drill with the default parts. See {@link #drill(Cluster, Consumer)}. */
@@ -289,7 +293,7 @@ public final class Kha implements AutoCloseable {
      */
     public synchronized Drill drill(Cluster cluster, Consumer<? super Drill.Options> options) {
         var drill = Drill.of(cluster, options);
-        uninterrupted(() -> DrillRun.requireHealthy(target(cluster)));
+        calls.run(() -> DrillRun.requireHealthy(target(cluster)));
         return drill;
     }
 
@@ -311,7 +315,7 @@ public final class Kha implements AutoCloseable {
      * @throws KhaException if the cluster is not healthy at the beginning; then nothing was stopped
      */
     public synchronized DrillReport run(Drill drill, Consumer<? super String> listener, Cancellation cancellation) {
-        return uninterrupted(() -> {
+        return calls.run(() -> {
             try (var target = target(drill.cluster())) {
                 return new DrillRun(target, drill, listener::accept, cancellation).run();
             }
@@ -325,7 +329,7 @@ public final class Kha implements AutoCloseable {
      */
     public synchronized Access access(Cluster cluster) {
         Objects.requireNonNull(cluster, "cluster");
-        return new Access(uninterrupted(() -> engine.kubeconfig(cluster))
+        return new Access(calls.run(() -> engine.kubeconfig(cluster))
                 .orElseThrow(() -> new KhaException("no master of " + cluster.name()
                         + " that answers has a control plane: apply a plan first, or check the masters")));
     }
@@ -340,39 +344,30 @@ public final class Kha implements AutoCloseable {
         if (incomplete) {
             throw MissingApi.exception();
         }
-        return JoinCommand.of(cluster, access(cluster), uninterrupted(() -> engine.joinToken(cluster, life)));
+        return JoinCommand.of(cluster, access(cluster), calls.run(() -> engine.joinToken(cluster, life)));
     }
 
-    private interface Blocking<T> {
-        T run() throws InterruptedException;
+    /**
+     * Returns a plan that <b>destroys the cluster</b> with all data of etcd. Changes nothing until the plan is applied. Programs, packages
+     * and images stay on the hosts, and hosts of other clusters are left alone.
+     *
+     * @param absent the names of hosts that are allowed to be absent, and then stay as they are
+     */
+    public synchronized Plan resetCluster(Cluster cluster, String... absent) {
+        var names = HostNames.of(Objects.requireNonNull(cluster, "cluster"), absent);
+        return calls.run(() -> engine.plan(cluster, ResetRecipe.ofCluster(), Inventory.EMPTY, names));
     }
 
-    private <T> T uninterrupted(Blocking<T> work) {
-        requireReady();
-        working = true;
-        try {
-            return work.run();
-        } catch (LinkageError e) {
-            throw Libraries.mismatch(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedRunException(e);
-        } finally {
-            working = false;
-        }
-    }
-
-    private void requireReady() {
-        if (closed) {
-            throw new KhaException("this Kha is closed: create a new one");
-        }
-        requireIdle();
-    }
-
-    private void requireIdle() {
-        if (working) {
-            throw new KhaException("a listener called kha during a run; call kha after the run has ended");
-        }
+    /**
+     * Returns a plan that drains hosts, deletes their nodes and resets them. The next apply of the definition joins them anew. Refuses etcd
+     * members and the last master. To remove hosts for good, see {@link Cluster.Builder#leaving(String...)}.
+     *
+     * @param names the names of hosts of the cluster
+     */
+    public synchronized Plan resetHosts(Cluster cluster, String... names) {
+        var reset = ResetRecipe.ofHosts(Stream.of(names).map(cluster::host).toList());
+        var plan = calls.run(() -> engine.plan(cluster, reset, Inventory.EMPTY, Set.of()));
+        return incomplete ? MissingApi.addTo(plan) : plan;
     }
 
     /**
@@ -381,12 +376,12 @@ public final class Kha implements AutoCloseable {
      */
     @Override
     public synchronized void close() {
-        requireIdle();
-        if (!closed) {
+        calls.requireIdle();
+        if (!calls.isClosed()) {
             try (inventories) {
                 try (transport;
                         engine) {
-                    closed = true; // now each part is closed, whatever becomes of another
+                    calls.close(); // now each part is closed, whatever becomes of another
                 } finally {
                     if (own != null) {
                         DaemonThreads.end(own);

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Prints events as lines, with the time since this listener was created. */
 final class Lines implements Consumer<Event> {
@@ -44,9 +45,7 @@ final class Lines implements Consumer<Event> {
             return before != null && s.bytes() / UPLOAD > before / UPLOAD;
         }
         if (event instanceof Event.Began b) {
-            return b.operation().startsWith("wait")
-                    || b.operation().startsWith("run kubeadm")
-                    || b.operation().startsWith("apt");
+            return Stream.of("wait", "run kubeadm", "apt", "dnf", "script").anyMatch(b.operation()::startsWith);
         }
         return !(event instanceof Event.Ended e) || e.exit() != 0 || e.took().compareTo(LONG) >= 0;
     }

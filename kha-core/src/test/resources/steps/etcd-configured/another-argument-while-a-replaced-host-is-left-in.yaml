@@ -1,4 +1,4 @@
 done: [{on: m1, cluster: {etcd-args: {quota-backend-bytes: "8589934592"}}}]
 but: {m1: {commands: {'env ETCDCTL_API=3 /usr/bin/etcdctl --endpoints=https://127.0.0.1:2379,*': '{"header":{"member_id":1},"members":[{"ID":9372538179322589801,"name":"m1","peerURLs":["https://10.0.0.1:2380"],"clientURLs":["https://10.0.0.1:2379"]},{"ID":101,"name":"m2","peerURLs":["https://10.0.0.99:2380"],"clientURLs":["https://10.0.0.99:2379"]},{"ID":102,"name":"m3","peerURLs":["https://10.0.0.3:2380"],"clientURLs":["https://10.0.0.3:2379"]},{"ID":103,"name":"m2","peerURLs":["https://10.0.0.2:2380"],"clientURLs":["https://10.0.0.2:2379"]}]}'}}}
 expect:
-  refused: {where: m1, what: "etcd has members that are not in the definition: [m2 at https://10.0.0.99:2380]", remedy: "member remove` with the ID 65"}
+  refused: {where: m1, what: "etcd has members that are not in the definition: [m2 at https://10.0.0.99:2380]", remedy: "in .leaving(..)"}

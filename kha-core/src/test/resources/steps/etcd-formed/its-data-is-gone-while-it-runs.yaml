@@ -6,7 +6,4 @@ expect:
   refused:
     where: m1
     what: "the host has no etcd data (/var/lib/etcd/member), but etcd already exists (m1): the data was removed while the member runs, and the member would not start again"
-    remedy: "on m2 remove the old member if `env ETCDCTL_API=3 /usr/bin/etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt \
-      --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key member list` shows it (`member remove <ID>`), \
-      and add it again: `member add m1 --peer-urls=https://10.0.0.1:2380`; then on m1 remove /var/lib/kha/etcd-formed, \
-      write the lines ETCD_.. that `member add` printed to /etc/kha/etcd.env, and plan again"
+    remedy: "on m1 run `systemctl stop kha-etcd.service; rm -rf /var/lib/etcd/member /etc/kha/etcd.env /var/lib/kha/etcd-formed`"

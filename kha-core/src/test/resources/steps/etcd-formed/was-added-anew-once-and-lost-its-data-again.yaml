@@ -3,4 +3,4 @@ given:
   m2: {files: {/var/lib/kha/etcd-formed: "", /var/lib/etcd/member: ""}}
   m3: {files: {/var/lib/kha/etcd-formed: "", /var/lib/etcd/member: ""}}
 expect:
-  refused: {where: m1, what: the host has no etcd data, remedy: remove /var/lib/kha/etcd-formed}
+  refused: {where: m1, what: the host has no etcd data, remedy: "on m1 run `systemctl stop kha-etcd.service; rm -rf /var/lib/etcd/member /etc/kha/etcd.env /var/lib/kha/etcd-formed`"}

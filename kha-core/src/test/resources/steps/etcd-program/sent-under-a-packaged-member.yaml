@@ -1,4 +1,10 @@
 inventory: {programs: [etcd, etcdctl]}
 given: {m1: {packages: {etcd-client: 3.4.23-4, etcd-server: 3.4.23-4}, files: {/var/lib/etcd/member: "", /etc/systemd/system/kha-etcd.service: "of another program"}}}
 expect:
-  refused: {where: m1, what: kha would install another etcd for it, remedy: "install it as /usr/local/bin/etcd on every member"}
+  change: etcd is missing or has another version
+  ops:
+    - write /usr/local/bin/etcd.new 0755
+    - "script check-etcd: stop unless /usr/local/bin/etcd.new can use the member's data"
+    - remove /usr/local/bin/etcd.new
+    - write /usr/local/bin/etcd 0755
+    - write /usr/local/bin/etcdctl 0755

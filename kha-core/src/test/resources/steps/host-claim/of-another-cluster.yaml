@@ -1,4 +1,4 @@
 given:
   m1: {files: {/var/lib/kha/cluster: "test\n"}}
 expect:
-  refused: {where: m1, what: the host belongs to the cluster "test", remedy: "if this is that cluster, write its name in the definition: test; otherwise use another host; or, to destroy everything on this one, etcd's data too, run `kubeadm reset` and remove /var/lib/kha/cluster with everything else in that folder, and etcd's data in /var/lib/etcd"}
+  refused: {where: m1, what: the host belongs to the cluster "test", remedy: "if this is that cluster, write its name in the definition: test; otherwise use another host, or take this one out"}

@@ -4,4 +4,4 @@ given:
 on: w1
 expect:
   change: the definition asks for an update before anything else
-  ops: ["run sh -c yum -y update && { modprobe -nq br_netfilter || yum -y install kernel-modules-extra; } update"]
+  ops: ["script update: install all updates with yum"]

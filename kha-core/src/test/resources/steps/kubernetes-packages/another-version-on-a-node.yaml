@@ -4,5 +4,4 @@ but:
   m1:
     packages: {kubeadm: 1.36.2-1.1 held, kubectl: 1.36.2-1.1 held, kubelet: 1.36.1-1.1 held}
     files: {/var/lib/kha/node: "", /etc/kubernetes/kubelet.conf: x}
-expect:
-  refused: {where: m1, what: "the node has Kubernetes 1.36.1, not 1.36.2", remedy: does not upgrade nodes yet}
+expect: satisfied # the kubelet waits for its drain

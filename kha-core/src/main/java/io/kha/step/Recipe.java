@@ -2,6 +2,7 @@ package io.kha.step;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.recipe.MaintenanceStep;
 import io.kha.internal.recipe.StandardRecipe;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The steps that build a cluster, in order. Immutable: every change returns a new recipe. */
@@ -92,7 +94,16 @@ public final class Recipe {
      */
     public Recipe without(String id) {
         var next = new ArrayList<>(placements);
-        next.remove(index(id));
+        var removed = next.remove(index(id)).step();
+        // Programs that leave out a step must go on to work when kha gets further maintenance steps.
+        next.replaceAll(p -> p.step() instanceof MaintenanceStep || removed instanceof MaintenanceStep
+                ? new Placement(
+                        p.step(),
+                        p.where(),
+                        p.after().stream().filter(other -> !other.equals(id)).collect(Collectors.toSet()),
+                        p.rolling(),
+                        p.gate())
+                : p);
         return new Recipe(next, api);
     }
 

@@ -35,6 +35,9 @@ final class ApiVerbs {
         if (HEALTH.contains(text.replaceFirst("\\?.*", ""))) {
             return new ApiAnswer(200, "ok");
         }
+        if (text.equals("/metrics")) {
+            return new ApiAnswer(200, "");
+        }
         if (text.equals("/version")) {
             var parts = version.substring(1).split("\\.");
             return answer(

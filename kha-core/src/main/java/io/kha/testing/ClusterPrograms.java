@@ -38,7 +38,11 @@ final class ClusterPrograms {
         });
         fleet.programWhenInstalled("kha-pod-routes", ClusterPrograms::podRoutes);
         fleet.programWhenInstalled("kha-drill", new DrillProgram());
-        fleet.program("bash", (host, argv, input) -> bash(fleet, host, argv));
+        fleet.program(
+                "bash",
+                (host, argv, input) ->
+                        argv.get(1).equals("-s") ? new HostScripts().run(host, argv, input) : bash(fleet, host, argv));
+        fleet.programWhenInstalled("kubectl", HostScripts::kubectl);
         fleet.program(
                 "sh",
                 (host, argv, input) ->
@@ -79,6 +83,18 @@ final class ClusterPrograms {
             return host.answers(io.kha.transport.Engine.DOCKER)
                     ? Program.ok("1.24\n")
                     : Program.failed(1, "Cannot connect to the Docker daemon");
+        }
+        if (argv.get(1).equals("stop")) {
+            host.stopContainer(argv.get(2));
+            return Program.ok("");
+        }
+        if (argv.get(1).equals("rm")) {
+            host.removeContainer(argv.get(2));
+            return Program.ok("");
+        }
+        if (argv.contains("--entrypoint=etcdctl")) {
+            int image = argv.indexOf("--entrypoint=etcdctl") + 1;
+            return etcdctl.of(argv.get(image)).run(host, argv.subList(image, argv.size()), input);
         }
         if (!argv.get(1).equals("exec")) {
             return Defaults.unknown(argv);
@@ -134,9 +150,7 @@ final class ClusterPrograms {
 
     /** Knows the wait for etcd's health alone, which a full database does not end. */
     private static CommandAnswer etcdHealth(SimulatedFleet fleet, SimulatedHost host, List<String> argv, byte[] input) {
-        if (argv.size() == 4 && argv.get(3).equals("update")) {
-            return Program.ok("all packages are up to date\n");
-        }
+
         if (argv.size() < 5 || !argv.get(3).equals("etcd-health")) {
             return Defaults.unknown(argv);
         }

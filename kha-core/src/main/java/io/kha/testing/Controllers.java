@@ -67,6 +67,11 @@ final class Controllers {
                                 .isFile()); // with less it asks for a certificate, and posts nothing
     }
 
+    private boolean cordoned(String name) {
+        var node = objects.get("nodes", "", name);
+        return node != null && node.at("/spec/unschedulable").asBoolean();
+    }
+
     /** Whether a host has a network for pods: its own configuration, or one that a DaemonSet puts there. */
     private boolean networked(SimulatedHost host) {
         var own = host.below(NETWORKS).stream().anyMatch(p -> p.endsWith(".conf") || p.endsWith(".conflist"));
@@ -194,7 +199,7 @@ final class Controllers {
     private void deployments(Map<String, ObjectNode> pods) {
         for (var deployment : objects.list("deployments", "")) {
             var nodes = names(objects.list("nodes", "")).stream()
-                    .filter(this::alive)
+                    .filter(node -> alive(node) && !cordoned(node))
                     .toList();
             int replicas = deployment.at("/spec/replicas").asInt(1);
             for (int i = 0; i < replicas && !nodes.isEmpty(); i++) {

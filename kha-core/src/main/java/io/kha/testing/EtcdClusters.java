@@ -37,15 +37,15 @@ final class EtcdClusters {
         var all = new ArrayList<Running>();
         boolean more = true;
         while (more) {
-            int before = all.size();
+            var before = List.copyOf(all);
             all.clear();
             for (var host : fleet.hosts()) {
                 if (host.reachable()) {
                     Processes.of(host, "etcd")
-                            .forEach(l -> member(host, settings(l), all).ifPresent(all::add));
+                            .forEach(l -> member(host, settings(l), before).ifPresent(all::add));
                 }
             }
-            more = all.size() > before;
+            more = all.size() > before.size();
         }
         return all;
     }
@@ -147,6 +147,12 @@ final class EtcdClusters {
         var members = new ArrayList<>(List.of(settings.cluster().split(",")));
         members.sort(null);
         long id = id(settings.token() + " " + members);
+        var old = clusters.get(id);
+        if (old != null
+                && fleet.hosts().stream()
+                        .noneMatch(h -> h.text(settings.database()).startsWith(Long.toHexString(id)))) {
+            clusters.remove(id); // no host has its data any more
+        }
         return clusters.computeIfAbsent(id, i -> {
             var cluster = new EtcdCluster(id);
             for (var member : members) {

@@ -53,6 +53,10 @@ final class Runs {
                         out.substring(Math.max(0, out.length() - TAIL))));
     }
 
+    void forget() {
+        runs.clear();
+    }
+
     void powerLost() {
         runs.replaceAll((id, run) -> run.status() == RunState.Status.RUNNING
                 ? new RunState(RunState.Status.LOST, run.intent(), -1, run.tail())

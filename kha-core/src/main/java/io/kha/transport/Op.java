@@ -1,5 +1,6 @@
 package io.kha.transport;
 
+import io.kha.internal.model.CommandText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -275,7 +276,7 @@ public sealed interface Op {
 
         @Override
         public String describe() {
-            return "run " + String.join(" ", argv);
+            return CommandText.of(argv, input instanceof Content.Text text ? text.text() : "");
         }
 
         @Override

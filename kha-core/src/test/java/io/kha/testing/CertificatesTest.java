@@ -99,10 +99,7 @@ class CertificatesTest {
         assertEquals("ip-10-0-0-2", f.host());
         var end = now.plus(DAY.multipliedBy(29)).truncatedTo(java.time.temporal.ChronoUnit.SECONDS);
         assertEquals("the certificate in " + PKI + "apiserver.crt expires at " + end, f.what());
-        assertEquals(
-                "run `kubeadm certs renew apiserver` on the host, then restart the static pod: move"
-                        + " /etc/kubernetes/manifests/kube-apiserver.yaml away for 20 seconds and back",
-                f.remedy());
+        assertEquals("apply a plan; kha renews the certificate when less than 30 days are left", f.remedy());
     }
 
     @Test
@@ -111,8 +108,7 @@ class CertificatesTest {
         var f = only();
         assertEquals(Finding.Severity.ERROR, f.severity());
         assertTrue(f.what().startsWith("the certificate in /etc/kubernetes/scheduler.conf expired at "), f.what());
-        assertTrue(f.remedy().contains("certs renew scheduler.conf` on the host"), f.remedy());
-        assertTrue(f.remedy().contains("manifests/kube-scheduler.yaml"), f.remedy());
+        assertTrue(f.remedy().startsWith("apply a plan"), f.remedy());
     }
 
     @Test

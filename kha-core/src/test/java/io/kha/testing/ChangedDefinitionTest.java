@@ -42,18 +42,18 @@ class ChangedDefinitionTest {
     }
 
     @Test
-    void anotherPatchReleaseIsOneProblemForAllHosts() {
+    void anEarlierPatchReleaseIsOneProblemForAllHosts() {
         var lab = new Lab();
         lab.apply().orThrow();
         try (var kha = lab.kha()) {
-            var plan = kha.plan(lab.cluster.with(c -> c.kubernetes("1.36.3")));
+            var plan = kha.plan(lab.cluster.with(c -> c.kubernetes("1.36.1")));
             var lines =
                     plan.diff().lines().filter(line -> line.startsWith("! ")).toList();
             assertEquals(1, lines.size(), plan.diff());
             assertTrue(
                     lines.get(0)
                             .startsWith("! error: ip-10-0-0-1, ip-10-0-0-2, ip-10-0-0-3, ip-10-0-0-11:"
-                                    + " the node has Kubernetes 1.36.2, not 1.36.3: "),
+                                    + " the node has Kubernetes 1.36.2, not 1.36.1: "),
                     lines.get(0));
         }
     }

@@ -1,6 +1,12 @@
 package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.*;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Outcome;
 import io.kha.Problem;
@@ -13,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -156,6 +163,26 @@ class CrashTest {
         }
         all(trials);
         assertArrayEquals(new int[] {all.ended, all.ended}, died, "before each, and after each");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"UPGRADE", "MASTER_REPLACED"})
+    void theControllerDiesAfterEveryOperationOnARunningCluster(Trial.Kind kind) throws InterruptedException {
+        var whole = Trial.prepared(kind);
+        var counted = new Killer(whole.fleet, 0, 0);
+        whole.apply().orThrow();
+        assertTrue(counted.ended > 50);
+        all(IntStream.rangeClosed(1, counted.ended)
+                .<Try>mapToObj(nth -> () -> {
+                    var lab = Trial.prepared(kind);
+                    var killer = new Killer(lab.fleet, 0, nth);
+                    assertThrows(Killed.class, lab::apply);
+                    assertEquals(nth, killer.ended);
+                    var invariants = new Invariants(lab.fleet, lab.cluster.masters());
+                    converges(lab);
+                    assertEquals(List.of(), invariants.broken());
+                })
+                .toList());
     }
 
     private static void dies(int before, int after, int[] died) {

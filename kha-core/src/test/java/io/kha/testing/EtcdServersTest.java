@@ -24,9 +24,9 @@ class EtcdServersTest {
         assertEquals(
                 List.of(
                         "ERROR etcd/servers ip-10-0-0-2: the apiserver does not know the etcd members at https://10.0.0.3:2379,"
-                                + " so it fails if the other members fail: add them to --etcd-servers in " + MANIFEST
-                                + " on the host, one master after the other, and to etcd.external.endpoints in the ConfigMap kubeadm-config of kube-system,"
-                                + " which new masters use"),
+                                + " so it fails if the other members fail: apply a plan, which tells one apiserver after the other"),
                 findings());
+        lab.apply().orThrow();
+        assertEquals(List.of(), findings());
     }
 }

@@ -153,6 +153,9 @@ final class Invariants implements Observer {
         if (before.strength()[0] >= before.strength()[1] && now[0] < now[1]) {
             broken("quorum: \"" + op.describe() + "\" on " + host + " cost it");
         }
-        authorities(before.authorities(), host, op.describe());
+        if (masters.contains(host)
+                || !op.describe().contains("script reset")) { // a master that leaves takes no keys along
+            authorities(before.authorities(), host, op.describe());
+        }
     }
 }

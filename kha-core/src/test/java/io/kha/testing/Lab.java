@@ -75,6 +75,13 @@ final class Lab {
         }
     }
 
+    /** A host loses all that it has of the cluster, and nobody is told. */
+    void wipe(String name) {
+        var host = fleet.host(name);
+        fleet.changing(() -> fleet.runProgram(host, List.of("bash", "-s", "reset", "/var/lib/etcd"), new byte[0]));
+        host.delete("/var/lib/kha/cluster");
+    }
+
     /** Lets time pass until etcd's certificates have one day left, and renews kubeadm's by hand. */
     void nearTheEndOfCertificates() {
         fleet.advance(cluster.pki().leafValidity().minus(Duration.ofDays(1)));

@@ -103,8 +103,7 @@ class QuorumGateTest {
         if (op instanceof Op.WriteFile w && w.path().equals(CERTIFICATE)) {
             return own != State.HEALTHY || !quorum || unseen.isEmpty();
         }
-        return !op.describe()
-                .matches("(?s).*etcdctl member.*|remove " + DATA + ".*|write " + PROGRAM + " .*|apt install.*");
+        return !op.describe().matches("(?s).*etcdctl member.*|remove " + DATA + ".*|.*etcd-member.*|apt install.*");
     }
 
     private static Cluster cluster(int n, Etcd etcd) {
@@ -187,6 +186,7 @@ class QuorumGateTest {
         private final Set<String> unseen = new HashSet<>();
         private final List<String> wrong = new ArrayList<>();
         private int restarts;
+        private final Set<SimulatedHost> checked = new HashSet<>();
 
         /** @param made how its etcd was brought up */
         Case(Cluster cluster, Lab made, Job job, List<State> states, Reason reason) {
@@ -247,6 +247,15 @@ class QuorumGateTest {
             if (op instanceof Op.WriteFile w && w.path().equals(CERTIFICATE) && now.get(host.name()) == State.HEALTHY) {
                 unseen.add(host.name());
             }
+            if (op.describe().contains("check-etcd")) {
+                checked.add(host);
+            }
+            if (op instanceof Op.WriteFile w
+                    && w.path().equals(PROGRAM)
+                    && host.file(DATA).exists()
+                    && !checked.contains(host)) {
+                wrong.add("an etcd of an unknown version on " + host);
+            }
             restarts += op instanceof Op.Unit u && u.action() == Op.Unit.Action.RESTART ? 1 : 0;
         }
 
@@ -276,14 +285,15 @@ class QuorumGateTest {
         }
         var wrong = new ArrayList<>(each.wrong);
         boolean whole = states.stream().allMatch(s -> s == State.HEALTHY || s == State.DOWN);
-        boolean other = reason == Reason.OTHER_PROGRAM;
-        if (!reason.strange() && applied != (whole && !other)) {
+
+        if (!reason.strange() && applied != whole) {
             wrong.add("applied is " + applied);
         }
-        if (!refused.isEmpty() && !states.contains(State.WIPED) && !other && !reason.strange()) {
+        if (!refused.isEmpty() && !states.contains(State.WIPED) && !reason.strange()) {
             wrong.add(refused);
         }
-        boolean restarts = reason == Reason.OTHER_ARGUMENT || reason == Reason.PROGRAM_BY_HAND;
+        boolean restarts =
+                reason == Reason.OTHER_ARGUMENT || reason == Reason.PROGRAM_BY_HAND || reason == Reason.OTHER_PROGRAM;
         boolean alone = reason.strange() && states.size() == 1; // with a stranger that is down it has no quorum to lose
         if (restarts && !states.contains(State.DOWN) && whole && each.restarts != states.size()
                 || !restarts && !alone && each.restarts > 0) {

@@ -1,6 +1,12 @@
 package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.*;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cluster;
 import io.kha.Cni;
@@ -459,8 +465,7 @@ class ScenariosTest {
         }
         host.delete("/etc/systemd/system/kha-etcd.service");
         lab.fleet.advance(Duration.ofMinutes(1));
-        assertTrue(lab.plan().problems().toString().contains("member add ip-10-0-0-2"), "not by kha itself");
-        replaceMember(lab, host, lab.fleet.host("ip-10-0-0-1"));
+        assertTrue(lab.plan().diff().contains("etcd-member: remove https://10.0.0.2:2380"));
         lab.apply().orThrow();
         lab.isDone();
     }

@@ -24,7 +24,9 @@ final class State {
                     .keySet()
                     .forEach(name -> all.put(
                             host + " container " + name, host.container(name).toString()));
-            all.put(host + " modules", host.modules().toString());
+            if (host.file("/var/lib/kha/cluster").exists()) { // a host that was reset has them until it boots
+                all.put(host + " modules", host.modules().toString());
+            }
             all.put(host + " routes", host.parts().routes.toString());
         }
         for (var server : fleet.world().apis.all()) {

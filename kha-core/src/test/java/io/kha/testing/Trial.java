@@ -29,7 +29,11 @@ final class Trial {
         WORKER_ADDED,
         ROUTER_ID,
         BY_HAND,
-        MEMBER_STOPPED;
+        MEMBER_STOPPED,
+        UPGRADE,
+        MASTER_REPLACED,
+        MASTER_INSTALLED_ANEW,
+        MASTER_LEAVES;
 
         static Kind of(long seed) {
             return switch ((int) Math.floorMod(seed, 3L)) {
@@ -45,6 +49,9 @@ final class Trial {
                     case ETCD_ARGUMENT ->
                         c.etcd(Etcd.external().extraArgs(Map.of("quota-backend-bytes", "4294967296")));
                     case WORKER_ADDED -> c.workers("10.0.0.11", "10.0.0.12", "10.0.0.13");
+                    case UPGRADE -> c.kubernetes("1.37.0");
+                    case MASTER_REPLACED, MASTER_LEAVES ->
+                        c.masters("10.0.0.2", "10.0.0.3", "10.0.0.13").leaving("10.0.0.1");
                     case ROUTER_ID ->
                         c.endpoint(Endpoint.vip("10.0.0.80").on("eth0").routerId(77));
                     default -> {}
@@ -61,6 +68,7 @@ final class Trial {
     private final Invariants invariants;
     private final List<String> texts = new ArrayList<>();
     private int controllers = 1;
+    private boolean takenForDead;
 
     Trial(long seed) {
         this(seed, Kind.of(seed), Plant.NOTHING);
@@ -106,6 +114,7 @@ final class Trial {
                 objects.remove(ApiPath.of(MapsApi.MAPS.get(0)));
                 objects.put(ApiPath.of(MapsApi.MAPS.get(1)), Json.object());
             }
+            case MASTER_REPLACED, MASTER_INSTALLED_ANEW -> lab.wipe("ip-10-0-0-1");
             case MEMBER_STOPPED -> fleet.host("ip-10-0-0-2").stop("kha-etcd.service");
             default -> {}
         }
@@ -173,7 +182,9 @@ final class Trial {
         chaos.end();
         try (var kha = kha()) {
             var plan = kha.plan(lab.cluster);
-            if (!plan.isEmpty()) {
+            // A leaving host that did not answer counted as dead, and is reset now.
+            if (!plan.isEmpty()
+                    && plan.steps().stream().noneMatch(step -> step.id().equals("leaving/reset") && takenForDead)) {
                 invariants.broken("applied: it said so, and there is more to do: " + plan.steps());
             }
         }
@@ -183,6 +194,7 @@ final class Trial {
         try (var kha = kha()) {
             var plan = kha.plan(lab.cluster);
             texts.add(plan.diff());
+            takenForDead = plan.diff().contains("neither drained nor reset");
             if (controllers == 2) {
                 texts.add(plan.toJson());
             }
@@ -241,7 +253,13 @@ final class Trial {
                 invariants.broken("converges: " + report.findings());
             }
         }
-        var difference = State.difference(wanted, State.of(lab.fleet));
+        var found = State.of(lab.fleet);
+        if (kind == Kind.MASTER_LEAVES) { // whom the new member entered with depends on whether the leaving one was
+            // alive then
+            List.of("ip-10-0-0-13 /etc/kha/etcd.env", "ip-10-0-0-13 /var/lib/etcd/member/snap/db")
+                    .forEach(file -> found.replace(file, wanted.get(file)));
+        }
+        var difference = State.difference(wanted, found);
         if (!difference.isEmpty()) {
             invariants.broken("state: " + difference);
         }

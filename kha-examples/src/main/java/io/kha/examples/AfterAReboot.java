@@ -1,12 +1,13 @@
 package io.kha.examples;
 
-import io.kha.Report;
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.Endpoint;
 import io.kha.Hosts;
 import io.kha.Kha;
 import io.kha.Programs;
-import io.kha.Cni;
-import io.kha.Cluster;
-import io.kha.Endpoint;
+import io.kha.Report;
+
 /** Kubernetes 1.9 behind somebody else's load balancer, and what to do when its API refuses connections after a reboot. */
 final class AfterAReboot {
     private AfterAReboot() {}
@@ -17,7 +18,8 @@ final class AfterAReboot {
                 .workers(Hosts.range("192.168.60.81", 2))
                 .endpoint(Endpoint.existing("lb.example.org", 6443)) // a name of the apiservers' certificates
                 .network(Cni.flannel("10.244.0.0/16"))
-                .programs(Programs.apt(a -> a.uri("https://mirror.example.org/kubernetes-el7/").unsigned())));
+                .programs(Programs.apt(
+                        a -> a.uri("https://mirror.example.org/kubernetes-el7/").unsigned())));
     }
 
     /** Builds the cluster, or mends it: a kubelet that does not run, swap that is on again, cgroup drivers that differ. */

@@ -1,6 +1,5 @@
 package io.kha.examples;
 
-import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -20,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -67,11 +67,12 @@ class DrilledClusterTest extends OnTheLab {
         assertEquals(0, report.lostWrites());
         assertTrue(kha.plan(cluster).isEmpty(), () -> kha.plan(cluster).diff());
         for (var act : report.acts()) {
-            var limit = switch (act.part()) {
-                case Drill.CONTROLLER_MANAGER, Drill.SCHEDULER -> LEADER;
-                case Drill.KEEPALIVED -> Duration.ofSeconds(1);
-                default -> VIP;
-            };
+            var limit =
+                    switch (act.part()) {
+                        case Drill.CONTROLLER_MANAGER, Drill.SCHEDULER -> LEADER;
+                        case Drill.KEEPALIVED -> Duration.ofSeconds(1);
+                        default -> VIP;
+                    };
             act.failovers()
                     .forEach(t -> t.after().ifPresent(after -> assertTrue(after.compareTo(limit) <= 0, t::toString)));
             assertTrue(act.longestOutage().compareTo(Duration.ofSeconds(6)) <= 0, report::toString);
@@ -85,7 +86,13 @@ class DrilledClusterTest extends OnTheLab {
         var drill = kha.drill(cluster, d -> d.parts(Drill.LOAD_BALANCER));
         var times = Stream.generate(() -> kha.run(drill).orThrow())
                 .limit(10)
-                .map(report -> report.acts().get(0).failovers().get(0).after().orElseThrow().toMillis())
+                .map(report -> report.acts()
+                        .get(0)
+                        .failovers()
+                        .get(0)
+                        .after()
+                        .orElseThrow()
+                        .toMillis())
                 .sorted()
                 .toList();
         System.out.println("    the VIP moved after " + times + " ms");

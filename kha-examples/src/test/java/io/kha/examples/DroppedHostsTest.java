@@ -34,19 +34,33 @@ class DroppedHostsTest {
                             .anyMatch(w ->
                                     w.contains(gone.get(0) + " (control plane), " + gone.get(1) + " (control plane), "
                                                     + cluster.workers().get(0))
-                                            && w.contains("kubectl delete node")),
+                                            && w.contains(".leaving(..)")),
                     warnings::toString);
             assertTrue(
                     warnings.stream()
                             .anyMatch(w -> w.contains("these etcd members")
                                     && w.contains(gone.get(1).name())
-                                    && w.contains("member remove")),
+                                    && w.contains(".leaving(..)")),
                     warnings::toString);
             assertTrue(
                     warnings.stream()
                             .anyMatch(w -> w.contains(
                                     gone.get(0).address() + ", " + gone.get(1).address())),
                     warnings::toString);
+        }
+    }
+
+    @Test
+    void aWorkerIsStillNamedAfterAnApply() {
+        var cluster = Simulated.cluster();
+        try (var kha = Kha.over(Simulated.fleet(cluster))) {
+            kha.apply(kha.plan(cluster)).orThrow();
+            var fewer = cluster.with(c -> c.workers(List.of()));
+            kha.apply(kha.plan(fewer)).orThrow();
+            assertTrue(kha.plan(fewer)
+                    .problems()
+                    .toString()
+                    .contains("not in the definition: " + cluster.workers().get(0)));
         }
     }
 }

@@ -1,21 +1,23 @@
 package io.kha.examples;
 
-import org.junit.jupiter.api.Tag;
-import io.kha.Progress;
-import java.time.Duration;
-import java.net.URI;
-import io.kha.step.ClusterApi;
-import java.nio.file.Files;
-import io.kha.Cluster;
-import org.junit.jupiter.api.Test;
-import io.kha.Images;
-import java.io.IOException;
-import io.kha.Cni;
-import java.nio.file.Path;
-import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.Images;
+import io.kha.Progress;
+import io.kha.step.ClusterApi;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
 /**
  * A cluster whose packages and images come from mirrors and whose network from a manifest, a worker that joins by the printed command alone,
  * and a pod there that asks a real CoreDNS.
@@ -41,7 +43,9 @@ class JoinedHostTest extends OnTheLab {
         return lab.packages(cluster).with(c -> {
             c.workers(List.of())
                     .network(Cni.manifest(PODS, flannel))
-                    .images(Images.pulled().repository(REPOSITORY).mirror("docker.io", "http://" + gateway + ":" + PORT))
+                    .images(Images.pulled()
+                            .repository(REPOSITORY)
+                            .mirror("docker.io", "http://" + gateway + ":" + PORT))
                     .kubeadm(k -> k.kubectlUsers("root", "ops"));
             if (docker()) {
                 c.etcd(cluster.etcd().image(REPOSITORY + "/etcd:3.4.13-0"));
@@ -58,16 +62,22 @@ class JoinedHostTest extends OnTheLab {
                 Files.exists(images.resolve("flannel.tar")) && Files.exists(images.resolve("real-coredns.tar")),
                 "the lab lacks flannel or CoreDNS: put flanneld, flannel and coredns into kubernetes/extras of the lab's cache");
         var masters = mirrored();
-        
+
         try (var registry = new ImageRegistry(images, Path.of(lab.get("LAB_STATE"), "registry"), gateway, PORT)) {
             kha.apply(kha.plan(masters), Progress.console()).orThrow();
             clean(masters, "healthy", Duration.ofMinutes(3));
             var second = kha.plan(masters);
             assertTrue(second.isEmpty(), second::diff);
             for (var master : masters.masters()) {
-                assertTrue(registry.pulled().contains(master.address() + " kube-apiserver:v" + lab.version()), registry.pulled()::toString);
+                assertTrue(
+                        registry.pulled().contains(master.address() + " kube-apiserver:v" + lab.version()),
+                        registry.pulled()::toString);
             }
-            assertEquals(3, script.ssh(masters().get(0), "su - ops -c 'kubectl get nodes -o name'").lines().count());
+            assertEquals(
+                    3,
+                    script.ssh(masters().get(0), "su - ops -c 'kubectl get nodes -o name'")
+                            .lines()
+                            .count());
             join(masters);
             useRealDns();
             lookUpAService();
@@ -79,7 +89,8 @@ class JoinedHostTest extends OnTheLab {
         prepare();
         var command = kha.joinCommand(masters, Duration.ofMinutes(10));
         System.out.println("    " + command);
-        script.ssh(worker, command.text().revealText() + " --ignore-preflight-errors=SystemVerification,Swap,Mem,NumCPU");
+        script.ssh(
+                worker, command.text().revealText() + " --ignore-preflight-errors=SystemVerification,Swap,Mem,NumCPU");
         eventually("the worker is Ready", Duration.ofMinutes(3), () -> {
             var node = persistently("get", "node", worker, "--no-headers");
             return node.matches("\\S+ +Ready .*\\s*") ? "" : node;
@@ -90,7 +101,10 @@ class JoinedHostTest extends OnTheLab {
     private void prepare() {
         var files = docker()
                 ? List.of("/etc/docker/daemon.json")
-                : List.of("/etc/containerd/config.toml", "/etc/containerd/certs.d/docker.io/hosts.toml", "/etc/containerd/certs.d/registry.k8s.io/hosts.toml");
+                : List.of(
+                        "/etc/containerd/config.toml",
+                        "/etc/containerd/certs.d/docker.io/hosts.toml",
+                        "/etc/containerd/certs.d/registry.k8s.io/hosts.toml");
         for (var file : files) {
             copy(file, script.ssh(masters().get(0), "cat " + file));
         }
@@ -106,21 +120,40 @@ class JoinedHostTest extends OnTheLab {
     /** Replaces the lab's stand-in, which knows one name. kubeadm's role and Corefile are for the CoreDNS of its own release. */
     private void useRealDns() {
         persistently("create", "clusterrole", "slices", "--verb=list,watch", "--resource=endpointslices");
-        persistently("create", "clusterrolebinding", "slices", "--clusterrole=slices", "--serviceaccount=kube-system:coredns");
-        persistently("-n", "kube-system", "patch", "configmap", "coredns", "-p",
+        persistently(
+                "create",
+                "clusterrolebinding",
+                "slices",
+                "--clusterrole=slices",
+                "--serviceaccount=kube-system:coredns");
+        persistently(
+                "-n",
+                "kube-system",
+                "patch",
+                "configmap",
+                "coredns",
+                "-p",
                 "{\"data\": {\"Corefile\": \".:53 {\\nhealth\\nready\\nkubernetes cluster.local\\n}\\n\"}}");
         persistently("-n", "kube-system", "set", "image", "deployment/coredns", "coredns=" + REPOSITORY + "/coredns:1");
         persistently("-n", "kube-system", "rollout", "status", "deployment/coredns", "--timeout=100s");
     }
 
     private void lookUpAService() {
-        var address = persistently("create", "service", "clusterip", "shop", "--tcp=80", "-o", "jsonpath={.spec.clusterIP}").strip();
-        persistently("run", "asker", "--image=" + REPOSITORY + "/busybox:1", "--command", "--", "busybox", "sleep", "3600");
+        var address = persistently(
+                        "create", "service", "clusterip", "shop", "--tcp=80", "-o", "jsonpath={.spec.clusterIP}")
+                .strip();
+        persistently(
+                "run", "asker", "--image=" + REPOSITORY + "/busybox:1", "--command", "--", "busybox", "sleep", "3600");
         eventually("a pod finds shop at " + address, Duration.ofMinutes(2), () -> {
-            var said = kubectl("exec", "asker", "--", "busybox", "nslookup", "-type=a", "shop.default.svc.cluster.local").out();
+            var said = kubectl(
+                            "exec", "asker", "--", "busybox", "nslookup", "-type=a", "shop.default.svc.cluster.local")
+                    .out();
             return said.contains("Address: " + address) ? "" : "the pod says: " + said;
         });
-        assertEquals(worker, persistently("get", "pod", "asker", "-o", "jsonpath={.spec.nodeName}").strip());
+        assertEquals(
+                worker,
+                persistently("get", "pod", "asker", "-o", "jsonpath={.spec.nodeName}")
+                        .strip());
     }
 
     private void copy(String path, String text) {

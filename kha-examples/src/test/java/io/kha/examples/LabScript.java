@@ -16,6 +16,11 @@ final class LabScript {
         run("boot", host);
     }
 
+    /** A new disk at the same address. */
+    void wipe(String host) {
+        run("wipe", host);
+    }
+
     /** An ordinary restart. */
     void reboot(String host) {
         run("reboot", host);

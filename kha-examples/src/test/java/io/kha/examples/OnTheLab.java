@@ -72,6 +72,18 @@ abstract class OnTheLab {
         clean("healthy", Duration.ofMinutes(3));
     }
 
+    /** Applies a definition once; then all is well, and nothing is left to do. */
+    void become(Cluster wanted) {
+        var plan = kha.plan(wanted);
+        System.out.print(plan.summary());
+        var begun = System.nanoTime();
+        kha.apply(plan, Progress.console()).orThrow();
+        System.out.printf("    applied in %.0f s%n", (System.nanoTime() - begun) / 1e9);
+        clean(wanted, "healthy", Duration.ofMinutes(3));
+        var second = kha.plan(wanted);
+        assertTrue(second.isEmpty() && second.errors().isEmpty(), second::diff);
+    }
+
     /** Waits until verify has nothing to say. */
     void clean(String what, Duration limit) {
         clean(cluster, what, limit);
@@ -137,6 +149,8 @@ abstract class OnTheLab {
 
     Command kubectl(String[] arguments, String input) {
         var argv = new ArrayList<>(List.of(lab.get("LAB_PROGRAMS") + "/kubectl", "--kubeconfig", kubeconfig()));
+        argv.add("--cache-dir="
+                + Path.of(lab.get("LAB_STATE"), "kubectl")); // earlier labs had other APIs at this address
         argv.addAll(List.of(arguments));
         return Command.run(argv, input);
     }

@@ -1,9 +1,11 @@
 package io.kha.examples;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cluster;
+import io.kha.Hosts;
 import io.kha.InvalidClusterException;
 import io.kha.Kha;
 import io.kha.Outcome;
@@ -81,6 +83,22 @@ class ReadmeTest {
         var outcomes = Embedded.several(List.of(cluster, TWO), SimulatedFleet::of, Runnable::run);
         assertEquals(2, outcomes.size());
         outcomes.forEach(Outcome::orThrow);
+    }
+
+    @Test
+    void changesOfARunningCluster_run() {
+        var cluster = FirstProgram.grown(Simulated.cluster()).with(c -> c.masters(Hosts.range("192.168.60.71", 3)));
+        for (var changed : Kept.changes(cluster)) {
+            try (var kha = Kha.over(SimulatedFleet.of(Hosts.range("192.168.60.71", 12).stream()
+                    .filter(host -> !host.address().endsWith(".80"))
+                    .toList()))) {
+                kha.apply(kha.plan(cluster)).orThrow();
+                var plan = kha.plan(changed);
+                assertFalse(plan.isEmpty());
+                kha.apply(plan).orThrow();
+                Kept.reset(kha, changed);
+            }
+        }
     }
 
     @Test

@@ -60,7 +60,7 @@ final class NodesHealthy extends ApiCheck {
             findings.warning(
                     "",
                     "the definition does not name these nodes of the cluster: " + String.join(", ", others),
-                    "name them; or take them out, for which a plan has the commands");
+                    "name them, or name them in .leaving(..); nodes that joined by a command need nothing");
         }
     }
 }

@@ -21,7 +21,7 @@ final class NodesReady extends AwaitReady {
 
     /** The remedy. */
     static final String KEEP =
-            "define the version that the nodes have, or upgrade them by hand (kubeadm upgrade); kha does not upgrade nodes yet";
+            "define the version that the nodes have, or finish the upgrade; a kubelet that was replaced by hand needs a restart";
 
     /** How a host becomes a node that is none: a kubelet says once, when it starts, that it is there. */
     static final String JOIN =

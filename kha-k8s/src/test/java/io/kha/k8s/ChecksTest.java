@@ -64,8 +64,8 @@ class ChecksTest {
                         "WARNING nodes/healthy m3: the node takes no new pods: kubectl uncordon m3",
                         "ERROR nodes/healthy w1: the host is not a node of the cluster: " + NodesReady.JOIN,
                         "WARNING nodes/healthy: the definition does not name these nodes of the cluster: w9:"
-                                + " name them;"
-                                + " or take them out, for which a plan has the commands"),
+                                + " name them,"
+                                + " or name them in .leaving(..); nodes that joined by a command need nothing"),
                 found(new NodesHealthy(), given));
     }
 

@@ -74,6 +74,13 @@ final class Settings {
                     Draft::workers,
                     Cluster.Builder::workers)
             .key(
+                    "leaving",
+                    "[192.168.60.83]",
+                    "Hosts that an apply takes out of the cluster and resets. Dead hosts need not answer.",
+                    HostSettings.HOSTS,
+                    Draft::leaving,
+                    Cluster.Builder::leaving)
+            .key(
                     "etcd",
                     "{programs: etcd-v3.6.5-linux-amd64}",
                     "How and where etcd runs.",
@@ -149,7 +156,14 @@ final class Settings {
                     "What kha does with the hosts' operating system beyond what Kubernetes needs.",
                     new SectionCodec<>(SystemSettings.SYSTEM),
                     Draft::system,
-                    Cluster.Builder::system);
+                    Cluster.Builder::system)
+            .key(
+                    "maintenance",
+                    "{maxUnavailable: 2}",
+                    "How nodes are taken out of service for upgrades and updates.",
+                    new SectionCodec<>(MaintenanceSettings.MAINTENANCE),
+                    Draft::maintenance,
+                    (builder, maintenance) -> builder.maintenance(before -> maintenance));
 
     private Settings() {}
 

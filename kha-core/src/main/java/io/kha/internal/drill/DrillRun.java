@@ -202,7 +202,9 @@ public final class DrillRun {
         if (component.equals(Leader.VIP) && drill.cluster().endpoint().vip().isEmpty()) {
             return Optional.empty();
         }
-        var now = component.equals(Leader.VIP) ? target.vip(switches.silent()) : target.leaders(ELECTED.contains(component), switches.silent());
+        var now = component.equals(Leader.VIP)
+                ? target.vip(switches.silent())
+                : target.leaders(ELECTED.contains(component), switches.silent());
         leaders.add(now);
         var holders = now.leaders().stream()
                 .filter(each -> each.component().equals(Leader.VIP))

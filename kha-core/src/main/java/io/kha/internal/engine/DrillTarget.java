@@ -1,11 +1,11 @@
 package io.kha.internal.engine;
 
-import io.kha.internal.recipe.VipPart;
 import io.kha.Cluster;
 import io.kha.ClusterStatus;
 import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Report;
+import io.kha.internal.recipe.VipPart;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
 import io.kha.step.Fleet;

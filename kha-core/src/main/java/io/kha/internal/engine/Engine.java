@@ -12,6 +12,8 @@ import io.kha.Report;
 import io.kha.RunEvent;
 import io.kha.Secret;
 import io.kha.internal.recipe.JoinToken;
+import io.kha.internal.recipe.Leaving;
+import io.kha.internal.recipe.MaintenanceStep;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
@@ -103,7 +105,7 @@ public final class Engine implements AutoCloseable {
         try {
             var runner = new Runner(
                     plan,
-                    new Graph(plan.cluster(), recipe),
+                    new Graph(plan.cluster(), MaintenanceStep.onlyPlanned(recipe, plan)),
                     connections,
                     facts,
                     survey,
@@ -127,9 +129,9 @@ public final class Engine implements AutoCloseable {
         connections.tasks().begin();
         var refused = new ArrayList<String>();
         try {
-            for (var host : cluster.hosts()) {
+            for (var host : Leaving.withOthers(cluster)) {
                 connections.tasks().submit(host, connections.takenOver(host), (epoch, trouble) -> {
-                    if (trouble != null) {
+                    if (trouble != null && !cluster.leaving().contains(host)) {
                         refused.add(host.name() + " (" + trouble.getMessage() + ")");
                     }
                 });

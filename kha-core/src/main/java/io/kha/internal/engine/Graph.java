@@ -3,6 +3,7 @@ package io.kha.internal.engine;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.KhaException;
+import io.kha.internal.recipe.MaintenanceStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
@@ -122,7 +123,7 @@ final class Graph {
                         .put(host, node);
             }
         }
-        recipe.placements().forEach(this::order);
+        recipe.placements().forEach(placement -> order(placement, cluster));
         if (!repeats.isEmpty()) {
             nodes = withGates(nodes);
             byHost.replaceAll((host, own) -> withGates(own));
@@ -138,18 +139,17 @@ final class Graph {
         return all;
     }
 
-    private void order(Placement placement) {
+    private void order(Placement placement, Cluster cluster) {
         var id = placement.step().id();
         declared.put(id, placement.after());
         placement.after().forEach(earlier -> follow(id, earlier));
         if (placement.rolling()) {
             rolling.add(id);
-            Node previous = null;
-            for (var node : at(id)) {
-                if (previous != null) {
-                    gate(previous, node, placement.gate());
-                }
-                previous = node;
+            var own = List.copyOf(at(id));
+            int alone = placement.step() instanceof MaintenanceStep step ? step.alone(cluster) : 1;
+            int atOnce = placement.step() instanceof MaintenanceStep step ? step.atOnce(cluster) : 1;
+            for (int i = 1; i < own.size(); i++) {
+                gate(own.get(Math.max(Math.min(i, alone) - 1, i - atOnce)), own.get(i), placement.gate());
             }
             if (rollingSteps.getOrDefault(placement.gate(), Set.of()).contains(id)
                     && at(id).stream().noneMatch(n -> at(placement.gate(), n.host()) != null)) {

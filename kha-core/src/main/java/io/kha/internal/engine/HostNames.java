@@ -3,6 +3,7 @@ package io.kha.internal.engine;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Shown;
+import io.kha.internal.recipe.Leaving;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -19,7 +20,7 @@ public final class HostNames {
      */
     public static Set<String> of(Cluster cluster, String... hosts) {
         var unknown = new TreeSet<>(List.of(hosts));
-        var names = cluster.hosts().stream().map(Host::name).toList();
+        var names = Leaving.withOthers(cluster).stream().map(Host::name).toList();
         names.forEach(unknown::remove);
         if (!unknown.isEmpty()) {
             throw new IllegalArgumentException(cluster.name() + " has no host named "

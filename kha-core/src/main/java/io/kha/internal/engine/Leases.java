@@ -96,7 +96,10 @@ final class Leases {
                 .distinct()
                 .filter(graph::rolls)
                 .forEach(step -> {
-                    var hosts = graph.at(step).stream().map(Graph.Node::host).toList();
+                    var hosts = graph.at(step).stream()
+                            .map(Graph.Node::host)
+                            .filter(host -> !plan.cluster().leaving().contains(host))
+                            .toList();
                     all.add(new Group(hosts, "hosts of " + step, hosts.size() > 2));
                 });
         return all;

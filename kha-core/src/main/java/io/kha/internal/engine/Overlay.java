@@ -27,6 +27,9 @@ final class Overlay {
     private final Facts facts;
     private final Map<Host, Map<Read<?>, Object>> laid = new HashMap<>();
 
+    /** Lists of the API that programs on hosts change, whatever is selected from them. */
+    private final Set<String> lists = new HashSet<>();
+
     Overlay(Facts facts) {
         this.facts = facts;
     }
@@ -34,6 +37,9 @@ final class Overlay {
     /** The planned answer to a read: a value, {@code UNSETTLED}, or null if no operation affects the read. */
     @Nullable
     Object get(Host host, Read<?> read) {
+        if (read instanceof Read.Api api && lists.contains(api.path().replaceFirst("\\?.*", ""))) {
+            return Op.Unsettled.UNSETTLED;
+        }
         return made(laid.getOrDefault(host, Map.of()).get(read), read);
     }
 
@@ -75,7 +81,13 @@ final class Overlay {
                     new Read.Container(c.spec().name()),
                     new ContainerState(true, true, c.spec().labels()));
         } else if (op instanceof Op.Exec e) {
-            map.putAll(e.makes());
+            e.makes().forEach((read, answer) -> {
+                if (read instanceof Read.Api api) {
+                    lists.add(api.path());
+                } else {
+                    map.put(read, answer);
+                }
+            });
             if (e.run() != null) {
                 map.put(new Read.Run(e.run()), new RunState(RunState.Status.DONE, "", 0, ""));
             }

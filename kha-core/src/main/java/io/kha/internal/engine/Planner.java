@@ -7,8 +7,11 @@ import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.model.ReadName;
 import io.kha.internal.recipe.ClosedPorts;
+import io.kha.internal.recipe.Outages;
 import io.kha.internal.recipe.PulledImages;
+import io.kha.internal.recipe.RemovedApis;
 import io.kha.internal.recipe.RemovedHosts;
+import io.kha.internal.recipe.ResetRecipe;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -19,6 +22,7 @@ import io.kha.transport.Read;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -126,7 +130,13 @@ final class Planner {
         var fleet = new FleetView(cluster, facts, overlay, inventory, CellBox.PLANNED, now);
         for (var host : graph.hosts()) {
             var silence = facts.silence(host);
-            if (silence != null && absent.contains(host.name())) {
+            if (silence != null && cluster.leaving().contains(host) && !facts.refuses(host)) {
+                problems.add(
+                        Problem.warning(
+                                host.name(),
+                                "the leaving host is neither drained nor reset: " + silence,
+                                "check the address, and keep the host switched off; if the host comes back, an apply that has it in leaving resets it"));
+            } else if (silence != null && absent.contains(host.name())) {
                 problems.add(Problem.warning(
                         host.name(),
                         "the host is left out as requested: " + silence,
@@ -134,7 +144,8 @@ final class Planner {
             } else if (silence != null && !host.equals(Fleet.API)) {
                 var instead = facts.refuses(host)
                         ? ", then plan again"
-                        : ", or plan without it: plan(cluster, \"" + host + "\")";
+                        : ResetRecipe.without(host, graph::has)
+                                .orElse(", or plan without it: plan(cluster, \"" + host + "\")");
                 problems.add(Problem.error(host.name(), silence, facts.remedy(host) + instead));
             }
         }
@@ -153,6 +164,8 @@ final class Planner {
         if (problems.stream().allMatch(p -> p.severity() == Problem.Severity.WARNING)) {
             problems.addAll(RemovedHosts.warnings(told));
             problems.addAll(PulledImages.warnings(told));
+            problems.addAll(RemovedApis.warnings(told));
+            problems.addAll(Outages.warnings(cluster, steps));
         }
         problems.addAll(ClosedPorts.warnings(told));
         problems.addAll(closed);
@@ -264,6 +277,12 @@ final class Planner {
     }
 
     Plan result(int executions) {
-        return Plan.of(cluster, steps, problems(), executions, absent);
+        // A leaving host may be absent, unless the plan shows that it is drained and reset.
+        var accepted = new HashSet<>(absent);
+        cluster.leaving().stream()
+                .map(Host::name)
+                .filter(name -> steps.stream().noneMatch(step -> step.host().equals(name)))
+                .forEach(accepted::add);
+        return Plan.of(cluster, steps, problems(), executions, accepted);
     }
 }

@@ -3,15 +3,22 @@ package io.kha.internal.engine;
 import io.kha.Cluster;
 import io.kha.Event;
 import io.kha.Host;
+import io.kha.internal.recipe.HostUpdated;
+import io.kha.transport.Op;
 import io.kha.transport.TransportException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
 /** Continues after a connection was lost: locks the host again, and reads what became of the running operation. */
 final class Recovery {
     private static final int RECONNECTS = 3; // for one host in one run
+
+    private static final Duration BOOT = Duration.ofMinutes(15); // servers take their time
 
     private final Cluster cluster;
     private final Graph graph;
@@ -22,6 +29,9 @@ final class Recovery {
     private final Consumer<Event> listener;
     private final Consumer<Host> idle;
     private final Map<Host, Integer> losses = new HashMap<>();
+
+    /** Until when each rebooting host is waited for. */
+    private final Map<Host, Instant> boots = new HashMap<>();
 
     /**
      * @param idle is called when no operation is running on a host any more
@@ -54,6 +64,13 @@ final class Recovery {
         }
         var hopeless = trouble.kind() != TransportException.Kind.UNREACHABLE
                 && trouble.kind() != TransportException.Kind.TIMEOUT;
+        if (batch.ops.get(batch.current()) instanceof Op.Exec exec
+                && HostUpdated.reboots(exec)
+                && facts.now()
+                        .isBefore(boots.computeIfAbsent(host, h -> facts.now().plus(BOOT)))) {
+            awaitBoot(host, batch, trouble); // a host that goes down or comes up refuses logins too
+            return;
+        }
         if (hopeless || losses.merge(host, 1, Integer::sum) > RECONNECTS) {
             idle.accept(host);
             gone(host, batch, String.valueOf(trouble.getMessage()));
@@ -61,6 +78,20 @@ final class Recovery {
         }
         // The lock comes first: what was under way has ended, or does nothing more, before its effect is read.
         retake(host, batch, trouble, Leases.toRetake(host, cluster, connections));
+    }
+
+    private void awaitBoot(Host host, StepBatch batch, TransportException trouble) {
+        Tasks.Work<Host> pause = () -> {
+            connections.pause(Duration.ofSeconds(5));
+            return host;
+        };
+        connections
+                .tasks()
+                .submit(
+                        host,
+                        pause,
+                        (done, none) ->
+                                retake(host, batch, trouble, List.of(host).iterator()));
     }
 
     /**

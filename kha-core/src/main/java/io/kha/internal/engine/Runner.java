@@ -9,7 +9,6 @@ import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
-import io.kha.step.Step;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
@@ -18,6 +17,7 @@ import io.kha.transport.Reply;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -93,7 +93,7 @@ final class Runner {
                     graph.nodes(),
                     new FleetView(plan.cluster(), facts, overlay, inventory, CellBox.PLANNED, clock.get()),
                     overlay);
-            skipAbsent(absent);
+            new AbsentHosts(plan.cluster(), graph, facts, absent).skip(schedule, failure);
         }
         while (true) {
             advanceAll();
@@ -118,29 +118,6 @@ final class Runner {
         return stopped && !schedule.complete()
                 ? new Outcome.Cancelled(counter.changes(), remaining)
                 : new Outcome.Applied(counter.changes(), connections.executions() - before);
-    }
-
-    /** Marks the steps of absent hosts as done, if those hosts may be absent. The same goes for steps on the API if no master answers. */
-    private void skipAbsent(Set<String> absent) {
-        boolean api =
-                plan.cluster().masters().stream().anyMatch(m -> facts.silence(m) == null || !absent.contains(m.name()));
-        for (var node : graph.nodes()) {
-            var host = node.host();
-            var silence = facts.silence(host);
-            if (node.isGate() && !answers(node.step(), api)) {
-                continue; // who waits for it may have nothing to do
-            } else if (host.equals(Fleet.API) ? !api : silence != null && absent.contains(host.name())) {
-                schedule.done(node);
-            } else if (silence != null && !host.equals(Fleet.API)) {
-                failure.of(node, "", silence, facts.remedy(host) + ", then plan again");
-            }
-        }
-    }
-
-    private boolean answers(Step step, boolean api) {
-        return graph.at(step.id()).stream()
-                .map(Graph.Node::host)
-                .anyMatch(h -> h.equals(Fleet.API) ? api : facts.silence(h) == null);
     }
 
     private void advanceAll() {
@@ -168,6 +145,10 @@ final class Runner {
         var batch = new StepBatch();
         for (var node : schedule.from(host)) {
             if (schedule.isDone(node)) {
+                continue;
+            }
+            if (schedule.isSkipped(node) && schedule.hasTurn(node)) {
+                schedule.done(node);
                 continue;
             }
             if (!schedule.ready(node) || gates.unasked(node)) {
@@ -244,7 +225,9 @@ final class Runner {
             return;
         }
         busy.add(node.host());
-        var reads = u.host().equals(Fleet.API) ? survey.allReads(Fleet.API, graph) : List.<Read<?>>of(u.read());
+        var reads = new LinkedHashSet<>(
+                u.host().equals(Fleet.API) ? survey.allReads(Fleet.API, graph) : List.<Read<?>>of());
+        reads.add(u.read());
         survey.submit(u.host(), reads, () -> readDone(node, u.host()));
     }
 
@@ -318,8 +301,8 @@ final class Runner {
     }
 
     private void executed(Host host, StepBatch batch, Instant asked, Reply reply) {
-        if (batch.createsKubeconfig() && survey.isOnlyMasterWithKubeconfig(host)) {
-            facts.forget(Fleet.API); // the first control plane was still being made when the API was read
+        if (batch.changesApi() || batch.createsKubeconfig() && survey.isOnlyMasterWithKubeconfig(host)) {
+            facts.forget(Fleet.API); // read before the change, or while the first control plane was being made
         }
         facts.answered(host, asked, List.copyOf(batch.reads), reply.answers());
         for (int i = 0; i < batch.ops.size(); i++) {

@@ -21,6 +21,7 @@ final class Schedule {
     private final List<Host> hosts;
     private final Map<Host, Integer> order = new HashMap<>();
     private final Set<Graph.Node> done = new HashSet<>();
+    private final Set<Graph.Node> skipped = new HashSet<>();
     private final Map<String, Integer> left = new HashMap<>();
     private final Map<Host, Integer> next = new HashMap<>();
     private final TreeSet<Integer> awake = new TreeSet<>();
@@ -50,6 +51,25 @@ final class Schedule {
         if (!node.isGate() && left.merge(node.step().id(), -1, Integer::sum) == 0) {
             graph.before(node).forEach(id -> graph.at(id).forEach(n -> wake(n.host())));
         }
+    }
+
+    /** Leaves out a node of an absent host. The node still waits for its turn: otherwise the hosts before and after would go at once. */
+    void skip(Graph.Node node) {
+        if (node.isGate()) {
+            done(node);
+        } else {
+            skipped.add(node);
+        }
+    }
+
+    boolean isSkipped(Graph.Node node) {
+        return skipped.contains(node);
+    }
+
+    /** Whether the host before is done with a rolling step. */
+    boolean hasTurn(Graph.Node node) {
+        var gate = graph.gate(node);
+        return gate == null || done.contains(gate);
     }
 
     boolean isDone(Graph.Node node) {
@@ -92,9 +112,7 @@ final class Schedule {
 
     /** Whether every node of other hosts that this one waits for is done. */
     boolean ready(Graph.Node node) {
-        var gate = graph.gate(node);
-        return (gate == null || done.contains(gate))
-                && graph.after(node).stream().allMatch(id -> left.getOrDefault(id, 0) == 0);
+        return hasTurn(node) && graph.after(node).stream().allMatch(id -> left.getOrDefault(id, 0) == 0);
     }
 
     /** The nodes of a host from the first that is not done. */

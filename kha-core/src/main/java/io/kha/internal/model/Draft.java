@@ -7,6 +7,7 @@ import io.kha.Etcd;
 import io.kha.Host;
 import io.kha.Images;
 import io.kha.Kubeadm;
+import io.kha.Maintenance;
 import io.kha.OperatingSystem;
 import io.kha.Pki;
 import io.kha.Programs;
@@ -35,7 +36,9 @@ public record Draft(
         Images images,
         Kubeadm kubeadm,
         Pki pki,
-        OperatingSystem system) {
+        OperatingSystem system,
+        List<Host> leaving,
+        Maintenance maintenance) {
 
     /** A definition with a name and defaults only. */
     public static Draft named(String name) {
@@ -54,7 +57,9 @@ public record Draft(
                 Images.pulled(),
                 Kubeadm.defaults(),
                 Pki.generated(),
-                OperatingSystem.asFound());
+                OperatingSystem.asFound(),
+                List.of(),
+                Maintenance.defaults());
     }
 
     /** Removes blanks around values, and writes the version, addresses, networks and DNS names in canonical form. */
@@ -74,7 +79,9 @@ public record Draft(
                 images,
                 kubeadm,
                 pki,
-                system);
+                system,
+                normalised(leaving),
+                maintenance);
     }
 
     private static List<Host> normalised(List<Host> hosts) {
@@ -129,5 +136,15 @@ public record Draft(
         all.addAll(etcdMembers());
         all.addAll(workers);
         return List.copyOf(all);
+    }
+
+    /** The tenth address of the services' network, which kubeadm gives to the cluster's DNS. */
+    public String clusterDns() {
+        return Ip.network(serviceSubnet)
+                .orElseThrow()
+                .getLower()
+                .withoutPrefixLength()
+                .increment(10)
+                .toCanonicalString();
     }
 }

@@ -7,6 +7,7 @@ import io.kha.Etcd;
 import io.kha.Host;
 import io.kha.Images;
 import io.kha.Kubeadm;
+import io.kha.Maintenance;
 import io.kha.OperatingSystem;
 import io.kha.Pki;
 import io.kha.Programs;
@@ -30,6 +31,8 @@ public final class DraftSettings {
     public Kubeadm kubeadm;
     public Pki pki;
     public OperatingSystem system;
+    public List<Host> leaving;
+    public Maintenance maintenance;
 
     /** Begins with the settings of a definition. */
     public DraftSettings(Draft draft) {
@@ -48,6 +51,8 @@ public final class DraftSettings {
         kubeadm = draft.kubeadm();
         pki = draft.pki();
         system = draft.system();
+        leaving = draft.leaving();
+        maintenance = draft.maintenance();
     }
 
     /** The definition with these settings. */
@@ -67,6 +72,8 @@ public final class DraftSettings {
                 images,
                 kubeadm,
                 pki,
-                system);
+                system,
+                leaving,
+                maintenance);
     }
 }

@@ -14,7 +14,8 @@ final class HostCheck implements Check {
     private enum Role {
         MASTER,
         WORKER,
-        MEMBER
+        MEMBER,
+        LEAVING
     }
 
     private record Named(Role role, String where, Host host) {}
@@ -34,6 +35,7 @@ final class HostCheck implements Check {
         if (!draft.etcd().members().isEmpty()) {
             add(all, Role.MEMBER, "etcd.members", draft.etcdMembers());
         }
+        add(all, Role.LEAVING, "leaving", draft.leaving());
         all.forEach(n -> single(n, findings));
         edges(all, draft, findings);
         families(all, findings);
@@ -119,7 +121,12 @@ final class HostCheck implements Check {
         for (Named named : all) {
             Named sameName = names.putIfAbsent(named.host().name(), named);
             Named sameAddress = addresses.putIfAbsent(named.host().address(), named);
-            if (sameAddress != null && sameAddress.host().equals(named.host())) {
+            if (sameAddress != null && named.role() == Role.LEAVING && sameAddress.role() != Role.LEAVING) {
+                findings.error(
+                        named.where(),
+                        Shown.plain(named.host().address()) + " is also the address of " + sameAddress.where(),
+                        "name the host in one place only; a new host at an old address needs no entry in leaving");
+            } else if (sameAddress != null && sameAddress.host().equals(named.host())) {
                 duplicate(sameAddress, named, findings);
             } else if (sameAddress != null) {
                 findings.error(

@@ -7,7 +7,7 @@ public final class Logins {
     private static final String MASK = "******";
     private static final Pattern IN_ADDRESS = Pattern.compile("(://)[^/\\s\"']+@");
     private static final Pattern SETTING = Pattern.compile(
-            "(?i)(\\b(?:auth_pass[ \\t]|(?:[\\w-]*passw(?:or)?d|authorization|identitytoken|auth)[\"']?[ \\t]*[=:])[ \\t]*)\\S.*");
+            "(?i)(\\b(?:auth_pass[ \\t]|(?:[\\w-]*passw(?:or)?d|authorization|identitytoken|(?<!cert-)auth)[\"']?[ \\t]*[=:])[ \\t]*)\\S.*");
 
     private Logins() {}
 

@@ -150,6 +150,49 @@ public record Release(Version version) {
         return since(20);
     }
 
+    // Keeping a cluster
+
+    /** Whether kha drains and upgrades nodes and renews kubeadm's certificates. Before, kubeadm has no command for further masters. */
+    public boolean isMaintained() {
+        return since(15);
+    }
+
+    /** Whether {@code kubeadm upgrade node} has preflight checks that can be ignored. */
+    public boolean nodeUpgradeHasPreflight() {
+        return since(19);
+    }
+
+    /** The release before, which apiservers may still have during an upgrade. */
+    public Release previous() {
+        return new Release(Version.parse("1." + (version.minor() - 1) + ".0"));
+    }
+
+    /** The API version of evictions. */
+    public String evictions() {
+        return since(22) ? "policy/v1" : "policy/v1beta1";
+    }
+
+    /** Flags with which a kubelet of this release no longer starts. */
+    public List<String> removedKubeletFlags() {
+        var removed = new TreeMap<>(Map.of(
+                24,
+                        List.of(
+                                "network-plugin",
+                                "network-plugin-mtu",
+                                "cni-bin-dir",
+                                "cni-conf-dir",
+                                "cni-cache-dir",
+                                "docker-endpoint",
+                                "image-pull-progress-deadline",
+                                "dynamic-config-dir"),
+                26, List.of("logtostderr", "alsologtostderr", "log-dir", "log-file", "stderrthreshold"),
+                27, List.of("container-runtime"),
+                35, List.of("pod-infra-container-image")));
+        return removed.headMap(version.minor(), true).values().stream()
+                .flatMap(List::stream)
+                .toList();
+    }
+
     // The control plane
 
     /**

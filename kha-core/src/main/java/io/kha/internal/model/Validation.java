@@ -32,6 +32,7 @@ public final class Validation {
                 new NetworkCheck(),
                 new ProgramCheck(),
                 new SystemCheck(),
+                new MaintenanceCheck(),
                 new ImageCheck(),
                 new KubeadmCheck(),
                 new PkiCheck(now),

@@ -97,12 +97,20 @@ final class BridgeNetwork implements Step {
     }
 
     private static Map<Host, String> shares(Fleet fleet) {
-        var assigned = PodSubnets.assign(fleet.cluster(), known(fleet));
+        var known = known(fleet);
+        var nodes = new ArrayList<>(StandardRecipe.nodes(fleet.cluster()));
+        for (var host : fleet.cluster().leaving()) { // its pods serve until it is drained
+            if (Leaving.runsPods(host, fleet)) {
+                SUBNET.matcher(fleet.seen(host).text(BridgeCni.PATH))
+                        .results()
+                        .forEach(found -> known.put(host, found.group(1)));
+                nodes.add(host);
+            }
+        }
+        var assigned = PodSubnets.assign(fleet.cluster(), known);
         Map<Host, String> shares =
                 new LinkedHashMap<>(); // in the definition's order, whichever nodes had a subnet before
-        StandardRecipe.nodes(fleet.cluster()).stream()
-                .filter(assigned::containsKey)
-                .forEach(node -> shares.put(node, assigned.get(node)));
+        nodes.stream().filter(assigned::containsKey).forEach(node -> shares.put(node, assigned.get(node)));
         return shares;
     }
 
@@ -134,7 +142,9 @@ final class BridgeNetwork implements Step {
             ops.add(new Op.Unit(PodRoutes.UNIT, Op.Unit.Action.START));
         }
         // Also needed after a start: on a host that boots, the unit can be active before its routes exist.
-        if (!unit.isActive() || !missing(seen, shares, fleet.cluster()).isEmpty()) {
+        if (!unit.isActive()
+                || outdated(seen, shares, fleet.cluster(), !ops.isEmpty())
+                || !missing(seen, shares, fleet.cluster()).isEmpty()) {
             ops.add(new Op.Exec(
                     List.of(PodRoutes.SCRIPT),
                     null,
@@ -143,6 +153,13 @@ final class BridgeNetwork implements Step {
                     Map.of(routes(fleet.cluster()), Op.Unsettled.UNSETTLED)));
         }
         return Decision.of("the bridge or its routes are missing or differ", ops);
+    }
+
+    /** Whether the kernel may have routes to hosts that have left. */
+    private static boolean outdated(Seen seen, Map<Host, String> shares, Cluster cluster, boolean rewritten) {
+        return cluster.leaving().stream()
+                .anyMatch(host -> !shares.containsKey(host)
+                        && (rewritten || seen.get(routes(cluster)).out().contains(" via " + host.address() + " ")));
     }
 
     /** The nodes to whose subnets the kernel has no route. The unit's state does not show this, because the unit runs only once. */

@@ -137,7 +137,9 @@ final class CertificatesCheck implements Check {
             return "replace this CA before that day, with Kubernetes' guide to the manual rotation of CA certificates;"
                     + " every certificate that the CA signed ends with it, and kha does not replace a CA";
         }
-        if (path.startsWith(PkiFiles.ETCD_FOLDER + "/") || path.equals(ETCD_CLIENT)) {
+        if (path.startsWith(PkiFiles.ETCD_FOLDER + "/")
+                || path.equals(ETCD_CLIENT)
+                || MASTER.contains(path) && Release.of(cluster).isMaintained()) {
             return "apply a plan; kha renews the certificate when less than "
                     + cluster.pki().renewBefore().toDays() + " days are left";
         }

@@ -54,8 +54,7 @@ final class EtcdAlarms {
                 .findFirst();
         return gone == null || other.isEmpty()
                 ? "see \"Data corruption\" at etcd.io/docs"
-                : "stop this member, remove " + gone.data() + ", "
-                        + new EtcdInstructions(other.get()).replacement(gone.host());
+                : new EtcdInstructions(gone).replacement();
     }
 
     private String names(Iterable<String> ids) {

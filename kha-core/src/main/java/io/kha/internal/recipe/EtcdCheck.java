@@ -58,7 +58,7 @@ final class EtcdCheck implements Check {
                         id(),
                         host.name(),
                         "etcd has members that are not in the definition but count for the quorum: " + unknown.values(),
-                        "add them to the definition, or " + new EtcdInstructions(member).removal(unknown)));
+                        EtcdInstructions.STRANGERS));
             }
             var health = seen.get(member.healthRead());
             var status = EtcdStatus.of(seen.get(member.statusRead()));

@@ -9,12 +9,11 @@ import io.kha.step.Step;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * Starts every member that does not run. All members of a new etcd start at once, without waiting for each other. A member with data
- * rejoins. A member without data is not started if etcd already exists, because it would be an empty member under a known name. The
- * exception is a host whose files say that an operator added it as a new member.
+ * rejoins. A member without data is not started if etcd already exists, because it would be an empty member under a known name. New
+ * members of an existing etcd are left to {@link EtcdJoined}.
  */
 final class EtcdFormed implements Step {
     /** The marker file on every member, written once etcd has had a quorum. */
@@ -47,6 +46,10 @@ final class EtcdFormed implements Step {
         if (refusal.isPresent()) {
             return refusal.get();
         }
+        if (EtcdJoined.isNew(seen, fleet)
+                || EtcdJoined.isBegun(seen, fleet) && !seen.file(member.data()).exists()) {
+            return Decision.satisfied();
+        }
         var gone = seen.file(MARK).exists() && !seen.file(member.data()).exists();
         var data = seen.file(member.data()).exists();
         var otherSettings =
@@ -69,7 +72,7 @@ final class EtcdFormed implements Step {
                             + "): "
                             + (member.runs(seen)
                                     ? "the data was removed while the member runs, and the member would not start again"
-                                    : "the data was lost, or this is a new member"),
+                                    : "the data was lost"),
                     remedy(member, formed, fleet));
         }
         if (answering.size() < members.size() && formed.isEmpty()) {
@@ -103,31 +106,10 @@ final class EtcdFormed implements Step {
                         + member.stopping() + "; rm -rf " + member.data() + "` on every member, then plan again");
     }
 
-    /**
-     * The instructions to get a member without data back. An operator must add members one at a time: several added members that do not run
-     * yet would cost etcd its quorum.
-     */
+    /** A host that has lost only its data may have lost a mount, so an operator decides. */
     private static String remedy(EtcdMember member, List<Host> formed, Fleet fleet) {
-        var empty = fleet.answering(fleet.cluster().etcdMembers()).stream()
-                .filter(m -> !fleet.seen(m).file(member.data()).exists())
-                .toList();
-        var others = formed.stream().filter(m -> !empty.contains(m)).toList();
-        if (others.isEmpty()) {
-            return "restore the data, or a snapshot";
-        }
-        if (empty.size() > 1) {
-            return "restore the data; or, if hosts were reinstalled, add them one by one: switch off"
-                    + " all but one of " + empty
-                    + ", plan with those as absent hosts, and follow the instructions of that plan. If these are new members,"
-                    + " define only the members that etcd has, .etcd(Etcd.external(" + quoted(others)
-                    + ")): kha does not add members, and a master need not be one";
-        }
-        return "restore the data; or replace or add the member by hand, because kha does neither: "
-                + new EtcdInstructions(new EtcdMember(fleet.cluster(), others.get(0), fleet.inventory()))
-                        .replacement(member.host());
-    }
-
-    private static String quoted(List<Host> hosts) {
-        return hosts.stream().map(h -> "\"" + h.address() + "\"").collect(Collectors.joining(", "));
+        return formed.stream().noneMatch(m -> fleet.seen(m).file(member.data()).exists())
+                ? "restore the data, or a snapshot"
+                : "restore the data; or " + new EtcdInstructions(member).replacement();
     }
 }

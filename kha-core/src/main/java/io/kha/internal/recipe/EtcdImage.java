@@ -29,7 +29,7 @@ final class EtcdImage {
      * The minimum patch release before an upgrade to the next minor version. With older ones, removed members could come back, or the
      * new version did not start (etcd.io, "Upgrade etcd from v3.5 to v3.6", which first asked for 3.5.26, and "from v3.6 to v3.7").
      */
-    private static final Map<String, Integer> MINIMUM_PATCHES = Map.of("3.5", 32, "3.6", 11);
+    static final Map<String, Integer> MINIMUM_PATCHES = Map.of("3.5", 32, "3.6", 11);
 
     /** The same limits for messages. */
     static final String PATCH_RULES = "3.6 follows 3.5.32 or later, 3.7 follows 3.6.11 or later";

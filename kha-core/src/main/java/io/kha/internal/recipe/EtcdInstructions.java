@@ -1,29 +1,22 @@
 package io.kha.internal.recipe;
 
-import io.kha.Host;
 import io.kha.internal.render.EtcdUnit;
-import java.util.Map;
 
-/** Instructions for operators: the etcdctl commands for repairs that kha does not do. */
+/** Instructions for operators: the commands for repairs that kha does not do. */
 record EtcdInstructions(EtcdMember member) {
+
+    /** What to do about members that the definition does not have. */
+    static final String STRANGERS =
+            "add them to the definition; or name them in .leaving(..), and apply that before other changes of etcd";
 
     private String etcdctl(String... arguments) {
         return String.join(" ", member.local(arguments));
     }
 
-    /** Replaces a member whose data is lost, with the help of this healthy member. */
-    String replacement(Host gone) {
-        return "on " + member.host() + " remove the old member if `" + etcdctl()
-                + " member list` shows it (`member remove <ID>`), and add it again: `member add "
-                + gone + " --peer-urls=" + EtcdMembership.peer(gone, member.cluster()) + "`; then on " + gone
-                + " remove " + EtcdFormed.MARK + ", write the lines ETCD_.. that `member add` printed to "
-                + EtcdUnit.ENVIRONMENT + ", and plan again";
-    }
-
-    /** Removes members from etcd. */
-    String removal(Map<String, String> strangers) {
-        return "remove them: on " + member.host() + " run `" + etcdctl("member", "remove") + "` with the ID "
-                + String.join(", then ", strangers.keySet());
+    /** Has kha replace this member by an empty one, which gets its data from the others. */
+    String replacement() {
+        return "on " + member.host() + " run `" + member.stopping() + "; rm -rf " + member.data() + " "
+                + EtcdUnit.ENVIRONMENT + " " + EtcdFormed.MARK + "`, and apply a plan: the member joins anew";
     }
 
     /** Frees space in a database that has reached its quota. */

@@ -2,10 +2,8 @@ package io.kha.internal.recipe;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.internal.model.Ip;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.EtcdUnit;
-import io.kha.internal.render.PkiFiles;
 import io.kha.step.Decision;
 import io.kha.step.Inventory;
 import io.kha.step.Scope;
@@ -92,31 +90,16 @@ record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
         return reads;
     }
 
-    /** Refuses when etcd already runs as a container but should be a unit, or the reverse. Both would use the same ports and data. */
+    /** Refuses when etcd runs as a unit but should be a container. Both would use the same ports and data. */
     Optional<Decision> modeChange(Seen seen) {
-        if (cluster.runtime().engine() != Engine.DOCKER) {
-            return Optional.empty();
-        }
-        var runs = container()
-                ? seen.unit(EtcdUnit.NAME).isActive()
-                : seen.get(EtcdContainer.READ).running();
-        if (!runs) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                container()
-                        ? ModeChange.refused(
-                                host.name(),
-                                "etcd",
-                                "the unit " + EtcdUnit.NAME,
-                                "a container",
-                                ".etcd(Etcd.external(e -> e.unit()))")
-                        : ModeChange.refused(
-                                host.name(),
-                                "etcd",
-                                "the container " + EtcdContainer.NAME,
-                                "a unit",
-                                ".etcd(Etcd.external(e -> e.container()))"));
+        return container() && seen.unit(EtcdUnit.NAME).isActive()
+                ? Optional.of(ModeChange.refused(
+                        host.name(),
+                        "etcd",
+                        "the unit " + EtcdUnit.NAME,
+                        "a container",
+                        ".etcd(Etcd.external(e -> e.unit()))"))
+                : Optional.empty();
     }
 
     /** Refuses an image whose etcd cannot use the existing data. For units {@link EtcdProgram} does this. */
@@ -193,6 +176,11 @@ record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
     /** Starts the member with the wanted configuration, without waiting for a quorum. */
     List<Op> start(Seen seen) {
         return begin(seen, Op.Unit.Action.RESTART_NO_WAIT);
+    }
+
+    /** Starts a learner, whose environment file is written already. */
+    List<Op> start(Seen seen, EtcdArguments entering) {
+        return begin(seen, entering, Op.Unit.Action.RESTART_NO_WAIT, false);
     }
 
     /**
@@ -284,7 +272,7 @@ record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
                         host.name(),
                         "etcd has members that are not in the definition: " + strangers.values()
                                 + "; they count for the quorum, which this change could break",
-                        "add them to the definition, or " + new EtcdInstructions(this).removal(strangers)));
+                        EtcdInstructions.STRANGERS));
     }
 
     /** Refuses to restart a member with another address or port, because etcd keeps the URLs that the member was added with. */
@@ -307,19 +295,25 @@ record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
     }
 
     private List<Op> begin(Seen seen, Op.Unit.Action how) {
+        var enters =
+                how == Op.Unit.Action.RESTART_NO_WAIT && !seen.file(data()).exists() && startedWithOtherMembers(seen);
+        // the file says how the member entered the cluster, and must not change
+        return begin(
+                seen,
+                arguments(seen),
+                how,
+                enters || !seen.get(Read.text(EtcdUnit.ENVIRONMENT)).isFile());
+    }
+
+    private List<Op> begin(Seen seen, EtcdArguments arguments, Op.Unit.Action how, boolean withEnvironment) {
         var ops = new ArrayList<Op>();
         ops.add(new Op.MakeDirectory(cluster.etcd().dataDir(), "0700", NeededOps.ROOT));
         if (container()) {
-            var arguments = arguments(seen);
             ops.add(new Op.RunContainer(asContainer().spec(seen, arguments, digest(seen, arguments))));
             return ops;
         }
         ops.addAll(NeededOps.text(seen, EtcdUnit.PATH, unitText(seen)));
-        var enters =
-                how == Op.Unit.Action.RESTART_NO_WAIT && !seen.file(data()).exists() && startedWithOtherMembers(seen);
-        if (enters
-                || !seen.get(Read.text(EtcdUnit.ENVIRONMENT))
-                        .isFile()) { // the file says how the member entered the cluster, and must not change
+        if (withEnvironment) {
             ops.add(new Op.WriteFile(EtcdUnit.ENVIRONMENT, "0644", NeededOps.ROOT, Content.of(environment())));
         }
         ops.add(new Op.Unit(EtcdUnit.NAME, Op.Unit.Action.RELOAD));
@@ -334,7 +328,7 @@ record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
     }
 
     private String url(String address) {
-        return "https://" + Ip.bracketed(address) + ":" + cluster.etcd().clientPort();
+        return Etcdctl.url(address, cluster);
     }
 
     /** Reads the member's status. */
@@ -344,19 +338,7 @@ record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
     }
 
     private List<String> etcdctl(String endpoints, String... arguments) {
-        var argv = new ArrayList<String>();
-        if (container()) {
-            argv.addAll(List.of("docker", "exec", "-e", "ETCDCTL_API=3", EtcdContainer.NAME, "etcdctl"));
-        } else {
-            argv.addAll(List.of("env", "ETCDCTL_API=3", program("etcdctl")));
-        }
-        argv.addAll(List.of(
-                "--endpoints=" + endpoints,
-                "--cacert=" + CaFiles.ETCD.certificate(),
-                "--cert=" + PkiFiles.ETCD_SERVER + PkiFiles.CERTIFICATE,
-                "--key=" + PkiFiles.ETCD_SERVER + PkiFiles.KEY));
-        argv.addAll(List.of(arguments));
-        return argv;
+        return Etcdctl.of(cluster, inventory).command(endpoints, arguments);
     }
 
     /** An etcdctl command for the member on the same host. */

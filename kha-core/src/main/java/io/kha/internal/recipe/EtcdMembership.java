@@ -8,6 +8,7 @@ import io.kha.Host;
 import io.kha.internal.model.Ip;
 import io.kha.transport.CommandAnswer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -28,13 +29,15 @@ import java.util.stream.StreamSupport;
  * @param otherUrls members of the definition that etcd expects at other URLs: the name, to these URLs
  * @param members all members: the ID as in {@link EtcdStatus}, to the host's name, or to etcd's name for a stranger
  * @param learners the IDs of members without a vote
+ * @param peers the peer URLs of all members, to the ID for etcdctl
  */
 record EtcdMembership(
         boolean known,
         Map<String, String> strangers,
         Map<String, String> otherUrls,
         Map<String, String> members,
-        Set<String> learners) {
+        Set<String> learners,
+        Map<String, String> peers) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     EtcdMembership {
@@ -42,6 +45,7 @@ record EtcdMembership(
         otherUrls = Collections.unmodifiableMap(new TreeMap<>(otherUrls));
         members = Collections.unmodifiableMap(new LinkedHashMap<>(members));
         learners = Set.copyOf(learners);
+        peers = Map.copyOf(peers);
     }
 
     /** Reads the output of {@code etcdctl member list -w json}. */
@@ -67,15 +71,29 @@ record EtcdMembership(
             }
         });
         var all = new LinkedHashMap<String, String>();
+        var peers = new HashMap<String, String>();
         var learners = new TreeSet<String>();
         for (var member : members) {
+            urls(member).forEach(url -> peers.put(url, id(member)));
             all.put(member.path("ID").asText(), called(member, cluster));
             if (member.path("isLearner").asBoolean()) {
                 learners.add(member.path("ID").asText());
             }
         }
         ours.forEach((host, member) -> all.put(member.path("ID").asText(), host.name()));
-        return new EtcdMembership(!members.isEmpty(), strangers, otherUrls, all, learners);
+        return new EtcdMembership(!members.isEmpty(), strangers, otherUrls, all, learners, peers);
+    }
+
+    /** Whether etcd has a member at a host's address, or may have one because the list is unknown. */
+    boolean mayHave(Host host, Cluster cluster) {
+        return !known || peers.containsKey(peer(host, cluster));
+    }
+
+    /** The strangers that are not leaving. */
+    Collection<String> forgotten(Cluster cluster) {
+        var left = new TreeMap<>(strangers);
+        cluster.leaving().forEach(host -> left.remove(peers.getOrDefault(peer(host, cluster), "")));
+        return left.values();
     }
 
     /** The peer URL of a member according to the definition. */

@@ -9,16 +9,18 @@ import io.kha.step.Seen;
 import io.kha.step.Step;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.semver4j.Semver;
 
 /**
- * Installs etcd and etcdctl for members that run as units, from the controller if it has them, else from the distribution. Installs no
- * new etcd next to data of another one: the versions are unknown, and only the same or the next minor version can use the data.
+ * Installs etcd and etcdctl for members that run as units, from the controller if it has them, else from the distribution. A new etcd
+ * is compared with the old one before it takes its place: only the same or the next minor version can use the data.
  */
 final class EtcdProgram implements Step {
     private static final List<String> PROGRAMS = List.of("etcd", "etcdctl");
@@ -85,10 +87,13 @@ final class EtcdProgram implements Step {
         return reads;
     }
 
-    /** The version that is installed, or that apt would install; empty if kha sends etcd or the version is unknown. */
+    /** The version that is installed, or that apt would install; empty if unknown. A sent etcd is asked only before an upgrade. */
     private static String version(Seen seen, Fleet fleet) {
         if (sent(fleet.inventory(), "etcd")) {
-            return "";
+            var member = new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory());
+            return member.configured(seen) && ControlPlaneUpgraded.isDue(fleet)
+                    ? EtcdStatus.of(seen.get(member.statusRead())).version()
+                    : "";
         }
         var installed = seen.get(new Read.Package(Distribution.of(seen).named(packaged("etcd"))));
         if (installed.installed() || OldestEtcd.of(fleet.cluster().kubernetes()).isEmpty()) {
@@ -106,24 +111,26 @@ final class EtcdProgram implements Step {
                 : !seen.file(path("etcd", true)).sha256().equals(ours.sha256());
     }
 
-    /** Refuses to install an etcd for data that another etcd has made. */
-    private static Optional<Decision> otherEtcdRefusal(Seen seen, Fleet fleet) {
+    /** Whether another etcd is about to get the data of a member that is a unit. */
+    private static boolean replacesEtcd(Seen seen, Fleet fleet) {
         var member = new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory());
-        if (!seen.file(member.data()).exists() || member.hasWantedUnit(seen)) {
-            return Optional.empty();
-        }
-        var byHand = sent(fleet.inventory(), "etcd")
-                ? "install it as " + path("etcd", true)
-                : "apt-get install " + packaged("etcd");
-        return Optional.of(Decision.refused(
-                seen.host().name(),
-                "the host has etcd data (" + member.data() + "), and kha would install another etcd for it; only the"
-                        + " same or the next minor version can use the data, and kha does not know the versions",
-                "keep the current etcd; or, if `etcd --version` of both shows that the new one can use the data" + " ("
-                        + EtcdImage.PATCH_RULES + "), "
-                        + byHand
-                        + " on every member by hand and plan again, and kha restarts the members one after"
-                        + " the other"));
+        return installsEtcd(seen, fleet)
+                && seen.file(member.data()).exists()
+                && !member.hasWantedUnit(seen)
+                && !EtcdContainerLeft.isDue(seen, fleet.cluster(), fleet.inventory());
+    }
+
+    /** Fails unless the etcd at a path can use the member's data, and is new enough for the cluster. */
+    static Op check(String program, Cluster cluster) {
+        return HostScript.of(
+                        "check-etcd",
+                        program,
+                        OldestEtcd.of(cluster.kubernetes()).orElse("3.0.0"))
+                .with(EtcdImage.MINIMUM_PATCHES.entrySet().stream()
+                        .map(least -> least.getKey() + "." + least.getValue())
+                        .sorted()
+                        .toList())
+                .attached(Duration.ofMinutes(1), Map.of());
     }
 
     @Override
@@ -161,11 +168,22 @@ final class EtcdProgram implements Step {
                     "send a newer etcd: .etcd(Etcd.external(e -> e.programs(folder))), or, with Docker, run etcd from an"
                             + " image: .etcd(Etcd.external(e -> e.container()))");
         }
-        if (installsEtcd(seen, fleet)) {
-            var another = otherEtcdRefusal(seen, fleet);
-            if (another.isPresent()) {
-                return another.get();
+        if (replacesEtcd(seen, fleet)) {
+            var ours = fleet.inventory().programs().get("etcd");
+            if (ours == null) {
+                return Decision.refused(
+                        seen.host().name(),
+                        "the host has etcd data, and kha would install the distribution's etcd for it; only the same or the next minor version can use the data",
+                        "send the etcd that the members have, or a newer one (" + EtcdImage.PATCH_RULES
+                                + "): .etcd(Etcd.external(e -> e.programs(folder)))");
             }
+            var aside = path("etcd", true) + ".new";
+            ops.addAll(
+                    0,
+                    List.of(
+                            new Op.WriteFile(aside, "0755", NeededOps.ROOT, ours),
+                            check(aside, fleet.cluster()),
+                            new Op.Remove(aside)));
         }
         var reason = ops.isEmpty() && packages.isEmpty()
                 ? "the package's own etcd unit would start too"

@@ -59,7 +59,9 @@ final class EtcdRenewed implements Step {
         }
         var refusal = CaFiles.ETCD
                 .silentOwner(fleet)
-                .or(() -> member.strangers(seen))
+                .or(() -> member.membership(seen).forgotten(fleet.cluster()).isEmpty()
+                        ? Optional.empty()
+                        : member.strangers(seen))
                 .or(() ->
                         absent.isEmpty() ? Optional.empty() : Optional.of(absentRefusal(seen.host(), reason, absent)));
         if (refusal.isPresent()) {

@@ -8,6 +8,7 @@ import io.kha.internal.render.KubeadmDocuments;
 import io.kha.step.Check;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
+import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,7 +17,7 @@ import java.util.regex.Pattern;
 
 /** Checks that every apiserver knows all etcd members. kubeadm writes the list when it makes the master, so later members are missing. */
 final class EtcdServersCheck implements Check {
-    private static final Read.File MANIFEST = Read.text("/etc/kubernetes/manifests/kube-apiserver.yaml");
+    static final Read.File MANIFEST = Apiservers.manifest("kube-apiserver");
     private static final Pattern SERVERS = Pattern.compile("(?m)^\\s*- --etcd-servers=(\\S+)\\s*$");
 
     @Override
@@ -38,12 +39,12 @@ final class EtcdServersCheck implements Check {
     public List<Finding> findings(Fleet fleet) {
         var findings = new ArrayList<Finding>();
         for (var master : fleet.answering(fleet.cluster().masters())) {
-            var servers = SERVERS.matcher(fleet.seen(master).text(MANIFEST.path()));
-            if (!servers.find()) {
+            var servers = servers(fleet.seen(master));
+            if (servers.isEmpty()) {
                 continue; // no control plane, which other checks report
             }
             var missing = new ArrayList<>(KubeadmDocuments.etcdEndpoints(fleet.cluster()));
-            missing.removeAll(List.of(servers.group(1).split(",")));
+            missing.removeAll(servers);
             if (!missing.isEmpty()) {
                 findings.add(new Finding(
                         Severity.ERROR,
@@ -51,11 +52,15 @@ final class EtcdServersCheck implements Check {
                         master.name(),
                         "the apiserver does not know the etcd members at " + String.join(", ", missing)
                                 + ", so it fails if the other members fail",
-                        "add them to --etcd-servers in " + MANIFEST.path()
-                                + " on the host, one master after the other, and to etcd.external.endpoints in the ConfigMap kubeadm-config of"
-                                + " kube-system, which new masters use"));
+                        "apply a plan, which tells one apiserver after the other"));
             }
         }
         return findings;
+    }
+
+    /** The members that a master's apiserver uses; none if the master has no apiserver. */
+    static List<String> servers(Seen seen) {
+        var servers = SERVERS.matcher(seen.text(MANIFEST.path()));
+        return servers.find() ? List.of(servers.group(1).split(",")) : List.of();
     }
 }

@@ -26,11 +26,11 @@ import java.util.stream.Stream;
  * and ufw are switched off instead.
  */
 final class Firewall implements Step {
-    private static final String FIREWALLD = "firewalld.service";
+    static final String FIREWALLD = "firewalld.service";
     private static final List<String> ALL = List.of(FIREWALLD, "ufw.service");
 
     /** The permanent configuration. What runs is the same: kha changes both, and a reload makes them equal. */
-    private static final Read.Command ZONES = Read.command(
+    static final Read.Command ZONES = Read.command(
             "grep", "-rhs", "--include=*.xml", "=", "/etc/firewalld/zones"); // beside them are earlier ones
 
     private static final Pattern PORT = Pattern.compile("<port [^>]*\\bport=\"(\\d{1,5})(?:-(\\d{1,5}))?\"[^>]*>");
@@ -48,12 +48,16 @@ final class Firewall implements Step {
     @Override
     public List<Read<?>> reads(Scope scope) {
         return scope.cluster().system().isFirewallOff()
-                ? Stream.<Read<?>>concat(ALL.stream().map(Read.Unit::new), Stream.of(KubeadmRun.KUBELET)).toList()
+                ? Stream.<Read<?>>concat(ALL.stream().map(Read.Unit::new), Stream.of(KubeadmRun.KUBELET))
+                        .toList()
                 : List.of(new Read.Unit(FIREWALLD), ZONES);
     }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
+        if (fleet.cluster().leaving().contains(seen.host()) && !Leaving.isOurs(seen.host(), fleet)) {
+            return Decision.satisfied();
+        }
         if (fleet.cluster().system().isFirewallOff()) {
             return off(seen);
         }
@@ -63,9 +67,7 @@ final class Firewall implements Step {
         var zones = seen.get(ZONES).out();
         var ops = new ArrayList<Op>();
         ops.addAll(added(
-                sources(fleet.cluster()).stream()
-                        .filter(source -> !zones.contains("source address=\"" + source + "\""))
-                        .map("--add-source="::concat),
+                sources(fleet).stream().filter(source -> !trusts(seen, source)).map("--add-source="::concat),
                 "--zone=trusted"));
         ops.addAll(added(ports(seen.host(), fleet.cluster()).stream()
                 .filter(port -> !isOpen(port, zones))
@@ -85,8 +87,16 @@ final class Firewall implements Step {
         }
     }
 
-    private static Set<String> sources(Cluster cluster) {
+    static boolean trusts(Seen seen, String source) {
+        return seen.get(ZONES).out().contains("source address=\"" + source + "\"");
+    }
+
+    private static Set<String> sources(Fleet fleet) {
+        var cluster = fleet.cluster();
         var sources = new TreeSet<String>();
+        cluster.leaving().stream()
+                .filter(host -> Leaving.isOurs(host, fleet))
+                .forEach(host -> sources.add(host.address()));
         cluster.hosts().forEach(host -> sources.add(host.address()));
         sources.add(cluster.network().podSubnet());
         return sources;
@@ -137,7 +147,9 @@ final class Firewall implements Step {
                                 .map(op -> ((Op.Unit) op).name())
                                 .distinct()
                                 .collect(Collectors.joining(", "))
- + (seen.get(KubeadmRun.KUBELET).exists() ? "; stopping empties iptables, so the node's services may not answer for half a minute" : ""),
+                        + (seen.get(KubeadmRun.KUBELET).exists()
+                                ? "; stopping empties iptables, so the node's services may not answer for half a minute"
+                                : ""),
                 ops);
     }
 }

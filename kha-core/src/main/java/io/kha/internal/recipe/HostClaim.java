@@ -48,9 +48,7 @@ final class HostClaim implements Step {
                     "the host belongs to the cluster \"" + seen.text(MARK).strip() + "\"",
                     "if this is that cluster, write its name in the definition: "
                             + seen.text(MARK).strip()
-                            + "; otherwise use another host; or, to destroy everything on this one, etcd's data too, run `kubeadm reset` and remove "
-                            + MARK + " with everything else in that folder"
-                            + (member ? ", and etcd's data in " + data : ""));
+                            + "; otherwise use another host, or take this one out with that cluster's definition: by .leaving(..), resetHosts or resetCluster");
         }
         if (!mark.isFile()
                 && (seen.file(KubeadmRun.KUBELET.path()).exists()

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import io.kha.Cluster;
 import io.kha.internal.render.HostsFile;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -11,16 +12,21 @@ import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Writes the names of all hosts into kha's block of /etc/hosts. */
 final class HostNames implements Step {
-    private static final String PATH = "/etc/hosts";
+    static final String PATH = "/etc/hosts";
 
     /**
      * The template from which cloud-init writes {@link #PATH} at each boot if {@code manage_etc_hosts} is true, which a comment in the file
      * says.
      */
-    private static final String TEMPLATE = "/etc/cloud/templates/hosts.debian.tmpl";
+    static final String TEMPLATE = "/etc/cloud/templates/hosts.debian.tmpl";
+
+    /** On masters: the addresses of hosts that a definition had and dropped. Other unknown nodes joined by a command. */
+    private static final String DROPPED = "/var/lib/kha/dropped";
 
     private static final String MANAGED = "manage_etc_hosts";
 
@@ -36,7 +42,9 @@ final class HostNames implements Step {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return List.of(Read.text(PATH), Read.text(TEMPLATE));
+        return scope.cluster().masters().contains(scope.host())
+                ? List.of(Read.text(PATH), Read.text(TEMPLATE), Read.text(DROPPED))
+                : List.of(Read.text(PATH), Read.text(TEMPLATE));
     }
 
     @Override
@@ -52,6 +60,11 @@ final class HostNames implements Step {
         var wanted = HostsFile.merge(now, fleet.cluster().hosts());
         var ops = new ArrayList<Op>();
         if (!now.equals(wanted)) {
+            var dropped =
+                    fleet.cluster().masters().contains(seen.host()) ? dropped(seen, fleet.cluster()) : Set.<String>of();
+            if (!dropped.isEmpty()) {
+                ops.addAll(NeededOps.text(seen, DROPPED, String.join("\n", dropped) + "\n"));
+            }
             ops.add(new Op.WriteFile(PATH, "0644", NeededOps.ROOT, Content.of(wanted)));
         }
         var managed = now.contains(MANAGED);
@@ -68,5 +81,13 @@ final class HostNames implements Step {
                                 + ")"
                         : "entries are missing or differ",
                 ops);
+    }
+
+    /** The addresses that a master knows from earlier definitions only. */
+    static Set<String> dropped(Seen master, Cluster cluster) {
+        var dropped = new TreeSet<>(HostsFile.addresses(master.text(PATH)));
+        master.text(DROPPED).lines().forEach(dropped::add);
+        Leaving.withOthers(cluster).forEach(host -> dropped.remove(host.address()));
+        return dropped;
     }
 }

@@ -32,10 +32,6 @@ final class KeepalivedRuns implements Step {
             Duration.ofMinutes(1),
             Duration.ofSeconds(1));
 
-    /** The command that stops keepalived on a host that is no longer a master. */
-    static final String STOP = "`systemctl disable --now kha-keepalived` on that host (`keepalived` if kha wrote its "
-            + Keepalived.PACKAGES_CONFIG + ")";
-
     @Override
     public String id() {
         return "endpoint/keepalived";
@@ -119,8 +115,7 @@ final class KeepalivedRuns implements Step {
                         seen.host().name(),
                         "keepalived on " + master + " still lists " + String.join(", ", retired)
                                 + ", which is no longer a master; the VIP could end up on two hosts",
-                        "run " + STOP + " if it still runs, then remove its line from " + config(fleet.seen(master))
-                                + " on every master, and plan again"));
+                        "name that host in .leaving(..), and plan again"));
             }
         }
         return Optional.empty();

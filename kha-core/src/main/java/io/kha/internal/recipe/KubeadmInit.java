@@ -42,6 +42,7 @@ final class KubeadmInit implements Step {
         reads.add(KubeadmRun.ADMIN);
         if (Release.of(scope.cluster()).leavesSuperAdmin(scope.cluster().programs())) {
             reads.add(KubeadmRun.SUPER_ADMIN);
+            reads.add(ControlPlaneUpgraded.UNFINISHED.read()); // an upgrade needs the file, and removes it itself
         }
         return reads;
     }
@@ -63,7 +64,11 @@ final class KubeadmInit implements Step {
     private static Decision decide(Seen seen, Fleet fleet, Supplier<Content> configuration) {
         var left = Release.of(fleet.cluster()).leavesSuperAdmin(fleet.cluster().programs());
         var remove = new Op.Remove(KubeadmRun.SUPER_ADMIN.path());
-        var cleaning = left && seen.get(KubeadmRun.SUPER_ADMIN).exists() ? List.<Op>of(remove) : List.<Op>of();
+        var cleaning = left
+                        && seen.get(KubeadmRun.SUPER_ADMIN).exists()
+                        && !seen.get(ControlPlaneUpgraded.UNFINISHED.read()).exists()
+                ? List.<Op>of(remove)
+                : List.<Op>of();
         if (ControlPlane.existing(fleet).isPresent()) {
             var other = ControlPlane.INIT.marked(seen) ? otherSettings(seen, fleet) : Optional.<Decision>empty();
             if (other.isPresent()) {

@@ -67,23 +67,6 @@ record KubeadmRun(String verb, String mark) {
     }
 
     /**
-     * Refuses to install another version on a running node. {@code nodes/ready} says the same of a kubelet, in the same words, so that a
-     * plan shows it once.
-     *
-     * @param has the version of Kubernetes that the node has
-     * @param what the difference, for programs of the same version
-     */
-    static Decision noUpgrade(Seen seen, Cluster cluster, String has, String what) {
-        var wanted = cluster.kubernetes().toString();
-        return Decision.refused(
-                seen.host().name(),
-                has.isEmpty() || has.equals(wanted)
-                        ? "the host is already a node, and " + what
-                        : "the node has Kubernetes " + has + ", not " + wanted,
-                "define the version that the nodes have, or upgrade them by hand (kubeadm upgrade); kha does not upgrade nodes yet");
-    }
-
-    /**
      * Refuses changed settings of a running cluster. Empty if the settings are the same as in kubeadm's document on the host, or if
      * there is no document.
      */

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Sends kubeadm, kubelet, kubectl, the CNI plugins and the kubelet's unit from the controller if they are missing or differ. */
 final class KubernetesFiles implements Step {
@@ -96,22 +97,15 @@ final class KubernetesFiles implements Step {
                         "give a folder or archive that has this program");
             }
         }
-        for (var name : NEEDED) {
-            var there = seen.file("/usr/bin/" + name);
-            var ours = programs.get(name);
-            if (KubeadmRun.node(seen)
-                    && there.isFile()
-                    && ours != null
-                    && !there.sha256().equals(ours.sha256())) {
-                return KubeadmRun.noUpgrade(
-                        seen,
-                        fleet.cluster(),
-                        KubernetesPresent.version(seen.get(KubernetesPresent.KUBELET)),
-                        "its " + name + " differs from the one kha would install");
-            }
+        var upgrade = KubeadmRun.node(seen) && !kubelet(seen, fleet).isEmpty();
+        var refusal = upgrade
+                ? Upgrade.refusal(seen, fleet.cluster(), KubernetesPresent.version(seen.get(KubernetesPresent.KUBELET)))
+                : Optional.<Decision>empty();
+        if (refusal.isPresent()) {
+            return refusal.get();
         }
         if (wantsCrictl(fleet.cluster(), fleet.inventory())
-                && !KubeadmRun.node(seen)
+                && (!KubeadmRun.node(seen) || DockerLeft.isDue(seen, fleet.cluster()))
                 && seen.get(CRICTL).exit() == CommandAnswer.NO_PROGRAM) {
             return Decision.refused(
                     seen.host().name(),
@@ -123,7 +117,8 @@ final class KubernetesFiles implements Step {
         var ops = new ArrayList<Op>();
         places(fleet.inventory()).forEach((name, path) -> {
             var program = programs.get(name);
-            if (program != null) {
+            if (program != null && !(upgrade && name.equals("kubelet"))) { // which waits until the node is drained
+
                 ops.addAll(NeededOps.file(seen, path, "0755", program));
             }
         });
@@ -137,5 +132,16 @@ final class KubernetesFiles implements Step {
         }
         ops.addAll(NeededOps.enabled(seen, "kubelet.service"));
         return Decision.of("programs are missing or have another version", ops);
+    }
+
+    /** Replaces the host's kubelet if kha sends another. */
+    static List<Op> kubelet(Seen seen, Fleet fleet) {
+        var ours = fleet.inventory().programs().get("kubelet");
+        var path = "/usr/bin/kubelet";
+        return ours == null
+                        || !seen.file(path).isFile()
+                        || seen.file(path).sha256().equals(ours.sha256())
+                ? List.of()
+                : NeededOps.file(seen, path, "0755", ours);
     }
 }

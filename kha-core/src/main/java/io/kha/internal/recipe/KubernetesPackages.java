@@ -64,12 +64,15 @@ final class KubernetesPackages implements Step {
         Map<String, String> wanted = new TreeMap<>();
         for (var name : HELD) {
             var now = seen.get(new Read.Package(name));
-            if (now.installed() && !matches(now.version(), apt.version(version)) && KubeadmRun.node(seen)) {
-                return KubeadmRun.noUpgrade(
-                        seen,
-                        fleet.cluster(),
-                        now.version().replaceFirst("-.*", ""),
-                        "its " + name + " is " + now.version());
+            if (name.equals("kubelet")
+                    && KubeadmRun.node(seen)
+                    && !kubelet(seen, fleet.cluster(), apt).isEmpty()) {
+                var refusal =
+                        Upgrade.refusal(seen, fleet.cluster(), now.version().replaceFirst("-.*", ""));
+                if (refusal.isPresent()) {
+                    return refusal.get();
+                }
+                continue; // the kubelet waits until the node is drained
             }
             if (!matches(now.version(), apt.version(version)) || !now.held() && !rpm) {
                 wanted.put(name, apt.version(version));
@@ -87,6 +90,18 @@ final class KubernetesPackages implements Step {
         }
         ops.addAll(NeededOps.enabled(seen, "kubelet.service"));
         return Decision.of("packages are missing, have another version, or are not held", ops);
+    }
+
+    /** Replaces the host's kubelet if the definition has another version. */
+    static List<Op> kubelet(Seen seen, Cluster cluster, AptPrograms apt) {
+        var now = seen.get(new Read.Package("kubelet"));
+        var wanted = apt.version(cluster.kubernetes());
+        if (!now.installed() || matches(now.version(), wanted)) {
+            return List.of();
+        }
+        var rpm = Distribution.of(seen).isRedHat();
+        return List.of(new Op.Install(
+                Map.of("kubelet", wanted), !rpm, rpm ? repository(cluster).path() : ""));
     }
 
     /** The repository for dnf and yum. Updates of the host leave out what the repository excludes. */

@@ -79,7 +79,10 @@ final class KubernetesPresent implements Step {
                 continue;
             }
             if (answer.ok() && KubeadmRun.node(seen)) {
-                return KubeadmRun.noUpgrade(seen, cluster, version(answer), "");
+                return Decision.refused(
+                        seen.host().name(),
+                        "the node has Kubernetes " + version(answer) + ", not " + cluster.kubernetes(),
+                        "define the version that the nodes have; for an upgrade, let kha bring the programs: .programs(Programs.folder(..)) or .programs(Programs.apt())");
             }
             return Decision.refused(
                     seen.host().name(),

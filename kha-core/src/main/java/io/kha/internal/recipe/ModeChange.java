@@ -2,7 +2,7 @@ package io.kha.internal.recipe;
 
 import io.kha.step.Decision;
 
-/** The refusal to turn a systemd unit into a container, or the reverse. Both would use the same ports. */
+/** The refusal to turn a systemd unit into a container. Both would use the same ports. */
 final class ModeChange {
     private ModeChange() {}
 

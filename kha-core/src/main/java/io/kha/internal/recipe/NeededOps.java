@@ -1,6 +1,7 @@
 package io.kha.internal.recipe;
 
 import io.kha.step.Seen;
+import io.kha.transport.ContainerState;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -9,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Makes operations, but only where the host differs from the wanted state. */
 final class NeededOps {
@@ -75,5 +77,13 @@ final class NeededOps {
     /** Whether a unit is masked, for good or until the next boot. */
     static boolean masked(UnitState unit) {
         return unit.enabled().equals("masked") || unit.enabled().equals("masked-runtime");
+    }
+
+    /** Stops a Docker container in order, and removes it. */
+    static List<Op> containerRemoved(String name) {
+        Map<Read<?>, Object> gone = Map.of(new Read.Container(name), ContainerState.ABSENT);
+        return Stream.of("stop", "rm")
+                .<Op>map(verb -> new Op.Exec(List.of("docker", verb, name), null, null, Duration.ofMinutes(1), gone))
+                .toList();
     }
 }

@@ -102,29 +102,16 @@ final class NginxRuns implements Step {
         return container(cluster, vip) ? units() : List.of(new Read.Container(NAME));
     }
 
-    /** Refuses when nginx already runs as a container but should be a unit, or the reverse. Both would use the same ports. */
+    /** Refuses when nginx runs as a unit but should be a container. Both would use the same ports. */
     private static Optional<Decision> modeChange(Seen seen, Cluster cluster, Vip vip) {
-        if (modeReads(cluster, vip).isEmpty()) {
-            return Optional.empty();
-        }
-        var container = container(cluster, vip);
-        if (container ? !unit(seen) : !seen.get(new Read.Container(NAME)).running()) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                container
-                        ? ModeChange.refused(
-                                seen.host().name(),
-                                "the load balancer",
-                                "the package's nginx",
-                                "a container",
-                                ".nginx(n -> n.packaged())")
-                        : ModeChange.refused(
-                                seen.host().name(),
-                                "the load balancer",
-                                "the container " + NAME,
-                                "the package's nginx",
-                                ".nginx(n -> n.container())"));
+        return container(cluster, vip) && unit(seen)
+                ? Optional.of(ModeChange.refused(
+                        seen.host().name(),
+                        "the load balancer",
+                        "the package's nginx",
+                        "a container",
+                        ".nginx(n -> n.packaged())"))
+                : Optional.empty();
     }
 
     @Override
@@ -156,6 +143,11 @@ final class NginxRuns implements Step {
     private static List<Op> packaged(Seen seen, Cluster cluster) {
         var module = Distribution.of(seen).isRedHat() ? NginxConfig.RPM_MODULE : NginxConfig.DEBIAN_MODULE;
         var ops = new ArrayList<>(service(cluster, module).ops(seen));
+        if (!ops.isEmpty()
+                && (cluster.runtime().engine() == Engine.DOCKER || DockerLeft.isDue(seen, cluster))
+                && seen.get(new Read.Container(NAME)).exists()) {
+            ops.addAll(ops.size() - 1, NeededOps.containerRemoved(NAME)); // just before the unit starts
+        }
         if (PACKAGES.usedByKha(seen)) {
             return PACKAGES.retire(seen, ops, List.of());
         }

@@ -28,12 +28,16 @@ final class NodeRequirements {
             return Optional.empty();
         }
         var files = HostFiles.of(seen);
-        return cgroups(seen, cluster, files.keySet())
-                .or(() -> kernel(seen, cluster))
+        return ofVersion(seen, cluster)
                 .or(() -> cluster.masters().contains(seen.host())
                         ? processors(seen, cluster, files.keySet())
                                 .or(() -> memory(seen, cluster, files.getOrDefault("/proc/meminfo", "")))
                         : Optional.empty());
+    }
+
+    /** The requirements that depend on the version, and so count for an upgrade too. */
+    static Optional<Decision> ofVersion(Seen seen, Cluster cluster) {
+        return cgroups(seen, cluster, HostFiles.of(seen).keySet()).or(() -> kernel(seen, cluster));
     }
 
     /** Kubelets support cgroups v2 from 1.19 on, and v1 up to 1.34, or longer if the kubelet's configuration allows it. */

@@ -1,18 +1,13 @@
 package io.kha.internal.recipe;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Problem;
 import io.kha.internal.render.Keepalived;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
-import io.kha.transport.Read;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,14 +17,12 @@ import java.util.stream.Stream;
  * keepalived. Uses what other steps have read, and reads nothing itself.
  */
 public final class RemovedHosts {
-    private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Read.Api NODES = new Read.Api("/api/v1/nodes");
-    private static final Set<String> MASTERS =
-            Set.of("node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master");
+
+    private static final String WAY_OUT = "add them to the definition, or name them in .leaving(..)";
 
     private RemovedHosts() {}
 
-    /** A warning for each kind of leftover, with the commands to remove it. */
+    /** A warning for each kind of leftover, with the way out. */
     public static List<Problem> warnings(Fleet fleet) {
         var all = new ArrayList<Problem>();
         all.addAll(known(() -> nodes(fleet)));
@@ -39,41 +32,58 @@ public final class RemovedHosts {
     }
 
     private static List<Problem> nodes(Fleet fleet) {
-        var hosts = Stream.concat(fleet.cluster().masters().stream(), fleet.cluster().workers().stream())
+        var cluster = fleet.cluster();
+        var hosts = Stream.concat(StandardRecipe.nodes(cluster).stream(), cluster.leaving().stream())
                 .flatMap(h -> Stream.of(h.name(), h.address()))
                 .collect(Collectors.toSet());
+        var dropped = new HashSet<String>();
+        fleet.answering(cluster.masters())
+                .forEach(master -> dropped.addAll(HostNames.dropped(fleet.seen(master), cluster)));
         var names = new ArrayList<String>();
-        for (var node : items(fleet.seen(Fleet.API).get(NODES).body())) {
-            var metadata = node.path("metadata");
-            var name = metadata.path("name").asText();
-            var addresses = node.path("status").path("addresses").findValuesAsText("address");
-            if (!hosts.contains(name) && addresses.stream().noneMatch(hosts::contains)) {
-                var master = MASTERS.stream().anyMatch(metadata.path("labels")::has);
-                names.add(master ? name + " (control plane)" : name);
+        var joined = new ArrayList<String>();
+        for (var node : ApiLists.items(fleet, ApiLists.NODES)) {
+            var name = ApiLists.name(node);
+            var addresses = ApiLists.addresses(node);
+            if (hosts.contains(name) || addresses.stream().anyMatch(hosts::contains)) {
+                continue;
+            }
+            if (ApiLists.isMaster(node)) {
+                names.add(name + " (control plane)");
+            } else if (addresses.stream().anyMatch(dropped::contains)) {
+                names.add(name);
+            } else {
+                joined.add(name);
             }
         }
-        return names.isEmpty()
-                ? List.of()
-                : List.of(
-                        Problem.warning(
-                                fleet.cluster().name(),
-                                "these nodes are in the cluster but not in the definition: " + String.join(", ", names),
-                                "add them to the definition; or remove each node: `kubectl drain NODE --ignore-daemonsets --delete-emptydir-data`,"
-                                        + " `kubectl delete node NODE`, then `kubeadm reset -f --skip-phases=remove-etcd-member` on that host"));
+        var warnings = new ArrayList<Problem>();
+        if (!names.isEmpty()) {
+            warnings.add(Problem.warning(
+                    cluster.name(),
+                    "these nodes are in the cluster but not in the definition: " + String.join(", ", names),
+                    WAY_OUT));
+        }
+        if (!joined.isEmpty() && ControlPlaneUpgraded.isDue(fleet)) {
+            warnings.add(
+                    Problem.warning(
+                            cluster.name(),
+                            "the upgrade leaves out nodes that kha did not join: " + String.join(", ", joined),
+                            "afterwards drain each, run `kubeadm upgrade node` there with the new kubeadm, and give it the new kubelet"));
+        }
+        return warnings;
     }
 
     private static List<Problem> members(Fleet fleet) {
         for (var host : fleet.answering(fleet.cluster().etcdMembers())) {
             var member = new EtcdMember(fleet.cluster(), host, fleet.inventory());
             var found = known(() -> {
-                var strangers = member.membership(fleet.seen(host)).strangers();
+                var strangers = member.membership(fleet.seen(host)).forgotten(fleet.cluster());
                 return strangers.isEmpty()
                         ? List.of()
                         : List.of(Problem.warning(
                                 fleet.cluster().name(),
                                 "these etcd members are not in the definition but count for the quorum: "
-                                        + String.join(", ", strangers.values()),
-                                "add them to the definition, or " + new EtcdInstructions(member).removal(strangers)));
+                                        + String.join(", ", strangers),
+                                WAY_OUT));
             });
             if (!found.isEmpty()) {
                 return found;
@@ -87,13 +97,11 @@ public final class RemovedHosts {
             return List.of();
         }
         var retired = new LinkedHashSet<String>();
-        var files = new TreeSet<String>();
+
         for (var master : fleet.answering(fleet.cluster().masters())) {
             known(() -> {
                 var file = KeepalivedRuns.config(fleet.seen(master));
-                if (retired.addAll(Keepalived.retired(fleet.seen(master).text(file), fleet.cluster()))) {
-                    files.add(file);
-                }
+                retired.addAll(Keepalived.retired(fleet.seen(master).text(file), fleet.cluster()));
                 return List.of();
             });
         }
@@ -103,16 +111,7 @@ public final class RemovedHosts {
                         fleet.cluster().name(),
                         "the VIP may be on a host that is no longer a master, because keepalived still has the peers "
                                 + String.join(", ", retired),
-                        "run " + KeepalivedRuns.STOP + "; then remove their lines from " + String.join(" or ", files)
-                                + " on every master"));
-    }
-
-    private static Iterable<JsonNode> items(String body) {
-        try {
-            return JSON.readTree(body).path("items");
-        } catch (JsonProcessingException e) {
-            return List.of(); // not a list; the steps that need the list report this
-        }
+                        WAY_OUT));
     }
 
     /** Gives no warnings if the answers they need are unknown. */

@@ -37,6 +37,9 @@ final class RuntimeCheck {
         if (fleet.cluster().runtime().engine() == Engine.DOCKER) {
             return docker(seen);
         }
+        if (DockerLeft.isDue(seen, fleet.cluster())) {
+            return version(seen, fleet.cluster()); // the node gets kha's configuration
+        }
         return seen.get(KubeadmRun.KUBELET).exists() // a node already works with its runtime
                 ? pluginFolder(seen)
                 : disabled(seen).or(() -> version(seen, fleet.cluster())).or(() -> pluginFolder(seen));
@@ -78,7 +81,7 @@ final class RuntimeCheck {
      * Refuses a containerd whose CRI version does not fit the kubelet. containerd has v1 from 1.6 on and v1alpha2 up to 1.7; kubelets use
      * only v1 from 1.26 on, and only v1alpha2 up to 1.22.
      */
-    private static Optional<Decision> version(Seen seen, Cluster cluster) {
+    static Optional<Decision> version(Seen seen, Cluster cluster) {
         var kubernetes = cluster.kubernetes();
         var dump = seen.get(CONTAINERD).out();
         var which = dump.isEmpty() ? "the distribution's containerd" : "containerd";

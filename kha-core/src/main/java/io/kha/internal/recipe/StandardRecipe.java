@@ -17,7 +17,7 @@ public final class StandardRecipe {
 
     /** The recipe. The given provider adds the steps on the API. */
     public static Recipe of(@Nullable ClusterApi api) {
-        var all = new ArrayList<Placement>();
+        var all = new ArrayList<>(MaintenanceRecipe.checks(api != null));
         all.addAll(List.of(
                 Placement.on(Cluster::hosts, new HostFacts()),
                 Placement.on(Cluster::hosts, new HostAddress()),
@@ -31,7 +31,7 @@ public final class StandardRecipe {
                 Placement.on(Cluster::hosts, new HostPackages()),
                 Placement.on(Cluster::hosts, new TimeKept()),
                 Placement.on(Cluster::hosts, new Selinux()),
-                Placement.on(Cluster::hosts, new Firewall()),
+                Placement.on(Leaving::withOthers, new Firewall()),
                 Placement.on(StandardRecipe::nodes, new NetworkManager()),
                 Placement.on(StandardRecipe::runtimes, new ImageMirrors()),
                 Placement.on(DockerIpc::nodes, new DockerIpc()),
@@ -50,25 +50,36 @@ public final class StandardRecipe {
                 Placement.on(StandardRecipe::nodes, new KubeletRuns()),
                 Placement.on(StandardRecipe::runtimes, new ImagesLoaded()),
                 Placement.on(Cluster::etcdMembers, new EtcdProgram()),
+                Placement.on(Cluster::etcdMembers, new EtcdContainerLeft()).rolling(""),
                 Placement.on(Cluster::etcdMembers, new EtcdFormed()),
-                Placement.on(Cluster::etcdMembers, new EtcdRenewed())
+                Placement.on(Cluster::etcdMembers, new EtcdJoined())
                         .after("etcd/formed")
+                        .rolling(""),
+                Placement.on(Cluster::etcdMembers, new EtcdRenewed())
+                        .after("etcd/formed", "etcd/joined")
                         .rolling("etcd/healthy"),
                 Placement.on(Cluster::etcdMembers, new EtcdMembersKnown()).after("etcd/formed"),
                 Placement.on(Cluster::etcdMembers, new EtcdConfigured())
                         .after("etcd/formed")
                         .rolling("etcd/healthy"),
                 Placement.on(Cluster::etcdMembers, new EtcdHealthy()).after("etcd/formed"),
-                Placement.on(Cluster::masters, new NginxRuns()).rolling("endpoint/keepalived"),
+                Placement.on(Cluster::leaving, new VipLeft()).after("etcd/healthy"),
+                Placement.on(Cluster::masters, new NginxRuns())
+                        .after("leaving/vip")
+                        .rolling("endpoint/keepalived"),
                 Placement.on(Cluster::masters, new ReadyApiserversListed()),
                 Placement.on(Cluster::masters, new KeepalivedRuns()),
                 Placement.on(StandardRecipe::nodes, new BridgeNetwork()),
-                Placement.on(Cluster::masters, new KubeadmInit()).after("etcd/healthy", "endpoint/keepalived"),
-                Placement.on(Cluster::masters, KubeadmJoin.master()).after("kubeadm/init"),
+                Placement.on(Cluster::masters, new KubeadmInit()).after("etcd/healthy", "endpoint/keepalived")));
+        all.addAll(MaintenanceRecipe.changes());
+        var settled = new String[] {"kubeadm/init", "kubeadm/etcd-servers", "upgrade/control-plane", "kubeadm/renewed"};
+        all.addAll(List.of(
+                Placement.on(Cluster::masters, KubeadmJoin.master()).after(settled),
                 Placement.on(Cluster::masters, new KubectlUsers()),
-                Placement.on(Cluster::workers, KubeadmJoin.worker()).after("kubeadm/init")));
+                Placement.on(Cluster::workers, KubeadmJoin.worker()).after(settled)));
+        all.addAll(MaintenanceRecipe.leaving(api != null));
         if (api != null) {
-            api.placements().forEach(placement -> all.add(placement.after("kubeadm/init")));
+            api.placements().forEach(placement -> all.add(placement.after("kubeadm/init", "upgrade/control-plane")));
         }
         return Recipe.of(all);
     }

@@ -16,19 +16,6 @@ import java.util.Map;
 final class SystemUpdated implements Step {
     private static final Read.Run RUN = new Read.Run("update");
 
-    /** Cloud images of RHEL 10 lack br_netfilter, also for the new kernel that runs after the next reboot. */
-    private static final List<String> RPM = List.of(
-            "sh",
-            "-c",
-            "yum -y update && { modprobe -nq br_netfilter || yum -y install kernel-modules-extra; }",
-            "update");
-
-    private static final List<String> APT = List.of(
-            "sh",
-            "-c",
-            "export DEBIAN_FRONTEND=noninteractive; apt-get -q update; exec apt-get -q -y -o DPkg::Lock::Timeout=600 -o Dpkg::Options::=--force-confold upgrade",
-            "update");
-
     @Override
     public String id() {
         return "host/updated";
@@ -42,7 +29,8 @@ final class SystemUpdated implements Step {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<Read<?>>();
-        if (scope.cluster().system().updated()) {
+        scope.cluster().maintenance().hostUpdate().ifPresent(name -> reads.add(HostUpdated.DONE));
+        if (scope.cluster().system().updated() || !reads.isEmpty()) {
             reads.addAll(OsRelease.READS);
             reads.addAll(List.of(RUN, KubeadmRun.KUBELET, Read.file(EtcdFormed.MARK)));
         }
@@ -51,15 +39,20 @@ final class SystemUpdated implements Step {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        if (!fleet.cluster().system().updated()
-                || seen.get(RUN).succeeded()
+        var wanted = fleet.cluster().system().updated() && !seen.get(RUN).succeeded()
+                || HostUpdated.missing(seen, fleet.cluster()).isPresent();
+        if (!wanted
                 || seen.get(KubeadmRun.KUBELET).exists()
                 || seen.file(EtcdFormed.MARK).exists()) {
             return Decision.satisfied();
         }
-        return Decision.change(
-                "the definition asks for an update before anything else",
-                new Op.Exec(
-                        Distribution.of(seen).isRedHat() ? RPM : APT, null, RUN.id(), Duration.ofHours(1), Map.of()));
+        var ops = new ArrayList<>(List.of(update(seen)));
+        ops.addAll(HostUpdated.noted(fleet.cluster()));
+        return Decision.change("the definition asks for an update before anything else", ops);
+    }
+
+    static Op update(Seen seen) {
+        return HostScript.of(RUN.id(), Distribution.of(seen).isRedHat() ? "yum" : "apt")
+                .detached(Duration.ofHours(1), Map.of());
     }
 }

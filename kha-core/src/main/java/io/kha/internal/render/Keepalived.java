@@ -92,9 +92,11 @@ public final class Keepalived {
                 .anyMatch(own -> own.toCanonicalString().equals(address));
     }
 
-    /** The peers in kha's configuration that are no longer masters. */
+    /** The peers in kha's configuration that are no longer masters, and are not leaving. */
     public static List<String> retired(String present, Cluster cluster) {
-        var masters = cluster.masters().stream().map(Host::address).toList();
+        var masters = Stream.concat(cluster.masters().stream(), cluster.leaving().stream())
+                .map(Host::address)
+                .toList();
         var peers = ours(present) ? PEERS.matcher(present).results() : Stream.<MatchResult>of();
         return peers.flatMap(block -> block.group(1).lines())
                 .flatMap(line -> Ip.address(line.strip()).stream())

@@ -93,7 +93,9 @@ public final class KubeadmSettings {
                     chosen("images.repository", then.path("imageRepository"), here.path("imageRepository"));
                 }
                 case "InitConfiguration", "JoinConfiguration" -> {
-                    plain("runtime", path(then.at(SOCKET)), path(here.at(SOCKET)));
+                    if (!then.at(SOCKET).asText().endsWith("/dockershim.sock")) { // nodes can leave Docker
+                        plain("runtime", path(then.at(SOCKET)), path(here.at(SOCKET)));
+                    }
                     flags(Component.KUBELET, then.at(ARGS), here.at(ARGS));
                 }
                 case "KubeletConfiguration" -> fields("kubeadm.kubelet", KubeadmDefaults.KUBELET, then, here);

@@ -3,7 +3,6 @@ package io.kha.internal.render;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
-import io.kha.internal.model.Ip;
 import io.kha.internal.model.Release;
 import io.kha.transport.Digests;
 import java.nio.charset.StandardCharsets;
@@ -44,7 +43,7 @@ public final class KubeletUnit {
         var release = Release.of(cluster);
         var flags = new TreeMap<>(release.kubelet());
         flags.put("cgroup-driver", cgroupDriver);
-        flags.put("cluster-dns", dns(cluster));
+        flags.put("cluster-dns", cluster.clusterDns());
         flags.put("cluster-domain", cluster.dnsDomain());
         flags.put("hostname-override", host.name());
         cluster.images().repository().ifPresent(r -> flags.put("pod-infra-container-image", r + "/" + release.pause()));
@@ -58,15 +57,5 @@ public final class KubeletUnit {
         var digest = Digests.sha256(command.getBytes(StandardCharsets.UTF_8)).substring(0, 16);
         // over HTTP/2 these kubelets wait for a dead apiserver for minutes (kubernetes#48638)
         return "# Written by kha.\n[Service]\nEnvironment=KHA_CONFIG=" + digest + " DISABLE_HTTP2=true\n" + command;
-    }
-
-    /** The address of the cluster's DNS, which kubeadm gives it: the tenth of the services. */
-    private static String dns(Cluster cluster) {
-        return Ip.network(cluster.serviceSubnet())
-                .orElseThrow()
-                .getLower()
-                .withoutPrefixLength()
-                .increment(10)
-                .toCanonicalString();
     }
 }

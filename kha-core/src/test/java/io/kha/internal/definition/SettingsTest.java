@@ -11,6 +11,7 @@ import io.kha.Etcd;
 import io.kha.Host;
 import io.kha.Images;
 import io.kha.Kubeadm;
+import io.kha.Maintenance;
 import io.kha.Nginx;
 import io.kha.Pki;
 import io.kha.Programs;
@@ -50,6 +51,7 @@ class SettingsTest {
             Images.class,
             Kubeadm.class,
             Pki.class,
+            Maintenance.class,
             Authority.class);
 
     @Test

@@ -86,7 +86,9 @@ class PkiCheckTest {
                                 draft.images(),
                                 draft.kubeadm(),
                                 pki,
-                                draft.system()),
+                                draft.system(),
+                                draft.leaving(),
+                                draft.maintenance()),
                         findings);
         return findings.all();
     }

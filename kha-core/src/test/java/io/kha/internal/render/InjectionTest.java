@@ -55,7 +55,7 @@ class InjectionTest {
             "-----BEGIN PGP PUBLIC KEY BLOCK-----\n\nbenign\n-----END PGP PUBLIC KEY BLOCK-----\n");
 
     private static final String NAMES = "[AptPrograms.key, AptPrograms.uri, AptPrograms.version, Builder.controlPlane,"
-            + " Builder.controlPlane address, Builder.controlPlane name, Builder.dnsDomain, Builder.kubernetes,"
+            + " Builder.controlPlane address, Builder.controlPlane name, Builder.dnsDomain, Builder.kubernetes, Builder.leaving, Builder.leaving address, Builder.leaving name,"
             + " Builder.masters, Builder.masters address, Builder.masters name, Builder.serviceSubnet, Builder.workers,"
             + " Builder.workers address, Builder.workers name, Cluster.name, Cni.backend, Cni.bridge, Cni.flannel,"
             + " Cni.image, Cni.manifest, Cni.none, Cni.pluginImage, Cni.podSubnet, Endpoint.existing, Endpoint.vip, Etcd.dataDir, Etcd.external, Etcd.extraArgs key,"
@@ -66,13 +66,20 @@ class InjectionTest {
 
     /** Settings that take no text of these, hostile or harmless, or whose text goes into no file and no command, and why. */
     private static final Map<String, String> NOWHERE = Map.of(
-            "Images.mirror", "a registry and an address, which one text is not: InvalidClusterTest",
-            "Kubeadm.kubectlUsers", "the name of a user whom the host is asked for: KubectlUsersTest",
+            "Builder.leaving name",
+            "only commands on a running cluster have it, and it is an RFC 1123 label: HostileTextTest",
+            "Images.mirror",
+            "a registry and an address, which one text is not: InvalidClusterTest",
+            "Kubeadm.kubectlUsers",
+            "the name of a user whom the host is asked for: KubectlUsersTest",
             "OperatingSystem.repository",
-                    "a file's name is refused unless package managers read it, and its text is nobody else's: SystemCheck",
-            "Pki.clusterCa", "a certificate and its key, which are taken together and as they are: PkiCheckTest",
-            "Pki.etcdCa", "the same",
-            "Pki.frontProxyCa", "the same");
+            "a file's name is refused unless package managers read it, and its text is nobody else's: SystemCheck",
+            "Pki.clusterCa",
+            "a certificate and its key, which are taken together and as they are: PkiCheckTest",
+            "Pki.etcdCa",
+            "the same",
+            "Pki.frontProxyCa",
+            "the same");
 
     /** What Linux takes as one argument, and some less (MAX_ARG_STRLEN). */
     private static final int MOST = 100_000;

@@ -1,0 +1,36 @@
+package io.kha.internal.engine;
+
+import io.kha.Cluster;
+import io.kha.step.Fleet;
+import io.kha.step.Step;
+import java.util.Set;
+
+/**
+ * The hosts that do not answer at the start of a run.
+ *
+ * @param accepted the names of hosts that may be absent
+ */
+record AbsentHosts(Cluster cluster, Graph graph, Facts facts, Set<String> accepted) {
+    /** Skips the steps of accepted hosts, and those on the API if no master answers. Another silent host is a failure. */
+    void skip(Schedule schedule, FirstFailure failure) {
+        boolean api =
+                cluster.masters().stream().anyMatch(m -> facts.silence(m) == null || !accepted.contains(m.name()));
+        for (var node : graph.nodes()) {
+            var host = node.host();
+            var silence = facts.silence(host);
+            if (node.isGate() && !answers(node.step(), api)) {
+                continue; // who waits for it may have nothing to do
+            } else if (host.equals(Fleet.API) ? !api : silence != null && accepted.contains(host.name())) {
+                schedule.skip(node);
+            } else if (silence != null && !host.equals(Fleet.API)) {
+                failure.of(node, "", silence, facts.remedy(host) + ", then plan again");
+            }
+        }
+    }
+
+    private boolean answers(Step step, boolean api) {
+        return graph.at(step.id()).stream()
+                .map(Graph.Node::host)
+                .anyMatch(h -> h.equals(Fleet.API) ? api : facts.silence(h) == null);
+    }
+}

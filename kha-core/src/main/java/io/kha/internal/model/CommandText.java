@@ -1,0 +1,31 @@
+package io.kha.internal.model;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Commands as plans and progress show them. */
+public final class CommandText {
+    private static final Pattern TITLE = Pattern.compile("(?m)^# plan: (.*)");
+    private static final Pattern ARGUMENT = Pattern.compile("\\$([1-9])(\\.\\.)?");
+
+    private CommandText() {}
+
+    /**
+     * The command itself; for {@code bash -s NAME ARGUMENT..}, the script's line {@code # plan: ..}. There {@code $2} stands for the second
+     * argument, and {@code $2..} for all from the second on.
+     */
+    public static String of(List<String> argv, String input) {
+        var title = TITLE.matcher(input);
+        if (argv.size() < 3 || !argv.subList(0, 2).equals(List.of("bash", "-s")) || !title.find()) {
+            return "run " + String.join(" ", argv);
+        }
+        return "script " + argv.get(2) + ": "
+                + ARGUMENT.matcher(title.group(1))
+                        .replaceAll(found -> Matcher.quoteReplacement(argv.stream()
+                                .skip(2L + Integer.parseInt(found.group(1)))
+                                .limit(found.group(2) == null ? 1 : argv.size())
+                                .collect(Collectors.joining(" "))));
+    }
+}

@@ -1,0 +1,72 @@
+package io.kha.internal.recipe;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kha.step.Fleet;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/** Lists of the Kubernetes API, for steps that decide on them or change them from a host. */
+final class ApiLists {
+    static final Read.Api NODES = new Read.Api("/api/v1/nodes");
+
+    /** What a restart of nodes or pods changes. Steps on the API read these lists again afterwards. */
+    static final Map<Read<?>, Object> DISTURBED = Map.of(
+            NODES,
+            Op.Unsettled.UNSETTLED,
+            new Read.Api("/api/v1/namespaces/kube-system/pods"),
+            Op.Unsettled.UNSETTLED,
+            new Read.Api("/api/v1/namespaces/kube-flannel/pods"),
+            Op.Unsettled.UNSETTLED);
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private ApiLists() {}
+
+    /** {@link #DISTURBED}, and further reads that only the apply will tell. */
+    static Map<Read<?>, Object> disturbedAnd(Collection<? extends Read<?>> reads) {
+        var makes = new HashMap<>(DISTURBED);
+        reads.forEach(read -> makes.put(read, Op.Unsettled.UNSETTLED));
+        return makes;
+    }
+
+    /**
+     * The objects of a list.
+     *
+     * @throws UnknownRead if the answer is no list
+     */
+    static List<JsonNode> items(Fleet fleet, Read.Api list) {
+        var answer = fleet.seen(Fleet.API).get(list);
+        if (!answer.found()) {
+            throw new UnknownRead(Fleet.API, list, UnknownRead.Why.UNANSWERED, "HTTP " + answer.status());
+        }
+        try {
+            return StreamSupport.stream(
+                            JSON.readTree(answer.body()).path("items").spliterator(), false)
+                    .toList();
+        } catch (JsonProcessingException e) {
+            throw new UnknownRead(Fleet.API, list, UnknownRead.Why.UNANSWERED, "the answer is not JSON");
+        }
+    }
+
+    static String name(JsonNode object) {
+        return object.at("/metadata/name").asText();
+    }
+
+    static List<String> addresses(JsonNode node) {
+        return node.at("/status/addresses").findValuesAsText("address");
+    }
+
+    static boolean isMaster(JsonNode node) {
+        return Stream.of("control-plane", "master")
+                .anyMatch(role -> node.at("/metadata/labels").has("node-role.kubernetes.io/" + role));
+    }
+}

@@ -1,0 +1,68 @@
+package io.kha.internal.recipe;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.model.Ip;
+import io.kha.internal.model.Release;
+import io.kha.internal.render.Kubeconfig;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The masters' apiservers, for steps that restart them one at a time. */
+final class Apiservers {
+    private Apiservers() {}
+
+    static Read.File manifest(String program) {
+        return Read.text("/etc/kubernetes/manifests/" + program + ".yaml");
+    }
+
+    static String url(Host master, Cluster cluster) {
+        return "https://" + Ip.bracketed(master.address()) + ":"
+                + cluster.kubeadm().bindPort();
+    }
+
+    /** The masters that answer and have a control plane. */
+    static List<Host> existing(Fleet fleet) {
+        return fleet.answering(fleet.cluster().masters()).stream()
+                .filter(m -> ControlPlane.INIT.marked(fleet.seen(m)))
+                .toList();
+    }
+
+    /** Waits until the apiservers of all other masters are ready. */
+    static List<Op> awaitOthers(Host master, Fleet fleet) {
+        return existing(fleet).stream()
+                .filter(m -> !m.equals(master))
+                .map(m -> awaitReady(m, fleet.cluster()))
+                .toList();
+    }
+
+    /**
+     * A restart of a master's apiserver, with waits before and after it.
+     *
+     * @param before what has to hold first; left out after an interruption, when the apiserver may be down and its kubeconfig empty
+     */
+    static List<Op> restart(Seen seen, Fleet fleet, Unfinished work, List<Op> before, Op restart) {
+        var ops = new ArrayList<>(seen.get(work.read()).exists() ? List.<Op>of() : before);
+        ops.addAll(work.around(List.of(restart, awaitReady(seen.host(), fleet.cluster()))));
+        return ops;
+    }
+
+    static Op awaitReady(Host master, Cluster cluster) {
+        return new Op.Await(
+                "the apiserver of " + master + " is ready",
+                List.of(
+                        "kubectl",
+                        "--kubeconfig=" + Kubeconfig.ADMIN,
+                        "--server=" + url(master, cluster),
+                        "--request-timeout=5s",
+                        "get",
+                        "--raw=" + Release.of(cluster).previous().readiness()),
+                Duration.ofMinutes(6),
+                Duration.ofSeconds(1));
+    }
+}

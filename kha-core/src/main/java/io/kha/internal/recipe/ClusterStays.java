@@ -1,0 +1,48 @@
+package io.kha.internal.recipe;
+
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.List;
+
+/** Refuses to let the last master or etcd member leave: the hosts that stay would found a new, empty cluster. */
+final class ClusterStays implements MaintenanceStep {
+    @Override
+    public String id() {
+        return "leaving/checked";
+    }
+
+    @Override
+    public String title() {
+        return "the cluster outlives the leaving hosts";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return KubeadmRun.nodeReads();
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var holding = fleet.cluster().leaving().stream()
+                .filter(host -> !fleet.answers(host)
+                        || Leaving.isOurs(host, fleet)
+                                && (KubeadmRun.node(fleet.seen(host))
+                                        || fleet.seen(host)
+                                                .file(EtcdFormed.MARK)
+                                                .exists()))
+                .toList();
+        if (holding.isEmpty()
+                || ControlPlane.existing(fleet).isPresent()
+                        && ControlPlane.existingEtcd(fleet).isPresent()) {
+            return Decision.satisfied();
+        }
+        return Decision.refused(
+                "leaving",
+                "no host that stays has " + (ControlPlane.existing(fleet).isEmpty() ? "a control plane" : "etcd's data")
+                        + ", so the cluster would end with " + holding,
+                "add the new hosts first, and let the old ones leave in a second apply; for a new cluster, take the hosts out of leaving");
+    }
+}

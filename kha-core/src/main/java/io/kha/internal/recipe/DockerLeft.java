@@ -1,0 +1,84 @@
+package io.kha.internal.recipe;
+
+import io.kha.Cluster;
+import io.kha.internal.render.ContainerdConfig;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Engine;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Moves drained nodes from Docker to containerd, with the cgroup driver that they have. Docker stays installed. */
+final class DockerLeft extends DrainingStep {
+    private static final List<Read.File> DOCUMENTS =
+            List.of(Read.text(ControlPlane.INIT.config()), Read.text(ControlPlane.JOIN.config()));
+
+    DockerLeft() {
+        super("runtime");
+    }
+
+    @Override
+    public String id() {
+        return "upgrade/runtime";
+    }
+
+    @Override
+    public String title() {
+        return "the node runs its pods with containerd";
+    }
+
+    /** Whether kubeadm's document on a node names Docker, and the definition containerd. */
+    static boolean isDue(Seen seen, Cluster cluster) {
+        return cluster.runtime().engine() == Engine.CONTAINERD
+                && KubeadmRun.node(seen)
+                && documents(seen).stream()
+                        .anyMatch(file -> seen.text(file.path()).contains("/dockershim.sock"));
+    }
+
+    private static List<Read.File> documents(Seen seen) {
+        return ControlPlane.INIT.marked(seen) ? DOCUMENTS : DOCUMENTS.subList(1, 2);
+    }
+
+    @Override
+    Optional<String> reason(Seen seen, Fleet fleet) {
+        return isDue(seen, fleet.cluster()) ? Optional.of("the node uses Docker") : Optional.empty();
+    }
+
+    @Override
+    List<Op> work(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        if (cluster.runtime().engine() != Engine.CONTAINERD) {
+            return List.of(); // the definition went back after a failed drain
+        }
+        var systemd = CommandOutput.of(seen, RuntimeReady.DOCKER_DRIVER).strip().equals("systemd");
+        var archived = fleet.inventory().archives().stream().flatMap(archive -> archive.images().stream());
+        var ops = new ArrayList<>(
+                NeededOps.text(seen, ContainerdConfig.PATH, ContainerdConfig.text(systemd, cluster, archived)));
+        var socket = cluster.runtime().criSocket(cluster.kubernetes());
+        ops.add(HostScript.of(
+                        "leave-docker", seen.host().name(), cluster.endpoint().hostPort(), socket)
+                .detached(Duration.ofMinutes(10), Map.of()));
+        for (var file : documents(seen)) {
+            var text = seen.text(file.path());
+            if (text.contains("/dockershim.sock")) {
+                ops.add(NeededOps.rewritten(seen, file.path(), text.replaceAll("[^\"]*/dockershim\\.sock", socket)));
+            }
+        }
+        return ops;
+    }
+
+    /** A document that this plan writes is for a new node. */
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        return DOCUMENTS.contains(unknown.read()) && unknown.why() == UnknownRead.Why.UNSETTLED
+                ? Decision.satisfied()
+                : super.bound(seen, fleet, unknown);
+    }
+}

@@ -1,0 +1,98 @@
+package io.kha.internal.recipe;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.model.Release;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Work on a host while its node is drained: masters and etcd members one at a time, then a first worker, then workers in batches. */
+abstract class DrainingStep implements MaintenanceStep {
+    private final Unfinished unfinished;
+
+    DrainingStep(String work) {
+        unfinished = new Unfinished(work);
+    }
+
+    /** Why the host needs the work; empty if it does not. */
+    abstract Optional<String> reason(Seen seen, Fleet fleet);
+
+    /** The work. After an interruption it is done again from the start. */
+    abstract List<Op> work(Seen seen, Fleet fleet);
+
+    /** All hosts in the order of their turns. */
+    static List<Host> hosts(Cluster cluster) {
+        return Release.of(cluster).isMaintained() ? cluster.hosts() : List.of();
+    }
+
+    @Override
+    public int alone(Cluster cluster) {
+        return (int) Stream.concat(cluster.masters().stream(), cluster.etcdMembers().stream())
+                        .distinct()
+                        .count()
+                + 1;
+    }
+
+    @Override
+    public int atOnce(Cluster cluster) {
+        var most = cluster.maintenance().maxUnavailable();
+        int number = Integer.parseInt(most.replace("%", "").strip());
+        return most.endsWith("%") ? Math.max(1, cluster.workers().size() * number / 100) : number;
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<>(KubeadmRun.nodeReads());
+        reads.add(unfinished.read());
+        return reads;
+    }
+
+    final Optional<String> due(Seen seen, Fleet fleet) {
+        return unfinished.or(seen, reason(seen, fleet));
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var reason = due(seen, fleet);
+        if (reason.isEmpty()) {
+            return Decision.satisfied();
+        }
+        var host = seen.host();
+        var cluster = fleet.cluster();
+        var ops = new ArrayList<>(work(seen, fleet));
+        if (KubeadmRun.node(seen)) {
+            ops.add(0, drain(host, cluster));
+            ops.add(HostScript.of(
+                            "uncordon",
+                            host.name(),
+                            cluster.endpoint().hostPort(),
+                            cluster.runtime().toString())
+                    .attached(Duration.ofMinutes(8), ApiLists.DISTURBED));
+        }
+        if (ControlPlane.INIT.marked(seen)) {
+            ops.addAll(0, Apiservers.awaitOthers(host, fleet));
+            ops.add(Apiservers.awaitReady(host, cluster));
+        }
+        return Decision.change(reason.get(), unfinished.around(ops));
+    }
+
+    static Op drain(Host node, Cluster cluster) {
+        var time = cluster.maintenance().drainTimeout();
+        return HostScript.of(
+                        "drain",
+                        node.name(),
+                        cluster.endpoint().hostPort(),
+                        String.valueOf(time.toSeconds()),
+                        Release.of(cluster).previous().evictions())
+                .detached(time.plusMinutes(6), ApiLists.DISTURBED);
+    }
+}

@@ -1,0 +1,93 @@
+package io.kha.internal.recipe;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.model.Ip;
+import io.kha.internal.render.PkiFiles;
+import io.kha.step.Fleet;
+import io.kha.step.Inventory;
+import io.kha.step.Seen;
+import io.kha.transport.Op;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * Commands of etcdctl on a member's host.
+ *
+ * @param program how the host starts etcdctl
+ */
+record Etcdctl(Cluster cluster, List<String> program) {
+    /** The etcdctl beside a running member. */
+    static Etcdctl of(Cluster cluster, Inventory inventory) {
+        return new Etcdctl(
+                cluster,
+                cluster.etcd().containers(cluster.runtime())
+                        ? List.of("docker", "exec", "-e", "ETCDCTL_API=3", EtcdContainer.NAME, "etcdctl")
+                        : List.of(
+                                "env",
+                                "ETCDCTL_API=3",
+                                EtcdProgram.path("etcdctl", inventory.programs().containsKey("etcdctl"))));
+    }
+
+    /** An etcdctl that also works while the host's own member does not run. */
+    static Etcdctl apart(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        if (!cluster.etcd().containers(cluster.runtime())) {
+            return of(cluster, fleet.inventory());
+        }
+        var image = new EtcdContainer(cluster, seen.host(), fleet.inventory()).image(seen);
+        return new Etcdctl(
+                cluster,
+                List.of(
+                        "docker",
+                        "run",
+                        "--rm",
+                        "--network=host",
+                        "--env=ETCDCTL_API=3",
+                        "--volume=" + PkiFiles.ETCD_FOLDER + ":" + PkiFiles.ETCD_FOLDER + ":ro",
+                        "--entrypoint=etcdctl",
+                        image));
+    }
+
+    static String url(String address, Cluster cluster) {
+        return "https://" + Ip.bracketed(address) + ":" + cluster.etcd().clientPort();
+    }
+
+    List<String> command(String endpoints, String... arguments) {
+        var argv = new ArrayList<>(program);
+        argv.addAll(List.of(
+                "--endpoints=" + endpoints,
+                "--cacert=" + CaFiles.ETCD.certificate(),
+                "--cert=" + PkiFiles.ETCD_SERVER + PkiFiles.CERTIFICATE,
+                "--key=" + PkiFiles.ETCD_SERVER + PkiFiles.KEY));
+        argv.addAll(List.of(arguments));
+        return argv;
+    }
+
+    private String endpoints(List<Host> members) {
+        return members.stream().map(m -> url(m.address(), cluster)).collect(Collectors.joining(","));
+    }
+
+    Op awaitHealthy(List<Host> members) {
+        return new Op.Await(
+                "etcd is healthy on " + members.stream().map(Host::name).collect(Collectors.joining(", ")),
+                EtcdHealth.of(command(endpoints(members), "endpoint", "health")),
+                Duration.ofMinutes(3),
+                Duration.ofSeconds(1));
+    }
+
+    /**
+     * Changes a member unless that is done already.
+     *
+     * @param verb {@code add} as a learner, {@code promote} or {@code remove}
+     * @param voters the members that are asked
+     */
+    Op change(String verb, Host member, List<Host> voters) {
+        return HostScript.of("etcd-member", verb, EtcdMembership.peer(member, cluster))
+                .defining("etcdctl", command(endpoints(voters)))
+                .attached(Duration.ofMinutes(10), Map.of());
+    }
+}

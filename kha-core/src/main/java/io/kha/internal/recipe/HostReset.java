@@ -1,0 +1,51 @@
+package io.kha.internal.recipe;
+
+import io.kha.Host;
+import io.kha.internal.render.HostsFile;
+import io.kha.internal.render.PodRoutes;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Removes the cluster from a host. The host's claim goes last, so an interrupted reset is found again. */
+record HostReset(String id, String title) implements MaintenanceStep {
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of(
+                Read.text(HostClaim.MARK),
+                Read.text(HostNames.PATH),
+                Read.text(HostNames.TEMPLATE),
+                new Read.Unit(Firewall.FIREWALLD));
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        if (!Leaving.isOurs(seen.host(), fleet)) {
+            return Decision.satisfied();
+        }
+        var cluster = fleet.cluster();
+        var ops = new ArrayList<Op>();
+        ops.add(HostScript.of("reset", cluster.etcd().dataDir(), String.valueOf(PodRoutes.PROTOCOL))
+                .attached(Duration.ofMinutes(10), Map.of()));
+        for (var path : List.of(HostNames.PATH, HostNames.TEMPLATE)) {
+            if (!HostsFile.addresses(seen.text(path)).isEmpty()) {
+                ops.add(NeededOps.rewritten(seen, path, HostsFile.merge(seen.text(path), List.of())));
+            }
+        }
+        if (seen.unit(Firewall.FIREWALLD).isActive()) {
+            ops.add(Distrusted.op(Stream.concat(
+                    Leaving.withOthers(cluster).stream().map(Host::address),
+                    Stream.of(cluster.network().podSubnet()))));
+        }
+        ops.add(new Op.Remove(HostClaim.MARK));
+        return Decision.change("the host belongs to " + cluster.name(), ops);
+    }
+}

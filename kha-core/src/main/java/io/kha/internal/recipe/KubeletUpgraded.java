@@ -1,0 +1,54 @@
+package io.kha.internal.recipe;
+
+import io.kha.AptPrograms;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.transport.Op;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Gives drained nodes the kubelet of the definition's version. All other programs are there already. */
+final class KubeletUpgraded extends DrainingStep {
+    KubeletUpgraded() {
+        super("kubelet");
+    }
+
+    @Override
+    public String id() {
+        return "upgrade/kubelet";
+    }
+
+    @Override
+    public String title() {
+        return "the kubelet has the definition's version";
+    }
+
+    /** The operations that replace the kubelet of a node; none if the node has the wanted one. */
+    static List<Op> install(Seen seen, Fleet fleet) {
+        if (!KubeadmRun.node(seen)) {
+            return List.of();
+        }
+        return fleet.cluster().programs() instanceof AptPrograms apt
+                ? KubernetesPackages.kubelet(seen, fleet.cluster(), apt)
+                : KubernetesFiles.kubelet(seen, fleet);
+    }
+
+    @Override
+    Optional<String> reason(Seen seen, Fleet fleet) {
+        return install(seen, fleet).isEmpty() ? Optional.empty() : Optional.of("the kubelet has another version");
+    }
+
+    @Override
+    List<Op> work(Seen seen, Fleet fleet) {
+        var ops = new ArrayList<Op>();
+        if (!ControlPlane.INIT.marked(seen)) {
+            ops.add(Upgrade.kubeadm(fleet.cluster(), false, Map.of()));
+        }
+        ops.addAll(install(seen, fleet));
+        ops.add(new Op.Unit(KubeletRuns.UNIT, Op.Unit.Action.RELOAD));
+        ops.add(new Op.Unit(KubeletRuns.UNIT, Op.Unit.Action.RESTART));
+        return ops;
+    }
+}

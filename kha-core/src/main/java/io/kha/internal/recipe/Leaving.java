@@ -1,0 +1,42 @@
+package io.kha.internal.recipe;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.step.Fleet;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** What is known of hosts that leave a cluster. */
+public final class Leaving {
+    private Leaving() {}
+
+    /** The hosts of a cluster and those that leave it. */
+    public static List<Host> withOthers(Cluster cluster) {
+        return Stream.concat(cluster.hosts().stream(), cluster.leaving().stream())
+                .toList();
+    }
+
+    /** Selects hosts only while some host leaves. */
+    static Function<Cluster, List<Host>> meanwhile(Function<Cluster, List<Host>> hosts) {
+        return cluster -> cluster.leaving().isEmpty() ? List.of() : hosts.apply(cluster);
+    }
+
+    /** Whether a host answers and still belongs to the cluster. A host that was reset may belong to another by now. */
+    static boolean isOurs(Host host, Fleet fleet) {
+        return fleet.answers(host)
+                && fleet.seen(host).text(HostClaim.MARK).equals(fleet.cluster().name() + "\n");
+    }
+
+    static boolean runsPods(Host host, Fleet fleet) {
+        return isOurs(host, fleet)
+                && fleet.seen(host).get(KubeadmRun.KUBELET).exists()
+                && fleet.seen(host).unit(KubeletRuns.UNIT).isActive();
+    }
+
+    static boolean isLiveMember(Host host, Fleet fleet) {
+        return isOurs(host, fleet)
+                && fleet.seen(host).file(EtcdFormed.MARK).exists()
+                && new EtcdMember(fleet.cluster(), host, fleet.inventory()).mayServe(fleet.seen(host));
+    }
+}

@@ -1,0 +1,75 @@
+package io.kha.internal.recipe;
+
+import io.kha.Cluster;
+import io.kha.step.Fleet;
+import io.kha.step.Placement;
+import io.kha.step.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The chapters of the standard recipe that change a running cluster. */
+final class MaintenanceRecipe {
+    private static final DrainingStep RUNTIME = new DockerLeft();
+    private static final DrainingStep KUBELET = new KubeletUpgraded();
+    private static final DrainingStep HOST = new HostUpdated();
+
+    private MaintenanceRecipe() {}
+
+    /** The steps that come first in the recipe, where they see the cluster as it is. */
+    static List<Placement> checks(boolean api) {
+        var stays = Placement.on(Leaving.meanwhile(Cluster::masters), new ClusterStays());
+        return List.of(
+                stays,
+                onApi(api, new MaintenanceAllowed(List.of(RUNTIME, KUBELET, HOST), Cluster::leaving)),
+                onApi(api, new DeadMastersDeleted()));
+    }
+
+    private static Placement onApi(boolean api, Step step) {
+        return Placement.on(cluster -> api ? List.of(Fleet.API) : List.of(), step);
+    }
+
+    /** Changes of existing nodes, each on all hosts before the next. New hosts join afterwards, with the new version. */
+    static List<Placement> changes() {
+        var steps = Stream.of(
+                Placement.on(Cluster::masters, new EtcdServersListed()),
+                Placement.on(DrainingStep::hosts, RUNTIME),
+                Placement.on(ControlPlaneUpgraded::masters, new ControlPlaneUpgraded()),
+                Placement.on(KubeadmRenewed::masters, new KubeadmRenewed()),
+                Placement.on(DrainingStep::hosts, KUBELET),
+                Placement.on(DrainingStep::hosts, HOST));
+        return inTurn(
+                List.of("upgrade/dead-nodes", "images/loaded", "etcd/healthy", "endpoint/keepalived"),
+                steps.map(step -> step.rolling("")).toList());
+    }
+
+    /** The way out for leaving hosts, after new hosts have joined. */
+    static List<Placement> leaving(boolean api) {
+
+        var steps = new ArrayList<>(List.of(
+                Placement.on(Cluster::leaving, new NodeStopped("leaving/drained"))
+                        .rolling(""),
+                Placement.on(Leaving.meanwhile(StandardRecipe::nodes), new RoutesLeft()),
+                Placement.on(Leaving.meanwhile(Cluster::etcdMembers), new EtcdLeft()),
+                Placement.on(Cluster::leaving, new HostReset("leaving/reset", "nothing of the cluster is on the host")),
+                Placement.on(Leaving.meanwhile(Cluster::hosts), new Distrusted())));
+        if (api) {
+            steps.add(
+                    1,
+                    Placement.on(
+                            Leaving.meanwhile(cluster -> List.of(Fleet.API)),
+                            new NodesDeleted("leaving/nodes", Cluster::leaving)));
+        }
+        return inTurn(List.of("kubeadm/join-control-plane", "kubeadm/join"), steps);
+    }
+
+    private static List<Placement> inTurn(List<String> first, List<Placement> placements) {
+        var before = new ArrayList<>(first);
+        var all = new ArrayList<Placement>();
+        for (var placement : placements) {
+            all.add(placement.after(before.toArray(String[]::new)));
+            before.add(placement.step().id());
+        }
+        return all;
+    }
+}

@@ -1,0 +1,49 @@
+package io.kha.internal.recipe;
+
+import io.kha.internal.model.Release;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Drains a node for good and switches its kubelet off, which would otherwise register the node again. */
+record NodeStopped(String id) implements MaintenanceStep {
+    @Override
+    public String title() {
+        return "the node is drained, and its kubelet is off";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of(
+                Read.text(HostClaim.MARK),
+                KubeadmRun.KUBELET,
+                Read.file(EtcdFormed.MARK),
+                new Read.Unit(KubeletRuns.UNIT));
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var host = seen.host();
+        var cluster = fleet.cluster();
+        if (!Leaving.isOurs(host, fleet)) {
+            return Decision.satisfied();
+        }
+        if (!cluster.leaving().contains(host)
+                && (cluster.etcdMembers().contains(host)
+                        || seen.file(EtcdFormed.MARK).exists())) {
+            return Decision.refused(
+                    host.name(),
+                    "the host is a member of etcd",
+                    "take the host out of the definition and name it in .leaving(..), which keeps etcd's quorum");
+        }
+        var ops = new ArrayList<>(NeededOps.off(seen, KubeletRuns.UNIT));
+        if (Leaving.runsPods(host, fleet) && Release.of(cluster).isMaintained()) {
+            ops.add(0, DrainingStep.drain(host, cluster));
+        }
+        return Decision.of("the kubelet is on", ops);
+    }
+}

@@ -1,0 +1,58 @@
+package io.kha.internal.recipe;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Deletes the nodes of hosts that are taken out, also of dead ones. */
+record NodesDeleted(String id, Function<Cluster, List<Host>> hosts) implements MaintenanceStep {
+    @Override
+    public String title() {
+        return "the API has no nodes of these hosts";
+    }
+
+    static Read.Api node(Host host) {
+        return new Read.Api(ApiLists.NODES.path() + "/" + host.name());
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return hosts.apply(scope.cluster()).stream()
+                .<Read<?>>map(NodesDeleted::node)
+                .toList();
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        return delete(hosts.apply(fleet.cluster()).stream()
+                .filter(host -> seen.get(node(host)).status() != 404));
+    }
+
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        return delete(hosts.apply(fleet.cluster()).stream());
+    }
+
+    static Decision delete(Stream<Host> nodes) {
+        return Decision.of(
+                "the nodes exist",
+                nodes.<Op>map(host -> new Op.Api(
+                                "delete the node " + host,
+                                "DELETE",
+                                node(host).path(),
+                                "application/json",
+                                Content.of(""),
+                                ApiLists.disturbedAnd(List.of(node(host)))))
+                        .toList());
+    }
+}

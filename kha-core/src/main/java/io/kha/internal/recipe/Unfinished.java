@@ -1,0 +1,29 @@
+package io.kha.internal.recipe;
+
+import io.kha.step.Seen;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** A marker file for work whose first operations hide that the last are still due, such as an upgrade before its uncordon. */
+record Unfinished(String work) {
+    Read.File read() {
+        return Read.file("/var/lib/kha/unfinished-" + work);
+    }
+
+    /** The reason for the work: the given one, else that an earlier run did not finish it; empty if nothing is due. */
+    Optional<String> or(Seen seen, Optional<String> reason) {
+        return reason.or(
+                () -> seen.get(read()).exists() ? Optional.of("an earlier run did not finish") : Optional.empty());
+    }
+
+    List<Op> around(List<Op> ops) {
+        var all = new ArrayList<>(ops);
+        all.add(0, new Op.WriteFile(read().path(), "0644", NeededOps.ROOT, Content.of("")));
+        all.add(new Op.Remove(read().path()));
+        return all;
+    }
+}

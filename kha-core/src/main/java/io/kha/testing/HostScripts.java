@@ -1,0 +1,140 @@
+package io.kha.testing;
+
+import io.kha.transport.CommandAnswer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** kha's scripts for a running cluster, {@code bash -s NAME ARGUMENT..}, by what they leave. Called with the fleet's lock held. */
+final class HostScripts implements Program {
+    private static final Pattern ENDPOINTS = Pattern.compile("--endpoints=[^' ]+");
+    private static final String REBOOT = "/run/reboot-required";
+
+    @Override
+    public CommandAnswer run(SimulatedHost host, List<String> argv, byte[] input) {
+        var arguments = argv.subList(3, argv.size());
+        switch (argv.get(2)) {
+            case "drain" -> cordon(host, true);
+            case "uncordon" -> cordon(host, false);
+            case "upgrade" -> new KubeadmUpgrade(host).upgrade(arguments.get(0));
+            case "etcd-servers" -> new KubeadmUpgrade(host).etcdServers(arguments.get(0));
+            case "renew" -> KubeadmCertificates.renew(host, List.of("renew", "all"));
+            case "leave-docker" -> {
+                host.write(
+                        Kubelet.FLAGS,
+                        "KUBELET_KUBEADM_ARGS=\"--container-runtime-endpoint=" + arguments.get(2) + "\"\n");
+                host.parts().units.restart("kubelet.service", false);
+            }
+            case "reboot-if-needed" -> reboot(host);
+            case "reset" -> reset(host, arguments.get(0));
+            case "etcd-member" -> {
+                return member(host, arguments.get(0), arguments.get(1), new String(input, StandardCharsets.UTF_8));
+            }
+            case "check-flags",
+                    "check-etcd",
+                    "update" -> {} // simulated programs take all flags and data, and have no updates
+            default -> Defaults.unknown(argv);
+        }
+        return Program.ok("");
+    }
+
+    /** Knows the question whether an apiserver is ready. */
+    static CommandAnswer kubectl(SimulatedHost host, List<String> argv, byte[] input) {
+        if (!Flags.has(argv, "--raw")) {
+            return Defaults.unknown(argv);
+        }
+        var server = Flags.value(argv, "--server").replace("https://", "");
+        return new KubeadmNode(host, "", Json.object()).at(server).isPresent()
+                ? Program.ok("ok")
+                : Program.failed(1, "The connection to the server " + server + " was refused");
+    }
+
+    static ApiObjects objects(SimulatedHost host) {
+        return host.fleet().world().apis.all().stream()
+                .findFirst()
+                .orElseThrow(() -> new OpFailure(1, "the API does not answer"))
+                .etcd()
+                .objects;
+    }
+
+    private static void cordon(SimulatedHost host, boolean on) {
+        var objects = objects(host);
+        var path = ApiPath.of("/api/v1/nodes/" + host.name());
+        var old = objects.get(path);
+        if (!on && (old == null || !host.unit("kubelet.service").isActive())) {
+            throw new OpFailure(1, host + " is not Ready and stays cordoned");
+        }
+        if (old == null) {
+            return;
+        }
+        var node = old.deepCopy();
+        var annotations = node.withObject("/metadata/annotations");
+        if (on && !node.at("/spec/unschedulable").asBoolean()) {
+            annotations.put("io.kha/cordoned", "true");
+            node.withObject("/spec").put("unschedulable", true);
+        } else if (!on && annotations.remove("io.kha/cordoned") != null) {
+            node.withObject("/spec").remove("unschedulable");
+        }
+        objects.put(path, node);
+        new Controllers(host.fleet(), objects).run();
+    }
+
+    private static void reboot(SimulatedHost host) {
+        if (host.file(REBOOT).exists()) {
+            host.delete(REBOOT);
+            host.fleet().crash(host);
+            host.fleet().boot(host);
+            throw new PowerLost();
+        }
+    }
+
+    private static void reset(SimulatedHost host, String data) {
+        for (var unit : List.copyOf(host.running().keySet())) {
+            if (unit.startsWith("kha-") || unit.equals("kubelet.service")) {
+                host.stop(unit);
+                host.parts().units.disable(unit);
+            }
+        }
+        Stream.of("kha-etcd", "kha-nginx")
+                .filter(name -> host.container(name).exists())
+                .forEach(host::removeContainer);
+        Stream.of(data + "/member", "/etc/kubernetes", "/etc/kha", "/var/lib/kubelet", "/etc/cni/net.d")
+                .forEach(host::delete);
+        Stream.of("/etc/systemd/system", "/etc/sysctl.d", "/etc/modules-load.d", "/usr/local/sbin", "/var/lib/kha")
+                .flatMap(folder -> host.below(folder).stream())
+                .filter(path ->
+                        path.contains("kha") && !path.equals("/var/lib/kha/cluster") && !path.contains("docker"))
+                .forEach(host::delete);
+        host.parts().runs.forget();
+        host.parts().routes.clear();
+        host.parts().units.reload();
+    }
+
+    private static CommandAnswer member(SimulatedHost host, String verb, String peer, String script) {
+        var endpoints =
+                ENDPOINTS.matcher(script).results().findFirst().orElseThrow().group();
+        var etcdctl = new EtcdctlProgram(host.fleet().world().etcd);
+        Function<String, CommandAnswer> ask = words ->
+                etcdctl.run(host, List.of(("etcdctl " + endpoints + " member " + words).split(" ")), new byte[0]);
+        var list = ask.apply("list");
+        if (!list.ok()) {
+            return list;
+        }
+        for (var member : Json.read(list.out()).path("members")) {
+            if (member.at("/peerURLs/0").asText().equals(peer)) {
+                var due = verb.equals("remove") || verb.equals("promote") && member.has("isLearner");
+                return due
+                        ? ask.apply(
+                                verb + " " + Long.toHexString(member.path("ID").asLong()))
+                        : Program.ok("");
+            }
+        }
+        return switch (verb) {
+            case "add" -> ask.apply("add learner --learner --peer-urls=" + peer);
+            case "remove" -> Program.ok("");
+            default -> Program.failed(1, "Error: etcdserver: member not found");
+        };
+    }
+}

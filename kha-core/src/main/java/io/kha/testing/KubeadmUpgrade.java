@@ -1,0 +1,63 @@
+package io.kha.testing;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Changes of a control plane that exists: its manifests and the ConfigMap kubeadm-config. Called with the fleet's lock held. */
+record KubeadmUpgrade(SimulatedHost host) {
+    void upgrade(String version) {
+        var has = "v" + KubernetesPrograms.version(host, "kubeadm");
+        if (!has.equals(version)) {
+            throw new OpFailure(1, "kubeadm is " + has + ", not " + version);
+        }
+        if (!host.file("/etc/kubernetes/admin.conf").exists()) {
+            return;
+        }
+        for (var pod : StaticPods.CONTROL_PLANE) {
+            host.fleet().phase(host, "upgrade/" + pod);
+            edit(pod, "(image: \\S+:)v\\S+", "$1" + version);
+        }
+        KubeadmCertificates.renew(host, List.of("renew", "all"));
+        host.fleet().phase(host, "upgrade/upload-config");
+        configure(cluster -> cluster.put("kubernetesVersion", version));
+        var objects = HostScripts.objects(host);
+        var path = ApiPath.of("/apis/apps/v1/namespaces/kube-system/daemonsets/kube-proxy");
+        var old = objects.get(path);
+        if (old != null) { // kubeadm writes it anew, without what others added
+            var proxy = old.deepCopy();
+            proxy.withObject("/spec/template/metadata").remove("annotations");
+            objects.put(path, proxy);
+        }
+    }
+
+    void etcdServers(String servers) {
+        configure(cluster -> List.of(servers.split(","))
+                .forEach(cluster.withObject("/etcd/external").putArray("endpoints")::add));
+        edit("kube-apiserver", "--etcd-servers=.*", "--etcd-servers=" + servers);
+    }
+
+    private void edit(String pod, String pattern, String replacement) {
+        var path = StaticPods.FOLDER + "/" + pod + ".yaml";
+        host.write(
+                path,
+                "0600",
+                "root:root",
+                host.text(path).replaceFirst(pattern, replacement).getBytes(StandardCharsets.UTF_8));
+        host.parts().files.flush(); // kha's script keeps a copy for a power cut
+    }
+
+    private void configure(Consumer<ObjectNode> change) {
+        var objects = HostScripts.objects(host);
+        var path = ApiPath.of("/api/v1/namespaces/kube-system/configmaps/kubeadm-config");
+        var old = objects.get(path);
+        if (old != null) {
+            var cluster = Json.read(old.at("/data/ClusterConfiguration").asText());
+            change.accept(cluster);
+            var map = old.deepCopy();
+            map.withObject("/data").put("ClusterConfiguration", Json.yaml(cluster));
+            objects.put(path, map);
+        }
+    }
+}

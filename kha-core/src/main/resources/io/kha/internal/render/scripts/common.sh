@@ -1,0 +1,52 @@
+# What all scripts of this folder begin with. Each can be run again after an interruption at any line.
+set -euo pipefail
+export HOME=/run/kha LC_ALL=C # kubectl keeps a cache in the home
+
+fail() { echo "$*" >&2; exit 1; }
+
+# within SECONDS MESSAGE COMMAND..: runs the command until it succeeds. Leaves its output in $said.
+within() {
+  local end=$((SECONDS + $1)) message=$2
+  shift 2
+  until said=$("$@" 2>&1); do
+    [ $SECONDS -lt $end ] || fail "$message: $said"
+    sleep 1
+  done
+}
+
+# A kubelet may cordon its own node and evict its own pods, so no administrator's key comes to a worker.
+as_node() { kubectl --kubeconfig /etc/kubernetes/kubelet.conf --server "https://$endpoint" --request-timeout 15s "$@"; }
+as_admin() { kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout 15s "$@"; }
+
+# process PROGRAM: prints the process of a program of the control plane; fails if there is none.
+process() {
+  local each words
+  for each in /proc/[0-9]*/cmdline; do
+    mapfile -d '' words 2>/dev/null <"$each" || continue
+    [[ ${words[0]:-} = "$1" && ${words[*]} = */etc/kubernetes/* ]] && echo "${each//[^0-9]/}" && return
+  done
+  return 1
+}
+
+# guarded COMMAND..: runs kubeadm with a copy of its files aside. A power cut leaves them empty or missing; the next run puts those back.
+guarded() {
+  local copy=/var/lib/kha/before-kubeadm file each
+  [ ! -d $copy ] || find $copy -type f -printf '/%P\n' | while read -r file; do
+    [ ! -s "$file" ] || continue
+    for each in "$copy${file%.*}".*; do cp -p "$each" "${each#"$copy"}"; done # a certificate together with its key
+  done
+  if [ ! -d $copy ]; then
+    rm -rf $copy.new
+    mkdir -m 700 $copy.new
+    for file in /etc/kubernetes/{*.conf,manifests/kube-*.yaml,pki/{apiserver,apiserver-kubelet-client,front-proxy-client}.*} \
+      /var/lib/kubelet/{*config.yaml,kubeadm-flags.env}; do
+      [ ! -s "$file" ] || cp -p --parents "$file" $copy.new
+    done
+    sync -f $copy.new
+    mv $copy.new $copy
+    sync -f $copy
+  fi
+  "$@"
+  sync -f /etc/kubernetes /var/lib/kubelet
+  rm -rf $copy
+}

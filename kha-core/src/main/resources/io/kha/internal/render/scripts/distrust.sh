@@ -1,0 +1,9 @@
+# plan: take $1.. out of firewalld's trusted zone
+# Takes addresses out of firewalld's trusted zone.
+for address; do
+  # The SSH client may get in only by this trust.
+  ! grep -q '"sshd' <<<"$(ss -Htnp dst "$address" 2>/dev/null)" || continue
+  for where in '' --permanent; do
+    ! firewall-cmd -q $where --zone=trusted "--query-source=$address" || firewall-cmd -q $where --zone=trusted "--remove-source=$address"
+  done
+done

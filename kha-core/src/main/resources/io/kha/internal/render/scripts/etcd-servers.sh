@@ -1,0 +1,23 @@
+# plan: write $1 into kubeadm-config and the manifest; the apiserver restarts
+# Gives this master's apiserver another list of etcd members.
+servers=$1
+manifest=/etc/kubernetes/manifests/kube-apiserver.yaml
+
+# kubeadm writes manifests from this ConfigMap at each join and upgrade, so the ConfigMap comes first.
+tell_kubeadm() {
+  local old
+  old=$(as_admin -n kube-system get configmap kubeadm-config --ignore-not-found -o yaml) || return
+  [ -z "$old" ] || awk -v servers="$servers" '
+    listed && $1 == "-" { next }
+    { print; listed = $0 ~ /^ *endpoints:$/ }
+    listed { sub(/endpoints:/, ""); count = split(servers, urls, ","); for (i = 1; i <= count; i++) print $0 "- " urls[i] }
+  ' <<<"$old" | as_admin replace --validate=false -f -
+}
+within 120 'the ConfigMap kubeadm-config cannot be changed' tell_kubeadm
+
+umask 077
+sed "s|--etcd-servers=.*|--etcd-servers=$servers|" $manifest >/etc/kubernetes/kha-apiserver.new
+sync /etc/kubernetes/kha-apiserver.new
+mv /etc/kubernetes/kha-apiserver.new $manifest
+restarted() { grep -qzxF -e "--etcd-servers=$servers" "/proc/$(process kube-apiserver)/cmdline"; }
+within 360 'the kubelet has not started the apiserver with the new list' restarted

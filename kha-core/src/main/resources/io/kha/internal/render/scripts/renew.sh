@@ -1,0 +1,28 @@
+# plan: $2.., restart the control plane, and see the new certificate at $1
+# Renews kubeadm's certificates by the given command, and has the kubelet start the control plane's programs anew.
+apiserver=$1
+shift
+renew() {
+  local name
+  for name in apiserver apiserver-kubelet-client front-proxy-client admin.conf controller-manager.conf scheduler.conf; do "$@" $name; done
+}
+guarded renew "$@"
+
+restart() {
+  local old
+  if old=$(process "$1"); then
+    kill "$old" || true
+    # Requests under way end meanwhile, and load balancers notice. Watches would keep an apiserver for a minute.
+    timeout 8 tail --pid "$old" -f /dev/null || kill -KILL "$old" || true
+    sleep 1
+  fi
+  within 360 "the kubelet has not started $1 again" process "$1"
+}
+restart kube-apiserver
+# With the file as the only authority, only this very certificate is accepted.
+pinned=/run/kha-renewed.conf
+trap 'rm -f $pinned' EXIT
+(umask 077 && sed 's|certificate-authority-data: .*|certificate-authority: /etc/kubernetes/pki/apiserver.crt|' /etc/kubernetes/admin.conf >$pinned)
+within 360 'the apiserver does not answer with its new certificate' as_admin --kubeconfig $pinned --server "$apiserver" get --raw /healthz
+restart kube-controller-manager
+restart kube-scheduler

@@ -1,0 +1,11 @@
+# plan: install all updates with $1
+if [ "$1" = yum ]; then
+  yum -y update
+  # Cloud images of RHEL 10 lack br_netfilter, also for the new kernel that runs after the next reboot.
+  modprobe -nq br_netfilter || yum -y install kernel-modules-extra
+else
+  export DEBIAN_FRONTEND=noninteractive
+  dpkg --force-confold --configure -a || true # after a power cut; apt waits for a lock and reports the rest
+  apt-get -q update || true                   # a dead repository of somebody else's keeps no other updates out
+  apt-get -q -y -o DPkg::Lock::Timeout=600 -o Dpkg::Options::=--force-confold --with-new-pkgs upgrade
+fi

@@ -1,0 +1,40 @@
+package io.kha.examples;
+
+import io.kha.Cluster;
+import io.kha.Kha;
+import java.util.List;
+
+/** What happens to a cluster in its life. */
+final class Kept {
+    private Kept() {}
+
+    /** Definitions that each follow from the given one. */
+    static List<Cluster> changes(Cluster cluster) {
+        var grown = FirstProgram.grown(cluster);
+        // spotless:off
+        // tag::upgraded[]
+        var upgraded = cluster.with(c -> c.kubernetes("1.37.0").maintenance(m -> m.maxUnavailable("25%")));
+        // end::upgraded[]
+        // tag::shrunk[]
+        var shrunk = grown.with(c -> c.workers("192.168.60.81").leaving("192.168.60.82"));
+        // end::shrunk[]
+        // tag::replaced[]
+        var replaced = cluster.with(c ->
+                c.masters("192.168.60.74", "192.168.60.72", "192.168.60.73").leaving("192.168.60.71"));
+        // end::replaced[]
+        // tag::updated[]
+        var updated = cluster.with(c -> c.maintenance(m -> m.hostUpdate("2026-12")));
+        // end::updated[]
+        // spotless:on
+        return List.of(upgraded, shrunk, replaced, updated);
+    }
+
+    static void reset(Kha kha, Cluster cluster) {
+        // tag::reset[]
+        var reset = kha.resetHosts(cluster, "ip-192-168-60-81");
+        System.out.print(reset.diff());
+        kha.apply(reset).orThrow();
+        kha.apply(kha.resetCluster(cluster)).orThrow(); // destroys the cluster and its data
+        // end::reset[]
+    }
+}
