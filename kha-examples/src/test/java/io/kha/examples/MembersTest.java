@@ -123,7 +123,8 @@ class MembersTest extends OnTheLab {
                 .forEach(
                         master -> script.ssh(
                                 master.name(),
-                                "cd /etc/kubernetes/pki && openssl x509 -in apiserver.crt -CA ca.crt -CAkey ca.key -set_serial 7 -days 9 -out short && mv short apiserver.crt"));
+                                "cd /etc/kubernetes/pki && openssl x509 -in apiserver.crt -x509toreq -key apiserver.key -copy_extensions copy"
+                                        + " | openssl x509 -req -copy_extensions copy -CA ca.crt -CAkey ca.key -set_serial 7 -days 9 -out short && mv short apiserver.crt"));
         eventually(
                 "the short certificates are on the wire",
                 Duration.ofMinutes(2),
