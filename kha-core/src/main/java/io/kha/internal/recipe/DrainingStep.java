@@ -76,7 +76,7 @@ abstract class DrainingStep implements MaintenanceStep {
                             host.name(),
                             cluster.endpoint().hostPort(),
                             cluster.runtime().toString())
-                    .attached(Duration.ofMinutes(8), ApiLists.DISTURBED));
+                    .attached(Duration.ofMinutes(13), ApiLists.DISTURBED));
         }
         if (ControlPlane.INIT.marked(seen)) {
             ops.addAll(0, Apiservers.awaitOthers(host, fleet));
