@@ -27,7 +27,8 @@ final class HostScripts implements Program {
                         "KUBELET_KUBEADM_ARGS=\"--container-runtime-endpoint=" + arguments.get(2) + "\"\n");
                 host.parts().units.restart("kubelet.service", false);
             }
-            case "reboot-if-needed" -> reboot(host);
+            case "restart-master" -> host.parts().units.restart("kubelet.service", false);
+case "reboot-if-needed" -> reboot(host);
             case "reset" -> reset(host, arguments.get(0));
             case "etcd-member" -> {
                 return member(host, arguments.get(0), arguments.get(1), new String(input, StandardCharsets.UTF_8));

@@ -129,9 +129,9 @@ public final class Engine implements AutoCloseable {
         connections.tasks().begin();
         var refused = new ArrayList<String>();
         try {
-            for (var host : Leaving.withOthers(cluster)) {
+            for (var host : withLeaving(cluster)) {
                 connections.tasks().submit(host, connections.takenOver(host), (epoch, trouble) -> {
-                    if (trouble != null && !cluster.leaving().contains(host)) {
+                    if (trouble != null) {
                         refused.add(host.name() + " (" + trouble.getMessage() + ")");
                     }
                 });
@@ -143,7 +143,17 @@ public final class Engine implements AutoCloseable {
         return refused;
     }
 
-    /** Verifies a cluster. The report names the leaders that the parts find. */
+    /** The cluster's hosts, and those leaving hosts that answer and still belong to it. */
+private List<Host> withLeaving(Cluster cluster) throws InterruptedException {
+ var facts = new Facts(source::now);
+ var wanted = new LinkedHashMap<Host, List<Read<?>>>();
+ cluster.leaving().forEach(host -> wanted.put(host, List.of(Leaving.CLAIM)));
+ new Survey(cluster, connections, facts, Inventory.EMPTY, api).read(wanted);
+ var fleet = new FleetView(cluster, facts, null, Inventory.EMPTY, CellBox.PLANNED, source.now());
+ return Leaving.withOthers(cluster).stream().filter(host -> !wanted.containsKey(host) || Leaving.isOurs(host, fleet)).toList();
+}
+
+/** Verifies a cluster. The report names the leaders that the parts find. */
     public Report verify(Cluster cluster, Inventory inventory, List<Check> checks, List<StatusPart> parts)
             throws InterruptedException {
         connections.tasks().begin();

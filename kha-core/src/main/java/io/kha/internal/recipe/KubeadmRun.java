@@ -114,7 +114,7 @@ record KubeadmRun(String verb, String mark) {
                 seen.host().name(),
                 "the host is already a " + (master ? "worker" : "master") + ", but the definition makes it a "
                         + (master ? "master" : "worker"),
-                "keep the host's role; or drain the node, run `kubectl delete node " + seen.host()
+                !cluster.etcdMembers().contains(seen.host()) || !seen.file(EtcdFormed.MARK).exists() ? "keep the host's role; or first apply a definition that names the host in .leaving(..), and then this one" : "keep the host's role; or drain the node, run `kubectl delete node " + seen.host()
                         + "`, and on the host "
                         + (master ? "" : "stop and disable keepalived and the load balancer, and ") + "run `" + reset
                         + "`"

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import java.time.Duration;
 import io.kha.AptPrograms;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -48,7 +49,7 @@ final class KubeletUpgraded extends DrainingStep {
         }
         ops.addAll(install(seen, fleet));
         ops.add(new Op.Unit(KubeletRuns.UNIT, Op.Unit.Action.RELOAD));
-        ops.add(new Op.Unit(KubeletRuns.UNIT, Op.Unit.Action.RESTART));
+        ops.add(ControlPlane.INIT.marked(seen) ? HostScript.of("restart-master").detached(Duration.ofMinutes(3), Map.of()) : new Op.Unit(KubeletRuns.UNIT, Op.Unit.Action.RESTART));
         return ops;
     }
 }

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import io.kha.transport.Read;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.step.Fleet;
@@ -9,7 +10,10 @@ import java.util.stream.Stream;
 
 /** What is known of hosts that leave a cluster. */
 public final class Leaving {
-    private Leaving() {}
+    /** The read for {@link #isOurs}. */
+public static final Read.File CLAIM = Read.text(HostClaim.MARK);
+
+private Leaving() {}
 
     /** The hosts of a cluster and those that leave it. */
     public static List<Host> withOthers(Cluster cluster) {
@@ -23,7 +27,7 @@ public final class Leaving {
     }
 
     /** Whether a host answers and still belongs to the cluster. A host that was reset may belong to another by now. */
-    static boolean isOurs(Host host, Fleet fleet) {
+    public static boolean isOurs(Host host, Fleet fleet) {
         return fleet.answers(host)
                 && fleet.seen(host).text(HostClaim.MARK).equals(fleet.cluster().name() + "\n");
     }

@@ -28,6 +28,16 @@ process() {
   return 1
 }
 
+# end PROGRAM: ends a program of the control plane, if it runs.
+end() {
+  local old
+  old=$(process "$1") || return 0
+  kill "$old" || true
+  # Requests under way end meanwhile, and load balancers notice. Watches would keep an apiserver for a minute.
+  timeout 8 tail --pid "$old" -f /dev/null || kill -KILL "$old" || true
+  sleep 1
+}
+
 # guarded COMMAND..: runs kubeadm with a copy of its files aside. A power cut leaves them empty or missing; the next run puts those back.
 guarded() {
   local copy=/var/lib/kha/before-kubeadm file each

@@ -9,13 +9,7 @@ renew() {
 guarded renew "$@"
 
 restart() {
-  local old
-  if old=$(process "$1"); then
-    kill "$old" || true
-    # Requests under way end meanwhile, and load balancers notice. Watches would keep an apiserver for a minute.
-    timeout 8 tail --pid "$old" -f /dev/null || kill -KILL "$old" || true
-    sleep 1
-  fi
+  end "$1"
   within 360 "the kubelet has not started $1 again" process "$1"
 }
 restart kube-apiserver
