@@ -30,7 +30,8 @@ make_images() {
     make_image haproxy "$folder" "$out/haproxy" "$out/haproxy.tar" kha.lab/haproxy:1
     make_image keepalived "$folder" "$out/keepalived" "$out/keepalived.tar" kha.lab/keepalived:1
     make_image busybox "$folder" "$out/busybox" "$out/busybox.tar" kha.lab/busybox:1
-    [ ! -x "$lab_cache/kubernetes/extras/flanneld" ] || make_image flannel "$folder" "$out/flannel" "$out/flannel.tar" kha.lab/flannel:0.14.0
+    [ ! -x "$lab_cache/kubernetes/extras/flanneld" ] || [ ! -x "$lab_cache/kubernetes/extras/flannel" ] ||
+        make_image flannel "$folder" "$out/flannel" "$out/flannel.tar" kha.lab/flannel:0.14.0
     [ ! -x "$lab_cache/kubernetes/extras/coredns" ] || make_image real-coredns "$folder" "$out/real-coredns" "$out/real-coredns.tar" kha.lab/coredns:1
     grep -m 1 /pause "$folder/image-names" >"$folder/pause-image"
     replace_folder "$out" "$folder/images"

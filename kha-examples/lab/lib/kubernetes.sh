@@ -2,7 +2,7 @@
 # The Kubernetes programs of one version: where they are found, and what is made of them.
 #
 #   kubernetes/v<version>/              the server programs
-#   kubernetes/v<version>/node/         what a controller brings to the nodes: kubeadm kubelet kubectl crictl cni/ etcd etcdctl
+#   kubernetes/v<version>/node/         what a controller brings to the nodes: these, kubectl crictl cni/ etcd etcdctl
 #   kubernetes/v<version>/images/*.tar  the images
 #   repository/v<minor>/                the same programs as a package repository
 
@@ -73,14 +73,14 @@ make_node_files() {
     local folder new suite=$lab_suite program; folder=$(version_folder "$1"); new=$folder/node.new
     at_least "$1" 1.22 && suite=sid
     rm -rf "$new"; mkdir -p "$new/cni"
-    for program in kubeadm kubelet; do ln "$folder/$program" "$new/"; done
+    for program in "${kubernetes_programs[@]}"; do ln "$folder/$program" "$new/"; done
     ln "$(kubectl_for "$1")" "$new/kubectl"
     cp -a "$(part "$suite" containernetworking-plugins)/usr/lib/cni/." "$new/cni/"
     cp "$(part "$suite" etcd-server)/usr/bin/etcd" "$(part "$suite" etcd-client)/usr/bin/etcdctl" "$new/"
     install -m 755 "$lab_home/files/crictl" "$new/crictl"
     for program in "$lab_cache"/kubernetes/extras/*; do
         case ${program##*/} in
-            cri-dockerd | crictl) ln -f "$program" "$new/" ;;
+            cri-dockerd | crictl | flanneld) ln -f "$program" "$new/" ;;
         esac
     done
     replace_folder "$new" "$folder/node"

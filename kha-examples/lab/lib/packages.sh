@@ -33,8 +33,19 @@ make_packages() {
     if at_least "$version" 1.11; then package_file kubeadm "$lab_home/files/10-kubeadm.conf" /etc/systemd/system/kubelet.service.d/10-kubeadm.conf 644
     else package_file kubeadm "$lab_home/files/10-kubeadm-before-1.11.conf" /etc/systemd/system/kubelet.service.d/10-kubeadm.conf 644; fi
     package_close kubeadm "$number" "kubelet, kubectl, kubernetes-cni, cri-tools"
+    at_least "$version" 1.11 || make_old_packages
     rm -rf "$work"
     make_index "$out"
+}
+
+# make_old_packages: all programs in one package, and flanneld in another, as distributions had them.
+make_old_packages() {
+    local program
+    for program in kube{let,ctl} kube-{apiserver,controller-manager,scheduler,proxy}; do package_file kubernetes "$node/$program" "/usr/bin/$program"; done
+    package_close kubernetes "$number" ''
+    [ -x "$node/flanneld" ] || return 0
+    package_file flannel "$node/flanneld" /usr/bin/flanneld
+    package_close flannel "$number" ''
 }
 
 # package_file PACKAGE FILE DESTINATION [MODE]: no FILE makes a folder.

@@ -1,8 +1,10 @@
 package io.kha;
 
 import io.kha.internal.model.Shown;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 
 /** A certificate in a file on a host. Immutable. */
@@ -30,6 +32,22 @@ public final class CertificateStatus {
     /** The subject, such as {@code CN=kube-apiserver}. */
     public String subject() {
         return Shown.visible(certificate.getSubjectX500Principal().getName());
+    }
+
+    /** The DNS names and addresses that the certificate is valid for. */
+    public List<String> names() {
+        try {
+            var all = certificate.getSubjectAlternativeNames();
+            return all == null
+                    ? List.of()
+                    : all.stream()
+                            .map(name -> name.get(1))
+                            .filter(String.class::isInstance)
+                            .map(name -> Shown.visible((String) name))
+                            .toList();
+        } catch (CertificateParsingException e) {
+            throw new KhaException(host + ": the names in " + file + " cannot be read", e);
+        }
     }
 
     /** The issuer, such as {@code CN=kubernetes}. */

@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -22,8 +23,6 @@ public final class Cluster {
     final Draft draft;
     private final Version version;
     private final ContainerRuntime runtime;
-    private final Endpoint endpoint;
-    private final Cni network;
     private final List<Host> etcdMembers;
     private final List<Host> hosts;
     private final List<Problem> warnings;
@@ -32,8 +31,6 @@ public final class Cluster {
         this.draft = draft;
         this.version = draft.version().orElseThrow();
         this.runtime = draft.effectiveRuntime().orElseThrow();
-        this.endpoint = draft.effectiveEndpoint().orElseThrow();
-        this.network = Objects.requireNonNull(draft.network());
         this.etcdMembers = draft.etcdMembers();
         this.hosts = draft.hosts();
         this.warnings = warnings;
@@ -123,12 +120,12 @@ public final class Cluster {
 
     /** The address of the Kubernetes API. The default for a single master is its own address. */
     public Endpoint endpoint() {
-        return endpoint;
+        return draft.effectiveEndpoint().orElseThrow();
     }
 
     /** The pods' network. */
     public Cni network() {
-        return network;
+        return Objects.requireNonNull(draft.network());
     }
 
     /** The network of the services in CIDR form. The default is {@code 10.96.0.0/12}. */
@@ -186,6 +183,11 @@ public final class Cluster {
         return draft.maintenance();
     }
 
+    /** The settings of a cluster without kubeadm; empty if kubeadm makes the cluster. */
+    public Optional<Binaries> binaries() {
+        return Optional.ofNullable(draft.binaries());
+    }
+
     /** Doubtful settings, each with its remedy. */
     public List<Problem> warnings() {
         return warnings;
@@ -203,7 +205,7 @@ public final class Cluster {
 
     @Override
     public String toString() {
-        return name() + ": Kubernetes " + version + " at " + endpoint.hostPort() + ", masters " + masters()
+        return name() + ": Kubernetes " + version + " at " + endpoint().hostPort() + ", masters " + masters()
                 + ", workers " + workers();
     }
 
@@ -223,14 +225,12 @@ public final class Cluster {
 
         /** Sets the hosts of the control plane by their addresses. The hosts are named after their addresses. At least one is required. */
         public Builder masters(String... addresses) {
-            Objects.requireNonNull(addresses, "masters");
-            return masters(Hosts.of(addresses));
+            return masters(Hosts.of(Objects.requireNonNull(addresses, "masters")));
         }
 
         /** Sets the hosts of the control plane. At least one is required. */
         public Builder masters(Host... hosts) {
-            Objects.requireNonNull(hosts, "masters");
-            return masters(Arrays.asList(hosts));
+            return masters(Arrays.asList(Objects.requireNonNull(hosts, "masters")));
         }
 
         /** Sets the hosts of the control plane. At least one is required. */
@@ -256,14 +256,12 @@ public final class Cluster {
 
         /** Sets the hosts that only run pods, by their addresses. The hosts are named after their addresses. */
         public Builder workers(String... addresses) {
-            Objects.requireNonNull(addresses, "workers");
-            return workers(Hosts.of(addresses));
+            return workers(Hosts.of(Objects.requireNonNull(addresses, "workers")));
         }
 
         /** Sets the hosts that only run pods. */
         public Builder workers(Host... hosts) {
-            Objects.requireNonNull(hosts, "workers");
-            return workers(Arrays.asList(hosts));
+            return workers(Arrays.asList(Objects.requireNonNull(hosts, "workers")));
         }
 
         /** Sets the hosts that only run pods. */
@@ -286,6 +284,12 @@ public final class Cluster {
         /** Changes how nodes are taken out of service. The default is {@link Maintenance#defaults()}. */
         public Builder maintenance(UnaryOperator<Maintenance> change) {
             set.maintenance = Objects.requireNonNull(change.apply(set.maintenance), "maintenance");
+            return this;
+        }
+
+        /** Builds the cluster from binaries as systemd units. By default, kubeadm makes the cluster. */
+        public Builder binaries(Binaries binaries) {
+            set.binaries = Objects.requireNonNull(binaries, "binaries");
             return this;
         }
 

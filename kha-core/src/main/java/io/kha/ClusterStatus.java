@@ -220,6 +220,14 @@ public final class ClusterStatus {
             return this;
         }
 
+        /** Sets how often the leader of a component has changed. */
+        public Builder leaderChanged(String component, int times) {
+            leaders.put(
+                    component,
+                    leaders.getOrDefault(component, Leader.unknown(component)).changed(times));
+            return this;
+        }
+
         /** Adds a certificate. */
         public Builder certificate(String host, String file, X509Certificate certificate) {
             certificates.add(new CertificateStatus(host, file, certificate));

@@ -2,6 +2,7 @@ package io.kha;
 
 import io.kha.internal.drill.DrillRun;
 import io.kha.internal.engine.Connections;
+import io.kha.internal.engine.Credentials;
 import io.kha.internal.engine.DaemonThreads;
 import io.kha.internal.engine.DrillTarget;
 import io.kha.internal.engine.Engine;
@@ -17,6 +18,7 @@ import io.kha.step.Recipe;
 import io.kha.step.Source;
 import io.kha.step.StatusPart;
 import io.kha.transport.Transport;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -328,10 +330,32 @@ public final class Kha implements AutoCloseable {
      * @throws KhaException if no master that answers has a control plane
      */
     public synchronized Access access(Cluster cluster) {
-        Objects.requireNonNull(cluster, "cluster");
-        return new Access(calls.run(() -> engine.kubeconfig(cluster))
-                .orElseThrow(() -> new KhaException("no master of " + cluster.name()
-                        + " that answers has a control plane: apply a plan first, or check the masters")));
+        return calls.run(new Credentials(engine, cluster)::admin);
+    }
+
+    /**
+     * Returns a new kubeconfig for a person, who has the rights that RBAC gives the name and the groups. Changes nothing.
+     *
+     * @param life how long the certificate is valid, at most as long as the authority. Kubernetes cannot revoke it earlier
+     * @throws KhaException if no master that answers has the authority's key
+     */
+    public synchronized Access access(Cluster cluster, String user, Duration life, String... groups) {
+        return calls.run(() -> new Credentials(engine, cluster).person(user, life, groups));
+    }
+
+    /** Returns every certificate on the hosts, the one that ends first at the front. Throws a {@link KhaException} if a host does not answer. */
+    public synchronized List<CertificateStatus> certificates(Cluster cluster) {
+        return calls.run(new Credentials(engine, cluster)::certificates);
+    }
+
+    /**
+     * Has the hosts make keys that they lack, and writes certificate requests into the folder of {@link Binaries#signedIn}.
+     *
+     * @param absent the names of hosts that are allowed to be absent
+     * @return the requests whose certificates are missing, wrong or near their end; {@code NAME.csr} is to get {@code NAME.crt} beside it
+     */
+    public synchronized List<Path> requests(Cluster cluster, String... absent) {
+        return calls.run(() -> new Credentials(engine, cluster).requests(absent));
     }
 
     /**

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /** The leader of a component that runs on several hosts while one of them leads, or the master that holds the VIP. Immutable. */
@@ -30,7 +31,20 @@ public final class Leader {
     @Nullable
     private final Instant since;
 
+    private final OptionalInt changes;
+
     private Leader(String component, List<String> hosts, boolean known, String reason, @Nullable Instant since) {
+        this(component, hosts, known, reason, since, OptionalInt.empty());
+    }
+
+    private Leader(
+            String component,
+            List<String> hosts,
+            boolean known,
+            String reason,
+            @Nullable Instant since,
+            OptionalInt changes) {
+        this.changes = changes;
         this.component = Shown.visible(component);
         this.hosts = hosts.stream().map(Shown::visible).toList();
         this.known = known;
@@ -53,7 +67,11 @@ public final class Leader {
         }
         var all = new ArrayList<>(hosts);
         all.add(Objects.requireNonNull(host, "host"));
-        return new Leader(component, all, true, "", hosts.isEmpty() ? from : null);
+        return new Leader(component, all, true, "", hosts.isEmpty() ? from : null, changes);
+    }
+
+    Leader changed(int times) {
+        return new Leader(component, hosts, known, reason, since, OptionalInt.of(times));
     }
 
     /** {@link #CONTROLLER_MANAGER}, {@link #SCHEDULER}, {@link #ETCD} or {@link #VIP}. Later versions may add components. */
@@ -82,6 +100,11 @@ public final class Leader {
     /** When the host became leader, by that host's clock. Always empty for etcd and the VIP, which do not record this. */
     public Optional<Instant> since() {
         return Optional.ofNullable(since);
+    }
+
+    /** How often another process has taken the lead. Always empty for etcd and the VIP. */
+    public OptionalInt changes() {
+        return changes;
     }
 
     /** Why there is no leader; empty if there is one, or if the reason is unknown. */

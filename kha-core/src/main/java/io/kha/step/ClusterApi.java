@@ -1,13 +1,14 @@
 package io.kha.step;
 
 import io.kha.Cluster;
-import io.kha.Cni;
 import io.kha.Secret;
+import io.kha.internal.model.KubeProxyFlags;
 import io.kha.internal.model.PodSubnetPlaced;
 import io.kha.internal.render.Flannel;
 import io.kha.transport.Connection;
 import io.kha.transport.TransportException;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The client for the Kubernetes API, with the steps and checks that use it. The module kha-k8s contains one, which {@link io.kha.Kha} finds
@@ -20,7 +21,12 @@ public interface ClusterApi {
         var network = cluster.network();
         return network.manifest()
                 .map(given -> PodSubnetPlaced.in(given, network).text())
-                .orElseGet(() -> network.kind() == Cni.Kind.FLANNEL ? Flannel.manifest(cluster) : "");
+                .orElseGet(() -> Flannel.inPods(cluster) ? Flannel.manifest(cluster) : "");
+    }
+
+    /** Returns the settings of kube-proxy as flags, for Kubernetes before 1.9. */
+    static Map<String, String> kubeProxyFlags(Cluster cluster) {
+        return KubeProxyFlags.of(cluster);
     }
 
     /** Returns whether the API is reached through the hosts, which requires an sshd that allows forwarding. The default is {@code true}. */

@@ -2,6 +2,7 @@ package io.kha.step;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.recipe.BinariesRecipe;
 import io.kha.internal.recipe.MaintenanceStep;
 import io.kha.internal.recipe.StandardRecipe;
 import java.util.ArrayList;
@@ -95,8 +96,10 @@ public final class Recipe {
     public Recipe without(String id) {
         var next = new ArrayList<>(placements);
         var removed = next.remove(index(id)).step();
-        // Programs that leave out a step must go on to work when kha gets further maintenance steps.
-        next.replaceAll(p -> p.step() instanceof MaintenanceStep || removed instanceof MaintenanceStep
+        // Programs that leave out a step must go on to work when kha gets further steps.
+        next.replaceAll(p -> p.step() instanceof MaintenanceStep
+                        || removed instanceof MaintenanceStep
+                        || BinariesRecipe.has(p.step())
                 ? new Placement(
                         p.step(),
                         p.where(),

@@ -2,6 +2,7 @@ package io.kha.testing;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
+import java.util.List;
 import java.util.Map;
 
 /** What the simulated API adds to objects: new kinds are established, and services of type NodePort get a port. */
@@ -11,6 +12,11 @@ final class ApiDefaults {
     private ApiDefaults() {}
 
     static void add(ApiObjects objects) {
+        for (var name : List.of("default", "kube-system", "kube-public", "kube-node-lease")) {
+            if (objects.get("namespaces", "", name) == null) {
+                objects.put(ApiPath.of("/api/v1/namespaces/" + name), Json.object());
+            }
+        }
         for (var kind : objects.list("customresourcedefinitions", "")) {
             var next = kind.deepCopy();
             var condition = next.withArray("/status/conditions").removeAll().addObject();

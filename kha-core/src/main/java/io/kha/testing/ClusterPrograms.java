@@ -24,11 +24,7 @@ final class ClusterPrograms {
                 (host, launch) -> host.file(Vips.config(launch)).isFile() ? Daemon.State.ACTIVE : Daemon.State.FAILED);
         fleet.programWhenInstalled("etcdctl", etcdctl);
         fleet.programWhenInstalled("kubeadm", ClusterPrograms::kubeadm);
-        fleet.programWhenInstalled(
-                "kubelet",
-                (host, argv, input) -> argv.contains("--version")
-                        ? Program.ok("Kubernetes v" + KubernetesPrograms.version(host, "kubelet") + "\n")
-                        : Defaults.unknown(argv));
+        UnitPrograms.register(fleet);
         fleet.programWhenInstalled("docker", (host, argv, input) -> docker(fleet, host, argv, input, etcdctl));
         fleet.program("env", (host, argv, input) -> {
             var command = afterVariables(argv);
@@ -42,7 +38,7 @@ final class ClusterPrograms {
                 "bash",
                 (host, argv, input) ->
                         argv.get(1).equals("-s") ? new HostScripts().run(host, argv, input) : bash(fleet, host, argv));
-        fleet.programWhenInstalled("kubectl", HostScripts::kubectl);
+        fleet.programWhenInstalled("kubectl", new KubectlProgram());
         fleet.program(
                 "sh",
                 (host, argv, input) ->
@@ -131,6 +127,9 @@ final class ClusterPrograms {
         if (argv.get(2).startsWith("[ ! -e \"$0\" ] || exit 0")) {
             return Program.ok(""); // no firewall
         }
+        if (argv.indexOf("kubectl") == 4) { // the wait for a leader, and the first line of metrics
+            return fleet.runProgram(host, argv.subList(4, argv.size()), new byte[0]);
+        }
         if (argv.get(2).contains("nsenter --net=")) { // the look-up of a name in the cluster's DNS
             return Program.ok("host 6b 68 85 80 00 01 00 01\n");
         }
@@ -188,6 +187,9 @@ final class ClusterPrograms {
         }
         return Program.ok("1: lo    inet 127.0.0.1/8 scope host lo\\       valid_lft forever preferred_lft forever\n"
                 + line(device, host.address(), host.address().contains(":") ? "/64" : "/24", "global")
+                + (host.text(FlannelDaemon.BRIDGE).isEmpty()
+                        ? ""
+                        : line("docker0", host.text(FlannelDaemon.BRIDGE), "", "global"))
                 + fleet.world().vips.on(host).entrySet().stream()
                         .map(vip -> line(device, vip.getKey(), vip.getValue(), "global secondary"))
                         .collect(Collectors.joining()));

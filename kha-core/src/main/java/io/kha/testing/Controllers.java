@@ -75,7 +75,7 @@ final class Controllers {
     /** Whether a host has a network for pods: its own configuration, or one that a DaemonSet puts there. */
     private boolean networked(SimulatedHost host) {
         var own = host.below(NETWORKS).stream().anyMatch(p -> p.endsWith(".conf") || p.endsWith(".conflist"));
-        if (own) {
+        if (own || !host.text(FlannelDaemon.BRIDGE).isEmpty()) {
             return true;
         }
         var daemonSet = objects.list("daemonsets", "").stream()
@@ -89,7 +89,9 @@ final class Controllers {
     /** Kubelets register their nodes. Those that kubeadm joins are there already. */
     private void register() {
         for (var host : fleet.hosts()) {
-            if (alive(host.name()) && KubernetesPrograms.minor(KubernetesPrograms.version(host, "kubelet")) < 12) {
+            if (alive(host.name())
+                    && (Kubelet.isCertifiedByKha(host)
+                            || KubernetesPrograms.minor(KubernetesPrograms.version(host, "kubelet")) < 12)) {
                 new KubeadmNode(host, "", Json.object()).register(objects);
             }
         }
@@ -144,11 +146,12 @@ final class Controllers {
 
     /** Renews a kubelet's certificate when three quarters of its lifetime are over. */
     private void renew(SimulatedHost host) {
-        if (host.parts()
-                .certified
-                .isBefore(fleet.clock()
-                        .instant()
-                        .minus(LeafRequest.YEAR.multipliedBy(3).dividedBy(4)))) {
+        if (!Kubelet.isCertifiedByKha(host)
+                && host.parts()
+                        .certified
+                        .isBefore(fleet.clock()
+                                .instant()
+                                .minus(LeafRequest.YEAR.multipliedBy(3).dividedBy(4)))) {
             fleet.world().apis.all().stream().findFirst().ifPresent(api -> new KubeadmCertificates(host)
                     .kubelet(api.host()));
         }

@@ -2,6 +2,7 @@ package io.kha.testing;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,9 @@ final class EtcdCluster {
 
     /** The alarms that members have raised, by their IDs: {@code NOSPACE} or {@code CORRUPT}. They last until they are disarmed. */
     final Map<Long, String> alarms = new LinkedHashMap<>();
+
+    /** The keys that were written with etcdctl or by flanneld. */
+    final Map<String, String> keys = new TreeMap<>();
 
     private long leader;
     private int term = 1;

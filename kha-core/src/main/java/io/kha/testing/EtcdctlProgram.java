@@ -5,8 +5,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.transport.CommandAnswer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** etcdctl of API 3: endpoint health and status, member list, add, promote and remove, and what makes room in a full database. */
 final class EtcdctlProgram implements Program {
@@ -57,6 +59,9 @@ final class EtcdctlProgram implements Program {
         for (var url : urls) {
             var member = clusters.at(url, host);
             if (member.isPresent()) {
+                if (List.of("get", "ls", "put", "set").contains(words.get(0))) {
+                    return keys(member.get().cluster().keys, words);
+                }
                 if (List.of("compact", "defrag", "alarm").contains(words.get(0))) {
                     return room(member.get().cluster(), words);
                 }
@@ -66,6 +71,19 @@ final class EtcdctlProgram implements Program {
             }
         }
         return Program.failed(1, "Error: context deadline exceeded");
+    }
+
+    private static CommandAnswer keys(Map<String, String> keys, List<String> words) {
+        var key = words.get(1);
+        if (words.size() > 2) {
+            keys.put(key, words.get(2));
+        }
+        return Program.ok(keys.getOrDefault(
+                key,
+                keys.entrySet().stream()
+                        .filter(each -> each.getKey().startsWith(key))
+                        .map(each -> each.getKey() + "\n" + each.getValue() + "\n")
+                        .collect(Collectors.joining())));
     }
 
     private static CommandAnswer room(EtcdCluster cluster, List<String> words) {

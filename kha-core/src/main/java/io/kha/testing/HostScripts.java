@@ -28,7 +28,10 @@ final class HostScripts implements Program {
                 host.parts().units.restart("kubelet.service", false);
             }
             case "restart-master" -> host.parts().units.restart("kubelet.service", false);
-case "reboot-if-needed" -> reboot(host);
+            case "kubeconfig" -> UnitPrograms.kubeconfig(host, arguments);
+            case "request" -> Openssl.request(host, arguments);
+            case "docker-bridge" -> FlannelDaemon.bridge(host);
+            case "reboot-if-needed" -> reboot(host);
             case "reset" -> reset(host, arguments.get(0));
             case "etcd-member" -> {
                 return member(host, arguments.get(0), arguments.get(1), new String(input, StandardCharsets.UTF_8));
@@ -39,17 +42,6 @@ case "reboot-if-needed" -> reboot(host);
             default -> Defaults.unknown(argv);
         }
         return Program.ok("");
-    }
-
-    /** Knows the question whether an apiserver is ready. */
-    static CommandAnswer kubectl(SimulatedHost host, List<String> argv, byte[] input) {
-        if (!Flags.has(argv, "--raw")) {
-            return Defaults.unknown(argv);
-        }
-        var server = Flags.value(argv, "--server").replace("https://", "");
-        return new KubeadmNode(host, "", Json.object()).at(server).isPresent()
-                ? Program.ok("ok")
-                : Program.failed(1, "The connection to the server " + server + " was refused");
     }
 
     static ApiObjects objects(SimulatedHost host) {
@@ -93,7 +85,7 @@ case "reboot-if-needed" -> reboot(host);
 
     private static void reset(SimulatedHost host, String data) {
         for (var unit : List.copyOf(host.running().keySet())) {
-            if (unit.startsWith("kha-") || unit.equals("kubelet.service")) {
+            if (unit.matches("(kha-|kube|flanneld).*")) {
                 host.stop(unit);
                 host.parts().units.disable(unit);
             }
@@ -105,8 +97,9 @@ case "reboot-if-needed" -> reboot(host);
                 .forEach(host::delete);
         Stream.of("/etc/systemd/system", "/etc/sysctl.d", "/etc/modules-load.d", "/usr/local/sbin", "/var/lib/kha")
                 .flatMap(folder -> host.below(folder).stream())
-                .filter(path ->
-                        path.contains("kha") && !path.equals("/var/lib/kha/cluster") && !path.contains("docker"))
+                .filter(path -> (path.contains("kha") || host.text(path).contains("cluster from binaries"))
+                        && !path.equals("/var/lib/kha/cluster")
+                        && !path.contains("docker"))
                 .forEach(host::delete);
         host.parts().runs.forget();
         host.parts().routes.clear();

@@ -7,7 +7,6 @@ import io.kha.transport.CommandAnswer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -42,7 +41,7 @@ final class KubeadmCertificates {
         return new LeafRequest(
                 Profile.CLIENT,
                 user,
-                Optional.of(group).filter(g -> !g.isEmpty()),
+                group.isEmpty() ? List.of() : List.of(group),
                 new TreeSet<>(),
                 new TreeSet<>(),
                 LeafRequest.YEAR);

@@ -48,6 +48,11 @@ final class Kubelet implements Daemon {
                 : State.ACTIVATING;
     }
 
+    /** Whether the kubelet is one of a cluster from binaries. */
+    static boolean isCertifiedByKha(SimulatedHost host) {
+        return host.file(KubeadmNode.PKI + "kubelet.crt").isFile();
+    }
+
     private static boolean docker(SimulatedHost host) {
         var told = host.text(FLAGS) + host.text(INSTANCE);
         return told.isEmpty() ? host.answers(Engine.DOCKER) : !told.contains("containerd.sock");

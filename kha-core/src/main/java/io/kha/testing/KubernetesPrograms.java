@@ -10,6 +10,13 @@ final class KubernetesPrograms {
 
     /** The version that a program's file carries, without the v; 1.36.2 when it carries none. */
     static String version(SimulatedHost host, String program) {
+        var sent = host.parts().units.processes().stream()
+                .map(launch -> launch.argv().get(0))
+                .filter(path -> path.startsWith("/opt/") && path.endsWith("/" + program))
+                .findFirst();
+        if (sent.isPresent()) {
+            return UnitPrograms.version(host, sent.get());
+        }
         var matcher = VERSION.matcher(host.parts().program(program));
         return matcher.find() ? matcher.group(1) : "1.36.2";
     }

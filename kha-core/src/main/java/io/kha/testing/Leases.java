@@ -17,7 +17,7 @@ final class Leases {
 
     /** A kubelet says that it lives. */
     void beat(String node) {
-        hold(new ApiPath(GROUP, "kube-node-lease", "leases", node, "", Map.of()), node, 40, "");
+        hold(new ApiPath(GROUP, "kube-node-lease", "leases", node, "", Map.of()), node, 40, "", 0);
     }
 
     /** Makes a running process the leader for as long as it runs; false when none runs. */
@@ -38,29 +38,31 @@ final class Leases {
         var since = old == null || !next.equals(holder)
                 ? now().toString()
                 : old.at("/spec/acquireTime").asText();
-        hold(path, next, 15, since);
-        annotate(component, next, since);
+        int changes = old == null ? 0 : old.at("/spec/leaseTransitions").asInt() + (next.equals(holder) ? 0 : 1);
+        hold(path, next, 15, since, changes);
+        annotate(component, next, since, changes);
         return true;
     }
 
     /** Writes a lease; only leaders' leases have an acquire time. */
-    private void hold(ApiPath path, String holder, int seconds, String since) {
+    private void hold(ApiPath path, String holder, int seconds, String since, int changes) {
         var lease = Json.object().put("apiVersion", GROUP).put("kind", "Lease");
         lease.putObject("spec")
                 .put("holderIdentity", holder)
                 .put("leaseDurationSeconds", seconds)
                 .put("renewTime", now().toString());
         if (!since.isEmpty()) {
-            lease.withObject("/spec").put("acquireTime", since);
+            lease.withObject("/spec").put("acquireTime", since).put("leaseTransitions", changes);
         }
         objects.put(path, lease);
     }
 
     /** Where versions before 1.20 say who leads. */
-    private void annotate(String component, String holder, String since) {
+    private void annotate(String component, String holder, String since, int changes) {
         var said = Json.object()
                 .put("holderIdentity", holder)
                 .put("leaseDurationSeconds", 15)
+                .put("leaderTransitions", changes)
                 .put("acquireTime", since)
                 .put("renewTime", now().toString());
         var endpoints = Json.object().put("apiVersion", "v1").put("kind", "Endpoints");

@@ -67,7 +67,16 @@ final class Repository {
         add("kubectl", "", "/usr/bin/kubectl", "", "");
         add("kubelet", "", "/usr/bin/kubelet", "kubelet.service", "/usr/bin/kubelet $KUBELET_ARGS");
         for (var plain : List.of(
-                "conntrack", "socat", "ethtool", "ipset", "ipvsadm", "ebtables", "iptables", "nftables", "crictl")) {
+                "conntrack",
+                "openssl",
+                "socat",
+                "ethtool",
+                "ipset",
+                "ipvsadm",
+                "ebtables",
+                "iptables",
+                "nftables",
+                "crictl")) {
             add(plain, "1.0-1", "/usr/sbin/" + plain, "", "");
         }
         for (var plain : List.of(

@@ -52,6 +52,7 @@ final class UnitFile {
         all("Environment").forEach(line -> words(line).forEach(word -> put(variables, word)));
         for (var path : all("EnvironmentFile")) {
             file.apply(path.replaceFirst("^-", ""))
+                    .replace("\\\n", "")
                     .lines()
                     .filter(line -> !line.isBlank() && !line.strip().startsWith("#"))
                     .forEach(line -> put(variables, line.strip()));

@@ -1,5 +1,6 @@
 package io.kha.examples;
 
+import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
@@ -9,10 +10,14 @@ import io.kha.Kubeadm;
 import io.kha.Programs;
 import io.kha.Version;
 import io.kha.ssh.Ssh;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The lab's hosts and files, as {@code lab env} prints them. */
 public record Lab(Map<String, String> env) {
@@ -102,6 +107,32 @@ public record Lab(Map<String, String> env) {
                 c.network(cluster.network().image("kha.lab/flannel:0.14.0").pluginImage("kha.lab/flannel:0.14.0"));
             }
         });
+    }
+
+    /** The cluster on all hosts without kubeadm. The DNS is a real CoreDNS if the lab has one, and flanneld runs where the lab has it for Docker. */
+    public Cluster fromBinaries() {
+        var folder = Path.of(get("LAB_IMAGES"));
+        var dns = Files.exists(folder.resolve("real-coredns.tar")) ? "real-coredns" : "coredns";
+        var flanneld = get("LAB_RUNTIME").equals("docker") && Files.exists(Path.of(get("LAB_PROGRAMS"), "flanneld"));
+        var units = Binaries.units().dnsImage(dns.equals("coredns") ? dnsImage(folder) : "kha.lab/coredns:1");
+        return cluster().with(c -> c.binaries(flanneld ? units.flanneld("0.14.0") : units)
+                .network(flanneld ? Cni.flannel("10.244.0.0/16") : cluster().network())
+                .etcd(Etcd.external())
+                .kubeadm(k -> k.ignorePreflight(new String[0]))
+                .images(i -> i.archives(Stream.of("pause", "nginx", dns)
+                        .map(name -> folder.resolve(name + ".tar"))
+                        .toArray(Path[]::new))));
+    }
+
+    private static String dnsImage(Path images) {
+        try (var names = Files.lines(images.resolveSibling("image-names"))) {
+            return names.filter(name -> name.contains("coredns"))
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalStateException(
+                            "the lab has no CoreDNS: put the program into kubernetes/extras of the lab's cache"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The same cluster with Kubernetes from the lab's apt repository; etcd as a unit still comes from the controller. */

@@ -40,11 +40,11 @@ class MembersTest extends OnTheLab {
     void oneMasterBecomesThreeFiveAndThree() {
         become(cluster.with(c -> c.masters(numbered(1))));
         persistently("create", "configmap", "kept", "--from-literal=since=one");
-        // Only a quorum of voters can commit a write.
+        // Only a quorum of voters can commit a write. An election, which needs a quorum too, drops writes under way.
         script.ssh(
                 "master-1",
-                "systemd-run --unit quorum bash -c '" + "while sleep 0.5; do " + ETCDCTL
-                        + "put /quorum 1 2>/dev/null || echo LOST; done >/root/quorum'");
+                "systemd-run --unit quorum bash -c '" + "put() { " + ETCDCTL
+                        + "--command-timeout 2500ms put /quorum 1 2>/dev/null; }; while sleep 0.5; do put || put || echo LOST; done >/root/quorum'");
         become(cluster.with(c -> c.masters(numbered(1, 2, 3))));
         become(cluster);
         become(of(1, 2, 3)
@@ -71,19 +71,6 @@ class MembersTest extends OnTheLab {
         isBare("worker-1");
         kha.apply(kha.resetCluster(other), Progress.console()).orThrow();
         isBare("master-5");
-    }
-
-    /** Looks in other ways than the reset's own scan. */
-    private void isBare(String host) {
-        assertEquals(
-                "",
-                script.ssh(
-                                host,
-                                "find /etc/kubernetes /etc/kha /var/lib/etcd /var/lib/kubelet /etc/cni -type f 2>/dev/null;"
-                                        + " grep -rlF -e 192.168.60.80 -e master-1 /etc /var/lib/kha /usr/local/sbin; ps -eo comm | grep -E 'kube|etcd|nginx|keepalived|pause|coredns';"
-                                        + " ip route | grep 10.24; nft list ruleset 2>/dev/null | grep -iE 'kube|10.24'; ip -o link | grep -E 'cni|veth'; true")
-                        .strip(),
-                host);
     }
 
     @Test

@@ -236,4 +236,17 @@ abstract class OnTheLab {
         }
         return "";
     }
+
+    /** Checks that nothing of a cluster is on a host, in other ways than the reset's own scan. */
+    void isBare(String host) {
+        assertEquals(
+                "",
+                script.ssh(
+                                host,
+                                "find /etc/kubernetes /etc/kha /var/lib/etcd /var/lib/kubelet /etc/cni -type f 2>/dev/null;"
+                                        + " grep -rlF -e 192.168.60.80 -e master-1 /etc /var/lib/kha /usr/local/sbin; ps -eo comm | grep -E 'kube|etcd|nginx|keepalived|pause|coredns|flannel';"
+                                        + " ip route | grep 10.24; nft list ruleset 2>/dev/null | grep -iE 'kube|10.24'; ip -o link | grep -E 'cni|veth'; true")
+                        .strip(),
+                host);
+    }
 }

@@ -5,15 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cluster;
-import io.kha.Event;
-import io.kha.Kha;
 import io.kha.Kubeadm;
 import io.kha.Version;
 import io.kha.k8s.Application;
 import io.kha.k8s.ClusterClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,11 +27,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Two upgrades by packages, to the versions in {@code KHA_LAB_UPGRADES}: one under load, and one that is interrupted again and again. */
+/** Two upgrades, by packages or with {@code KHA_LAB_BINARIES} from binaries, to the versions in {@code KHA_LAB_UPGRADES}: one under load, and one that is interrupted again and again. */
 @Tag("proof")
 @Tag("kept")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class UpgradeTest extends OnTheLab {
+    private static final boolean BINARIES = System.getenv("KHA_LAB_BINARIES") != null;
     private static final String APPLICATION = """
             apiVersion: v1
             kind: ConfigMap
@@ -80,6 +78,9 @@ class UpgradeTest extends OnTheLab {
         env.replaceAll((name, value) -> value.replace(first.version().toString(), version.toString())
                 .replace("1." + first.version().minor() + "/", "1." + version.minor() + "/"));
         var lab = new Lab(env);
+        if (BINARIES) {
+            return lab.fromBinaries();
+        }
         var archives = Stream.concat(
                         lab.cluster().images().archives().stream(),
                         Stream.of(Path.of(lab.get("LAB_IMAGES"), "nginx.tar")))
@@ -94,6 +95,17 @@ class UpgradeTest extends OnTheLab {
         become(after(0));
         try (var client = ClusterClient.through(lab.ssh(), cluster, kha.access(cluster))) {
             Application.deploy(client.api(), APPLICATION);
+        }
+        if (BINARIES) { // what kubeadm lets everybody read
+            persistently("-n", "kube-public", "create", "configmap", "cluster-info");
+            persistently(
+                    "-n",
+                    "kube-public",
+                    "create",
+                    "rolebinding",
+                    "everybody",
+                    "--clusterrole=view",
+                    "--user=system:anonymous");
         }
         budget(3);
         eventually(
@@ -127,6 +139,16 @@ class UpgradeTest extends OnTheLab {
 
     private void isAt(Cluster wanted) {
         var version = "v" + wanted.kubernetes();
+        assertFalse(persistently("get", "nodes").contains("SchedulingDisabled"));
+        if (BINARIES) {
+            wanted.hosts()
+                    .forEach(host -> assertEquals(
+                            "Kubernetes " + version,
+                            script.ssh(
+                                    host.name(),
+                                    "for p in $(pgrep ^kube); do /proc/$p/exe --version; done | sort -u")));
+            return;
+        }
         var images = persistently("-n", "kube-system", "get", "pods", "-o", "jsonpath={..spec.containers[*].image}");
         assertEquals(
                 Set.of(version),
@@ -137,55 +159,18 @@ class UpgradeTest extends OnTheLab {
                         .collect(Collectors.toSet()));
         assertTrue(persistently("-n", "kube-system", "get", "cm", "kubeadm-config", "-o", "yaml")
                 .contains("kubernetesVersion: " + version));
-        assertFalse(persistently("get", "nodes").contains("SchedulingDisabled"));
-    }
-
-    /** For a process of its own: the second upgrade, which dies some seconds after a host has begun an operation. */
-    static final class Dying {
-        private Dying() {}
-
-        public static void main(String[] point) {
-            try (var kha = Kha.over(Lab.ofThisProcess().ssh())) {
-                kha.apply(kha.plan(after(2)), event -> {
-                            if (event instanceof Event.Began began
-                                    && began.host().equals(point[0])
-                                    && began.toString().contains(point[1])) {
-                                pause(Duration.ofSeconds(Long.parseLong(point[2])));
-                                System.out.println("killed");
-                                Runtime.getRuntime().halt(0);
-                            }
-                        })
-                        .orThrow();
-            }
-        }
-    }
-
-    private void kill(String host, String operation, int seconds) throws IOException {
-        var process = new ProcessBuilder(
-                        System.getProperty("java.home") + "/bin/java",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Dying.class.getName(),
-                        host,
-                        operation,
-                        String.valueOf(seconds))
-                .redirectErrorStream(true)
-                .start();
-        var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertTrue(said.endsWith("killed\n"), said);
-        System.out.println("    killed in " + operation + " on " + host);
     }
 
     @Test
     @Order(2)
     void anInterruptedUpgradeGoesOn() throws IOException {
-        kill("master-1", "upgrade apply", 10);
-        kill("master-2", "upgrade node", 10);
+        Dying.in(after(2), "master-1", BINARIES ? "restart kube-apiserver" : "upgrade apply", 10);
+        Dying.in(after(2), "master-2", BINARIES ? "restart kube-apiserver" : "upgrade node", 10);
         script.crash("master-2");
         script.boot("master-2");
-        kill("master-3", "install kubelet", 0);
-        kill("worker-1", "script drain", 2);
-        kill("worker-2", "restart kubelet", 0);
+        Dying.in(after(2), "master-3", BINARIES ? "reload kubelet" : "install kubelet", 0);
+        Dying.in(after(2), "worker-1", "script drain", 2);
+        Dying.in(after(2), "worker-2", "restart kubelet", 0);
         become(after(2));
         isAt(after(2));
     }

@@ -22,6 +22,11 @@ abstract class ApiCheck implements Check {
     /** The findings, called when every answer is an object or its absence. */
     abstract void find(Seen api, Fleet fleet, Findings findings);
 
+    /** Whether a cluster has what the check looks at. */
+    boolean applies(Cluster cluster) {
+        return true;
+    }
+
     /** Reads that are made of every master too. */
     List<Read<?>> ofMasters() {
         return List.of();
@@ -34,6 +39,9 @@ abstract class ApiCheck implements Check {
 
     @Override
     public final Collection<Host> hosts(Cluster cluster) {
+        if (!applies(cluster)) {
+            return List.of();
+        }
         var hosts = new ArrayList<Host>(List.of(Fleet.API));
         if (!ofMasters().isEmpty()) {
             hosts.addAll(cluster.masters());
@@ -54,6 +62,9 @@ abstract class ApiCheck implements Check {
 
     @Override
     public final List<Finding> findings(Fleet fleet) {
+        if (!applies(fleet.cluster())) {
+            return List.of();
+        }
         var findings = new Findings(id());
         try {
             find(fleet.seen(Fleet.API), fleet, findings);

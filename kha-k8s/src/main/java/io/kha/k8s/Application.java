@@ -58,19 +58,24 @@ public final class Application {
         var deployed = Deployed.of(api, manifest);
         Rollout.await(api, deployed.workloads());
         var deployments = deployed.workloads().stream()
-                .filter(workload -> workload.kind().equals("Deployment"))
+                .filter(workload -> Workload.ROLLING.contains(workload.kind()))
                 .toList();
         var notes = new ArrayList<>(deployed.notes());
         notes.addAll(deployed.unserved(api));
         return new Application(api, deployments, notes);
     }
 
-    /** Returns the application of a Deployment that is in the cluster already, or of one among several in a manifest. */
+    /** Returns the application of a Deployment or ReplicationController that is in the cluster already, or of one among several in a manifest. */
     public static Application named(ApiClient client, String namespace, String deployment) {
         var api = new Api(client);
         var path = "/apis/" + Revisions.group(api.version(), "Deployment") + "/namespaces/" + namespace
                 + "/deployments/" + deployment;
         if (api.object(path).isEmpty()) {
+            var controller = "/api/v1/namespaces/" + namespace + "/replicationcontrollers/" + deployment;
+            if (api.object(controller).isPresent()) {
+                return new Application(
+                        api, List.of(new Workload(Workload.CONTROLLER, namespace, deployment, controller)), List.of());
+            }
             throw new KhaException("the cluster has no Deployment " + namespace + "/" + deployment);
         }
         return new Application(api, List.of(new Workload("Deployment", namespace, deployment, path)), List.of());
@@ -136,6 +141,9 @@ public final class Application {
      */
     public Application roll(String image) {
         var deployment = deployment();
+        if (deployment.kind().equals(Workload.CONTROLLER)) {
+            return awaited(new ControllerRoll(api, deployment).to(image));
+        }
         var rolled = Rolled.to(image, now(deployment), api.version());
         api.carryOut(ObjectOps.strategic(
                 "roll " + deployment + " to " + image,
@@ -147,6 +155,9 @@ public final class Application {
     /** Replaces the pods by such as there were before the last rollout, also before one that failed. */
     public Application rollBack() {
         var deployment = deployment();
+        if (deployment.kind().equals(Workload.CONTROLLER)) {
+            return roll(new ControllerRoll(api, deployment).before());
+        }
         api.carryOut(Revisions.back(api, deployment, now(deployment)));
         return awaited(List.of());
     }
@@ -166,7 +177,7 @@ public final class Application {
         }
         throw new KhaException(
                 deployments.isEmpty()
-                        ? "the manifest has no Deployment: only Deployments can be exposed, scaled and rolled"
+                        ? "the manifest has no Deployment: only Deployments and ReplicationControllers can be exposed, scaled and rolled"
                         : "the manifest has several Deployments: name one of them, as in Application.named(client, \""
                                 + deployments.get(0).namespace() + "\", \""
                                 + deployments.get(0).name() + "\")");

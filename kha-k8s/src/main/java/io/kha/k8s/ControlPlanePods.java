@@ -16,6 +16,11 @@ final class ControlPlanePods extends ApiCheck {
     }
 
     @Override
+    boolean applies(Cluster cluster) {
+        return cluster.binaries().isEmpty();
+    }
+
+    @Override
     List<String> paths(Cluster cluster) {
         return List.of(Pods.PATH);
     }

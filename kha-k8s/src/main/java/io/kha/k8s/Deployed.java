@@ -25,7 +25,7 @@ record Deployed(List<Workload> workloads, List<String> notes, List<Doc> objects)
         for (var object : objects) {
             var resource = api.resource(kinds, object);
             var complete = object;
-            if (object.text("kind").equals("Deployment")) {
+            if (Workload.ROLLING.contains(object.text("kind"))) {
                 var changed = ZeroDowntime.of(object, version);
                 complete = changed.deployment();
                 notes.addAll(changed.notes());

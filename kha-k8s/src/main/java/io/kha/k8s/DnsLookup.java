@@ -69,6 +69,11 @@ final class DnsLookup extends ApiCheck {
     }
 
     @Override
+    boolean applies(Cluster cluster) {
+        return Addons.hasDns(cluster);
+    }
+
+    @Override
     List<String> paths(Cluster cluster) {
         return List.of(Pods.PATH);
     }

@@ -18,6 +18,11 @@ final class DnsPods extends ApiCheck {
     }
 
     @Override
+    boolean applies(Cluster cluster) {
+        return Addons.hasDns(cluster);
+    }
+
+    @Override
     List<String> paths(Cluster cluster) {
         return List.of(Pods.PATH, NodesReady.NODES);
     }
@@ -29,7 +34,10 @@ final class DnsPods extends ApiCheck {
                 .filter(pod -> !Pods.ended(pod))
                 .toList();
         if (pods.isEmpty()) {
-            findings.warning("", "the cluster has no DNS", "kubeadm init phase addon coredns");
+            findings.warning(
+                    "",
+                    "the cluster has no DNS",
+                    cluster.binaries().isPresent() ? "apply the cluster" : "kubeadm init phase addon coredns");
         }
         if (!pods.isEmpty()
                 && cluster.network().kind() != Cni.Kind.NONE

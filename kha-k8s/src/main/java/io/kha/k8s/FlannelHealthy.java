@@ -1,5 +1,6 @@
 package io.kha.k8s;
 
+import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Host;
@@ -23,7 +24,8 @@ final class FlannelHealthy extends ApiCheck {
 
     /** Whether flannel is the network. */
     static boolean wanted(Cluster cluster) {
-        return cluster.network().kind() == Cni.Kind.FLANNEL;
+        return cluster.network().kind() == Cni.Kind.FLANNEL
+                && cluster.binaries().flatMap(Binaries::flanneld).isEmpty();
     }
 
     @Override

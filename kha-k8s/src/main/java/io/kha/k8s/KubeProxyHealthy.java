@@ -14,6 +14,11 @@ final class KubeProxyHealthy extends ApiCheck {
     }
 
     @Override
+    boolean applies(Cluster cluster) {
+        return cluster.binaries().isEmpty();
+    }
+
+    @Override
     List<String> paths(Cluster cluster) {
         return List.of(KubeProxyEndpoint.CONFIG_MAP, KubeProxyEndpoint.DAEMON_SET, Pods.PATH);
     }

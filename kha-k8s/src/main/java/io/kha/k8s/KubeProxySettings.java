@@ -3,6 +3,7 @@ package io.kha.k8s;
 import com.google.gson.Gson;
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.step.ClusterApi;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -21,28 +22,6 @@ import java.util.TreeMap;
  * flags. A configuration file would do, but there 0 means the default.
  */
 final class KubeProxySettings extends ApiStep {
-    /** The flag of each field of a KubeProxyConfiguration. */
-    private static final Map<String, String> FLAGS = Map.ofEntries(
-            Map.entry("bindAddress", "bind-address"),
-            Map.entry("clusterCIDR", "cluster-cidr"),
-            Map.entry("configSyncPeriod", "config-sync-period"),
-            Map.entry("enableProfiling", "profiling"),
-            Map.entry("healthzBindAddress", "healthz-bind-address"),
-            Map.entry("mode", "proxy-mode"),
-            Map.entry("oomScoreAdj", "oom-score-adj"),
-            Map.entry("portRange", "proxy-port-range"),
-            Map.entry("clientConnection.burst", "kube-api-burst"),
-            Map.entry("clientConnection.contentType", "kube-api-content-type"),
-            Map.entry("clientConnection.qps", "kube-api-qps"),
-            Map.entry("conntrack.max", "conntrack-max"),
-            Map.entry("conntrack.maxPerCore", "conntrack-max-per-core"),
-            Map.entry("conntrack.min", "conntrack-min"),
-            Map.entry("conntrack.tcpCloseWaitTimeout", "conntrack-tcp-timeout-close-wait"),
-            Map.entry("conntrack.tcpEstablishedTimeout", "conntrack-tcp-timeout-established"),
-            Map.entry("iptables.masqueradeAll", "masquerade-all"),
-            Map.entry("iptables.masqueradeBit", "iptables-masquerade-bit"),
-            Map.entry("iptables.minSyncPeriod", "iptables-min-sync-period"),
-            Map.entry("iptables.syncPeriod", "iptables-sync-period"));
 
     /** Where the step is needed. */
     static List<Host> where(Cluster cluster) {
@@ -89,41 +68,15 @@ final class KubeProxySettings extends ApiStep {
     }
 
     private static Decision change(String reason, Cluster cluster) {
-        var unknown = new TreeMap<>(fields("", cluster.kubeadm().kubeProxy()));
-        unknown.keySet().removeAll(FLAGS.keySet());
-        return unknown.isEmpty()
-                ? Decision.change(reason, start(command(cluster)))
-                : Decision.refused(
-                        "kubeadm.kubeProxy",
-                        "kube-proxy " + cluster.kubernetes() + " has no flag for "
-                                + String.join(", ", unknown.keySet()),
-                        "remove these fields, or use Kubernetes 1.9 or later");
+        return Decision.change(reason, start(command(cluster)));
     }
 
     private static List<String> command(Cluster cluster) {
-        var flags = new TreeMap<>(Map.of(
-                "kubeconfig",
-                "/var/lib/kube-proxy/" + KubeProxyConfig.KUBECONFIG,
-                "cluster-cidr",
-                cluster.network().podSubnet()));
-        fields("", cluster.kubeadm().kubeProxy())
-                .forEach((field, value) -> flags.put(FLAGS.getOrDefault(field, field), value));
+        var flags = new TreeMap<>(ClusterApi.kubeProxyFlags(cluster));
+        flags.put("kubeconfig", "/var/lib/kube-proxy/" + KubeProxyConfig.KUBECONFIG);
         var command = new ArrayList<>(List.of("/usr/local/bin/kube-proxy"));
         flags.forEach((flag, value) -> command.add("--" + flag + "=" + value));
         return command;
-    }
-
-    /** The values by the paths of their fields: {@code conntrack.maxPerCore}. */
-    private static Map<String, String> fields(String at, Map<?, ?> tree) {
-        var fields = new TreeMap<String, String>();
-        tree.forEach((name, value) -> {
-            if (value instanceof Map<?, ?> deeper) {
-                fields.putAll(fields(at + name + ".", deeper));
-            } else {
-                fields.put(at + name, String.valueOf(value));
-            }
-        });
-        return fields;
     }
 
     private static Op start(List<String> command) {

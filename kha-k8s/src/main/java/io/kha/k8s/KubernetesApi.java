@@ -15,6 +15,7 @@ import io.kha.transport.TransportException;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,11 +83,12 @@ public final class KubernetesApi implements ClusterApi {
 
     @Override
     public List<Placement> placements() {
+        Function<Cluster, List<Host>> api = cluster -> List.of(Fleet.API);
         var today = List.of(
-                Placement.on(ClusterInfoEndpoint::where, new ClusterInfoEndpoint())
+                Placement.on(kubeadm(ClusterInfoEndpoint::where), new ClusterInfoEndpoint())
                         .after("kubeadm/join-control-plane"),
-                Placement.on(KubeProxySettings::where, new KubeProxySettings()),
-                Placement.onApi(new KubeProxyEndpoint()),
+                Placement.on(kubeadm(KubeProxySettings::where), new KubeProxySettings()),
+                Placement.on(kubeadm(api), new KubeProxyEndpoint()),
                 Placement.on(
                         KubernetesApi::withFlannel,
                         new Manifest("network/flannel", "flannel", ClusterApi::networkManifest)),
@@ -95,11 +97,15 @@ public final class KubernetesApi implements ClusterApi {
                         new Manifest("network/manifest", "the pods' network", ClusterApi::networkManifest)),
                 Placement.on(KubernetesApi::withNetwork, new NodesReady())
                         .after("kubeadm/join-control-plane", "kubeadm/join"),
-                Placement.onApi(new ControlPlaneReady()),
-                Placement.onApi(AddonReady.kubeProxy()),
+                Placement.on(KubernetesApi::fromBinaries, new MastersLabelled()),
+                Placement.on(
+                        KubernetesApi::fromBinaries,
+                        new Manifest("binaries/addons", "rights on kubelets, and the cluster's DNS", Addons::manifest)),
+                Placement.on(kubeadm(api), new ControlPlaneReady()),
+                Placement.on(kubeadm(api), AddonReady.kubeProxy()),
                 Placement.on(KubernetesApi::withFlannel, AddonReady.flannel()),
-                Placement.on(KubernetesApi::withNetwork, AddonReady.dns()),
-                Placement.on(KubernetesApi::withOneDnsPod, new DnsReplicas()),
+                Placement.on(KubernetesApi::withDns, AddonReady.dns()),
+                Placement.on(kubeadm(KubernetesApi::withOneDnsPod), new DnsReplicas()),
                 Placement.on(KubernetesApi::withSeveralNodes, new DnsSpread()));
         return today.stream().map(OlderApi::of).toList();
     }
@@ -109,12 +115,24 @@ public final class KubernetesApi implements ClusterApi {
         return cluster.network().kind() == Cni.Kind.NONE ? withManifest(cluster) : List.of(Fleet.API);
     }
 
+    private static Function<Cluster, List<Host>> kubeadm(Function<Cluster, List<Host>> where) {
+        return cluster -> cluster.binaries().isEmpty() ? where.apply(cluster) : List.of();
+    }
+
+    private static List<Host> fromBinaries(Cluster cluster) {
+        return cluster.binaries().isPresent() ? List.of(Fleet.API) : List.of();
+    }
+
+    private static List<Host> withDns(Cluster cluster) {
+        return Addons.hasDns(cluster) ? withNetwork(cluster) : List.of();
+    }
+
     private static List<Host> withManifest(Cluster cluster) {
         return cluster.network().manifest().isPresent() ? List.of(Fleet.API) : List.of();
     }
 
     private static List<Host> withSeveralNodes(Cluster cluster) {
-        return NodesReady.nodes(cluster).size() > 1 ? withNetwork(cluster) : List.of();
+        return NodesReady.nodes(cluster).size() > 1 ? withDns(cluster) : List.of();
     }
 
     /** kubeadm makes one pod of kube-dns, and from 1.11 on two of CoreDNS. */

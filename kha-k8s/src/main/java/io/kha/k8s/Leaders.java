@@ -43,9 +43,11 @@ final class Leaders extends ApiCheck {
         var cluster = fleet.cluster();
         var now = Heartbeats.newest(api, cluster);
         for (var component : ELECTED) {
+            var units = cluster.binaries().isPresent(); // binaries/units tells of processes that are missing
+            var logs = "read the logs of its " + (units ? "units" : "pods") + " on the masters";
             var leadership = Leadership.of(component, api, cluster);
             if (leadership.holder().isEmpty()) {
-                findings.error("", component + " has no leader", "read the logs of its pods on the masters");
+                findings.error("", component + " has no leader", logs);
                 continue;
             }
             var leader = host(leadership, fleet);
@@ -62,7 +64,7 @@ final class Leaders extends ApiCheck {
                 findings.error(
                         leader.map(Host::name).orElse(""),
                         component + "'s leader has not renewed its lease for " + age.toSeconds() + " s",
-                        "read the logs of its pods on the masters");
+                        logs);
             }
             var pods = Pods.of(api);
             var standby = cluster.masters().stream()
@@ -70,7 +72,7 @@ final class Leaders extends ApiCheck {
                     .anyMatch(m -> pods.named(component + "-" + m.name())
                             .filter(Pods::ready)
                             .isPresent());
-            if (!standby && cluster.masters().size() > 1) {
+            if (!standby && !units && cluster.masters().size() > 1) {
                 findings.error(
                         "",
                         component + " has no other process that could take over",

@@ -66,7 +66,7 @@ final class LeadersPart extends ApiPart {
                         "the last leader, " + leader + ", has not renewed its lease since "
                                 + leadership.renewed().truncatedTo(ChronoUnit.SECONDS));
             } else {
-                status.leads(name, leader, leadership.since().orElse(null));
+                status.leads(name, leader, leadership.since().orElse(null)).leaderChanged(name, leadership.changes());
             }
         }
     }

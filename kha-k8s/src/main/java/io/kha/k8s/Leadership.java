@@ -13,8 +13,9 @@ import java.util.Optional;
  * @param duration after which others may take over
  * @param acquired when the process became leader
  * @param renewed when the process last renewed its lease
+ * @param changes how often another process has taken over
  */
-record Leadership(String holder, Duration duration, Instant acquired, Instant renewed) {
+record Leadership(String holder, Duration duration, Instant acquired, Instant renewed, int changes) {
     private static final Duration SLACK = Duration.ofSeconds(45); // hosts' clocks may differ by some seconds
 
     /** Where it is kept: a Lease from Kubernetes 1.20 on, an annotation of Endpoints before. */
@@ -33,7 +34,8 @@ record Leadership(String holder, Duration duration, Instant acquired, Instant re
                 record.text("holderIdentity"),
                 Duration.ofSeconds(record.number("leaseDurationSeconds")),
                 Heartbeats.instant(record.text("acquireTime")),
-                Heartbeats.instant(record.text("renewTime")));
+                Heartbeats.instant(record.text("renewTime")),
+                (int) record.number(leases(cluster) ? "leaseTransitions" : "leaderTransitions"));
     }
 
     /** The host's name in the identity. */

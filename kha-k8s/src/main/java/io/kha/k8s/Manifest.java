@@ -95,10 +95,11 @@ final class Manifest extends ApiStep {
     }
 
     /** Where a given manifest came from, and its digest; empty for kha's own. */
-    private static String origin(Cluster cluster) {
+    private String origin(Cluster cluster) {
         var source = cluster.network().manifestSource();
         return cluster.network()
                 .manifest()
+                .filter(given -> id.startsWith("network/"))
                 .map(given -> (source.isEmpty() ? "the given manifest" : source) + " (sha256 "
                         + Digests.sha256(given.getBytes(StandardCharsets.UTF_8)) + "): ")
                 .orElse("");

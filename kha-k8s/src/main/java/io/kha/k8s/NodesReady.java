@@ -31,6 +31,9 @@ final class NodesReady extends AwaitReady {
 
     /** Before 1.15 a reset has no such option, and spares an etcd that kubeadm did not make. */
     static String join(Cluster cluster) {
+        if (cluster.binaries().isPresent()) {
+            return "apply the cluster; if the host was a node before, run `systemctl restart kubelet` there";
+        }
         return cluster.kubernetes().atLeast(1, 15)
                 ? JOIN
                 : JOIN.replaceFirst(" -f --skip[^`]*", "").replaceFirst("; a reset.*", "");

@@ -42,6 +42,16 @@ record Rolled(Doc patch, List<String> notes) {
         return deployment.at("spec", "template", "spec", "containers").items();
     }
 
+    /** The image that another would replace. */
+    static String image(String next, Doc deployment) {
+        var name = container(next, deployment);
+        return containers(deployment).stream()
+                .filter(c -> c.text("name").equals(name))
+                .findFirst()
+                .orElseThrow()
+                .text("image");
+    }
+
     /** The name of the container that an image is for. */
     private static String container(String image, Doc deployment) {
         var all = containers(deployment);

@@ -12,8 +12,13 @@ import java.util.stream.Collectors;
  * @param path of the object
  */
 record Workload(String kind, String namespace, String name, String path) {
+    static final String CONTROLLER = "ReplicationController";
+
+    /** The kinds that can be exposed, scaled and rolled. */
+    static final Set<String> ROLLING = Set.of("Deployment", CONTROLLER);
+
     private static final Set<String> KINDS =
-            Set.of("DaemonSet", "Deployment", "Pod", "ReplicaSet", "ReplicationController", "StatefulSet");
+            Set.of("DaemonSet", "Deployment", "Pod", "ReplicaSet", CONTROLLER, "StatefulSet");
 
     /** Empty for an object that has no pods to wait for. */
     static Optional<Workload> of(Doc object, String path) {
@@ -66,8 +71,7 @@ record Workload(String kind, String namespace, String name, String path) {
     }
 
     private String pods(Doc now) {
-        var selector = now.at("spec", "selector");
-        return pods(namespace, kind.equals("ReplicationController") ? selector.texts() : labels(now));
+        return pods(namespace, labels(now));
     }
 
     /** The path of the list of pods with some labels. */
@@ -79,7 +83,8 @@ record Workload(String kind, String namespace, String name, String path) {
     }
 
     static Map<String, String> labels(Doc now) {
-        return now.at("spec", "selector", "matchLabels").texts();
+        var selector = now.at("spec", "selector");
+        return (now.text("kind").equals(CONTROLLER) ? selector : selector.at("matchLabels")).texts();
     }
 
     @Override

@@ -22,7 +22,9 @@ record ZeroDowntime(Doc deployment, List<String> notes) {
         var deployment = given.json().getAsJsonObject().deepCopy();
         var spec = deployment.getAsJsonObject("spec");
         var notes = new ArrayList<String>();
-        strategy(spec, notes);
+        if (!given.text("kind").equals(Workload.CONTROLLER)) {
+            strategy(spec, notes);
+        }
         var pod = new Doc(spec).at("template", "spec");
         var grace = pod.text("terminationGracePeriodSeconds").isEmpty()
                 ? GRACE

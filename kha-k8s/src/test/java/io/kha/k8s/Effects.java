@@ -12,6 +12,7 @@ import io.kha.transport.Transport;
 import io.kha.transport.TransportException;
 import io.kha.transport.Tunnel;
 import io.kha.transport.Watch;
+import java.security.KeyPair;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,6 +51,11 @@ final class Effects implements Transport {
     Effects(Transport to, Consumer<Moment> seen) {
         this.to = to;
         this.seen = seen;
+    }
+
+    @Override
+    public Optional<KeyPair> simulatedKey() {
+        return to.simulatedKey();
     }
 
     /** Ends the controller here: its connections break. */

@@ -163,7 +163,14 @@ final class Settings {
                     "How nodes are taken out of service for upgrades and updates.",
                     new SectionCodec<>(MaintenanceSettings.MAINTENANCE),
                     Draft::maintenance,
-                    (builder, maintenance) -> builder.maintenance(before -> maintenance));
+                    (builder, maintenance) -> builder.maintenance(before -> maintenance))
+            .key(
+                    "binaries",
+                    "{}",
+                    "Builds the cluster from binaries as systemd units. Default: kubeadm makes the cluster.",
+                    new SectionCodec<>(BinariesSettings.BINARIES),
+                    Draft::binaries,
+                    Cluster.Builder::binaries);
 
     private Settings() {}
 

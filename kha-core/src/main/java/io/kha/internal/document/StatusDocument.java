@@ -54,6 +54,9 @@ public final class StatusDocument {
         json.put("known", leader.known());
         texts(json.putArray("hosts"), leader.hosts());
         json.put("since", leader.since().map(Object::toString).orElse(null)).put("reason", leader.reason());
+        json.put(
+                "changes",
+                leader.changes().isPresent() ? Integer.valueOf(leader.changes().getAsInt()) : null);
     }
 
     private static void write(HostStatus host, ObjectNode json) {

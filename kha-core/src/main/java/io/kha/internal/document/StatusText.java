@@ -75,12 +75,15 @@ public final class StatusText {
     }
 
     private static String leaders(List<Leader> leaders) {
-        var table = new TextTable().row("LEADER", "HOST", "SINCE");
+        var table = new TextTable().row("LEADER", "HOST", "SINCE", "CHANGES");
         for (var leader : leaders) {
             table.row(
                     leader.component(),
                     leader.known() ? host(leader) : UNKNOWN,
-                    leader.since().map(MINUTE::format).orElse("-"));
+                    leader.since().map(MINUTE::format).orElse("-"),
+                    leader.changes().isPresent()
+                            ? String.valueOf(leader.changes().getAsInt())
+                            : "-");
             if (!leader.reason().isEmpty()) {
                 table.note(leader.reason());
             }

@@ -6,6 +6,7 @@ import io.kha.Leader;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.Keepalived;
 import io.kha.internal.render.NginxConfig;
+import io.kha.internal.render.UnitProgram;
 
 /**
  * How a part of a cluster is stopped.
@@ -18,9 +19,10 @@ record Stoppable(String kind, String name, String component) {
 
     static Stoppable of(String part, Cluster cluster) {
         return switch (part) {
-            case Drill.CONTROLLER_MANAGER -> new Stoppable("pod", "kube-controller-manager", Leader.CONTROLLER_MANAGER);
-            case Drill.SCHEDULER -> new Stoppable("pod", "kube-scheduler", Leader.SCHEDULER);
-            case Drill.APISERVER -> new Stoppable("pod", "kube-apiserver", Leader.VIP);
+            case Drill.CONTROLLER_MANAGER ->
+                controlPlane(UnitProgram.CONTROLLER_MANAGER, cluster, Leader.CONTROLLER_MANAGER);
+            case Drill.SCHEDULER -> controlPlane(UnitProgram.SCHEDULER, cluster, Leader.SCHEDULER);
+            case Drill.APISERVER -> controlPlane(UnitProgram.APISERVER, cluster, Leader.VIP);
             case Drill.LOAD_BALANCER -> program(inContainer(cluster), "kha-nginx", NginxConfig.UNIT, Leader.VIP);
             case Drill.KEEPALIVED -> new Stoppable("unit", Keepalived.UNIT, Leader.VIP);
             case Drill.ETCD ->
@@ -38,5 +40,11 @@ record Stoppable(String kind, String name, String component) {
 
     private static Stoppable program(boolean containers, String container, String unit, String component) {
         return containers ? new Stoppable("container", container, component) : new Stoppable("unit", unit, component);
+    }
+
+    private static Stoppable controlPlane(UnitProgram program, Cluster cluster, String component) {
+        return cluster.binaries().isPresent()
+                ? new Stoppable("unit", program.unit(), component)
+                : new Stoppable("pod", program.toString(), component);
     }
 }

@@ -17,6 +17,7 @@ import io.kha.internal.recipe.MaintenanceStep;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
+import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -144,16 +146,28 @@ public final class Engine implements AutoCloseable {
     }
 
     /** The cluster's hosts, and those leaving hosts that answer and still belong to it. */
-private List<Host> withLeaving(Cluster cluster) throws InterruptedException {
- var facts = new Facts(source::now);
- var wanted = new LinkedHashMap<Host, List<Read<?>>>();
- cluster.leaving().forEach(host -> wanted.put(host, List.of(Leaving.CLAIM)));
- new Survey(cluster, connections, facts, Inventory.EMPTY, api).read(wanted);
- var fleet = new FleetView(cluster, facts, null, Inventory.EMPTY, CellBox.PLANNED, source.now());
- return Leaving.withOthers(cluster).stream().filter(host -> !wanted.containsKey(host) || Leaving.isOurs(host, fleet)).toList();
-}
+    private List<Host> withLeaving(Cluster cluster) throws InterruptedException {
+        var fleet = read(cluster, cluster.leaving(), host -> List.of(Leaving.CLAIM));
+        return Leaving.withOthers(cluster).stream()
+                .filter(host -> !cluster.leaving().contains(host) || Leaving.isOurs(host, fleet))
+                .toList();
+    }
 
-/** Verifies a cluster. The report names the leaders that the parts find. */
+    /** Reads some hosts once. */
+    Fleet read(Cluster cluster, List<Host> hosts, Function<Host, List<Read<?>>> reads) throws InterruptedException {
+        connections.tasks().begin();
+        var facts = new Facts(source::now);
+        var wanted = new LinkedHashMap<Host, List<Read<?>>>();
+        hosts.forEach(host -> wanted.put(host, reads.apply(host)));
+        new Survey(cluster, connections, facts, Inventory.EMPTY, api).read(wanted);
+        return new FleetView(cluster, facts, null, Inventory.EMPTY, CellBox.PLANNED, source.now());
+    }
+
+    Source source() {
+        return source;
+    }
+
+    /** Verifies a cluster. The report names the leaders that the parts find. */
     public Report verify(Cluster cluster, Inventory inventory, List<Check> checks, List<StatusPart> parts)
             throws InterruptedException {
         connections.tasks().begin();
@@ -185,16 +199,26 @@ private List<Host> withLeaving(Cluster cluster) throws InterruptedException {
 
     /** Creates a token for joining. Masters that do not answer are left out. */
     public JoinToken joinToken(Cluster cluster, Duration life) throws InterruptedException {
+        if (cluster.binaries().isPresent()) {
+            throw new KhaException(
+                    "a cluster from binaries has no kubeadm to join with: add the host to the definition's workers");
+        }
         var token = JoinToken.create(source, life);
         var recipe = Recipe.of(List.of(Placement.onApi(token)));
         var masters = cluster.masters().stream().map(Host::name).collect(Collectors.toSet());
-        var plan = plan(cluster, recipe, Inventory.EMPTY, masters);
-        if (!plan.errors().isEmpty()) {
-            throw new KhaException("no token was created: " + plan.errors().get(0));
-        }
-        apply(plan, recipe, Inventory.EMPTY, masters, event -> {}, () -> {}, Cancellation.create())
-                .orThrow();
+        carryOut(cluster, recipe, masters, "no token was created");
         return token;
+    }
+
+    /** Plans and applies a small recipe in one go. */
+    void carryOut(Cluster cluster, Recipe recipe, Set<String> absent, String otherwise) throws InterruptedException {
+        var plan = plan(cluster, recipe, Inventory.EMPTY, absent);
+        if (!plan.errors().isEmpty()) {
+            throw new KhaException(otherwise + ": "
+                    + plan.errors().stream().map(Object::toString).collect(Collectors.joining("; ")));
+        }
+        apply(plan, recipe, Inventory.EMPTY, absent, event -> {}, () -> {}, Cancellation.create())
+                .orThrow();
     }
 
     /** Returns an administrator's kubeconfig from any master that answers and has one. */

@@ -25,7 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Finds the files that hosts need on this machine, and their digests. A digest is kept until the size or time of the file changes. */
 public final class InventoryReader implements AutoCloseable {
-    private static final List<String> PROGRAMS = List.of("kubeadm", "kubelet", "kubectl", "etcd", "etcdctl", "crictl");
+    private static final List<String> OPTIONAL = List.of("etcd", "etcdctl", "crictl");
     private static final String NO_IMAGES =
             " is not a Docker-style image archive: manifest.json is missing; create the archive with `docker save`";
 
@@ -41,9 +41,9 @@ public final class InventoryReader implements AutoCloseable {
             var programs = new TreeMap<String, Content.Local>();
             var source = cluster.programs();
             if (source instanceof Programs.Folder folder) {
-                folder(programs, folder.path());
+                folder(programs, folder.path(), cluster);
             } else if (source instanceof Programs.Archive archive) {
-                folder(programs, unpacked.folder(archive.path()));
+                folder(programs, unpacked.folder(archive.path()), cluster);
                 if (archive.cni().isPresent()) {
                     var cni = archive.cni().get();
                     plugins(programs, Files.isDirectory(cni) ? cni : unpacked.folder(cni));
@@ -89,8 +89,10 @@ public final class InventoryReader implements AutoCloseable {
                 "cannot read a file that the hosts need: " + e + ": check that it exists and is readable", e);
     }
 
-    private void folder(Map<String, Content.Local> programs, Path top) throws IOException {
-        for (var name : PROGRAMS) {
+    private void folder(Map<String, Content.Local> programs, Path top, Cluster cluster) throws IOException {
+        var names = new ArrayList<>(ProgramFolder.needed(cluster.binaries()));
+        names.addAll(OPTIONAL);
+        for (var name : names) {
             var file = ProgramFolder.find(top, name);
             if (file.isPresent()) {
                 programs.put(name, local(file.get()));

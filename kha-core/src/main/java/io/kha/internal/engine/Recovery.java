@@ -65,7 +65,8 @@ final class Recovery {
         var hopeless = trouble.kind() != TransportException.Kind.UNREACHABLE
                 && trouble.kind() != TransportException.Kind.TIMEOUT;
         if (batch.ops.get(batch.current()) instanceof Op.Exec exec
-                && HostUpdated.reboots(exec) && trouble.kind() != TransportException.Kind.HOST_KEY
+                && HostUpdated.reboots(exec)
+                && trouble.kind() != TransportException.Kind.HOST_KEY
                 && facts.now()
                         .isBefore(boots.computeIfAbsent(host, h -> facts.now().plus(BOOT)))) {
             awaitBoot(host, batch, trouble); // a host that goes down or comes up refuses logins too

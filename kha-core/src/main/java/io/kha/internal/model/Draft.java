@@ -1,5 +1,6 @@
 package io.kha.internal.model;
 
+import io.kha.Binaries;
 import io.kha.Cni;
 import io.kha.ContainerRuntime;
 import io.kha.Endpoint;
@@ -38,7 +39,8 @@ public record Draft(
         Pki pki,
         OperatingSystem system,
         List<Host> leaving,
-        Maintenance maintenance) {
+        Maintenance maintenance,
+        @Nullable Binaries binaries) {
 
     /** A definition with a name and defaults only. */
     public static Draft named(String name) {
@@ -59,17 +61,19 @@ public record Draft(
                 Pki.generated(),
                 OperatingSystem.asFound(),
                 List.of(),
-                Maintenance.defaults());
+                Maintenance.defaults(),
+                null);
     }
 
     /** Removes blanks around values, and writes the version, addresses, networks and DNS names in canonical form. */
     public Draft normalised() {
+        var mode = binaries != null && etcd.mode() == Etcd.Mode.AUTO ? etcd.unit() : etcd;
         return new Draft(
                 name.strip(),
                 version().map(Version::toString).orElse(kubernetes),
                 normalised(masters),
                 normalised(workers),
-                etcd.members().isEmpty() ? etcd : etcd.members(normalised(etcd.members())),
+                etcd.members().isEmpty() ? mode : mode.members(normalised(etcd.members())),
                 endpoint,
                 network,
                 Ip.canonicalNetwork(serviceSubnet.strip()),
@@ -81,7 +85,8 @@ public record Draft(
                 pki,
                 system,
                 normalised(leaving),
-                maintenance);
+                maintenance,
+                binaries);
     }
 
     private static List<Host> normalised(List<Host> hosts) {

@@ -1,5 +1,6 @@
 package io.kha.internal.model;
 
+import io.kha.Binaries;
 import io.kha.Cni;
 import io.kha.ContainerRuntime;
 import io.kha.Endpoint;
@@ -33,6 +34,7 @@ public final class DraftSettings {
     public OperatingSystem system;
     public List<Host> leaving;
     public Maintenance maintenance;
+    public @Nullable Binaries binaries;
 
     /** Begins with the settings of a definition. */
     public DraftSettings(Draft draft) {
@@ -53,6 +55,7 @@ public final class DraftSettings {
         system = draft.system();
         leaving = draft.leaving();
         maintenance = draft.maintenance();
+        binaries = draft.binaries();
     }
 
     /** The definition with these settings. */
@@ -74,6 +77,7 @@ public final class DraftSettings {
                 pki,
                 system,
                 leaving,
-                maintenance);
+                maintenance,
+                binaries);
     }
 }

@@ -34,7 +34,10 @@ final class EtcdCheck implements Check {
         Etcd etcd = draft.etcd();
         int count = draft.etcdMembers().size();
         var where = etcd.members().isEmpty() ? "masters" : "etcd.members";
-        if (count > 0 && count % 2 == 0) {
+        if (count == 2 && draft.binaries() != null) {
+            findings.warning(
+                    where, "etcd with two members stops while either is down or restarts", "use 1 or 3 members");
+        } else if (count > 0 && count % 2 == 0) {
             findings.error(
                     where,
                     "etcd needs an odd number of members, got " + count,

@@ -30,6 +30,12 @@ final class Findings {
         problems.add(Problem.warning(where, what, remedy));
     }
 
+    /** Adds the problems of files as problems of the setting that names the files. */
+    void beneath(String where, Findings files) {
+        files.problems.forEach(
+                p -> problems.add(new Problem(p.severity(), where, p.where() + ": " + p.what(), p.remedy())));
+    }
+
     void port(String where, int port) {
         if (port < 1 || port > 65535) {
             error(where, port + " is not a port", "use 1 to 65535");

@@ -52,10 +52,7 @@ final class KubeadmCheck implements Check {
             findings.flags(
                     "kubeadm.extraArgs." + component.name().toLowerCase(Locale.ROOT), kubeadm.extraArgs(component));
         }
-        draft.version()
-                .map(Release::new)
-                .filter(release -> !release.joins())
-                .ifPresent(release -> before112(kubeadm, findings));
+        draft.version().map(Release::new).ifPresent(release -> ofRelease(release, draft, findings));
         tree("kubeadm.kubelet", kubeadm.kubelet(), findings);
         if (kubeadm.kubelet().containsKey("cgroupDriver")
                 && draft.version().filter(v -> v.atLeast(1, 38)).isPresent()) {
@@ -67,12 +64,22 @@ final class KubeadmCheck implements Check {
         tree("kubeadm.kubeProxy", kubeadm.kubeProxy(), findings);
     }
 
-    /** Settings that kubeadm before 1.12 would ignore. */
-    private static void before112(Kubeadm kubeadm, Findings findings) {
-        if (!kubeadm.kubelet().isEmpty()) {
+    /** Settings that old releases would ignore. */
+    private static void ofRelease(Release release, Draft draft, Findings findings) {
+        var kubeadm = draft.kubeadm();
+        var units = draft.binaries() != null;
+        var unknown = KubeProxyFlags.unknown(kubeadm.kubeProxy());
+        if (!release.hasProxyFile() && !unknown.isEmpty()) {
+            findings.error(
+                    "kubeadm.kubeProxy",
+                    "kube-proxy " + release.version() + " has no flag for " + Shown.plain(String.join(", ", unknown)),
+                    "remove these fields, or use Kubernetes 1.9 or later");
+        }
+        if (!kubeadm.kubelet().isEmpty() && !(units ? release.hasKubeletFile() : release.joins())) {
             findings.error(
                     "kubeadm.kubelet",
-                    "kubelets before 1.12 are configured by flags, not by a KubeletConfiguration",
+                    "kubelets before " + (units ? "1.10" : "1.12")
+                            + " are configured by flags, not by a KubeletConfiguration",
                     "use "
                             + findings.syntax(
                                     ".extraArgs(Component.KUBELET, Map.of(\"max-pods\", \"50\"))",
@@ -80,7 +87,7 @@ final class KubeadmCheck implements Check {
                             + " beneath kubeadm");
         }
         kubeadm.extraArgs(Kubeadm.Component.APISERVER).keySet().stream()
-                .filter(flag -> OWN.matcher(flag).matches())
+                .filter(flag -> !units && !release.joins() && OWN.matcher(flag).matches())
                 .forEach(flag -> findings.error(
                         "kubeadm.extraArgs.apiserver",
                         "kubeadm before 1.12 sets " + flag + " itself, after the flags of the definition",

@@ -32,7 +32,8 @@ final class NetworkCheck implements Check {
         } else {
             pods = network("network", cni.podSubnet(), "10.244.0.0/16", findings);
             pods.ifPresent(p -> shares(cni, p, draft, findings));
-            pods.filter(p -> cni.kind() != Cni.Kind.BRIDGE).ifPresent(p -> defaultShares(p, draft, findings));
+            pods.filter(p -> cni.kind() != Cni.Kind.BRIDGE && draft.binaries() == null)
+                    .ifPresent(p -> defaultShares(p, draft, findings));
             settings(cni, findings);
             manifest(cni, findings);
         }

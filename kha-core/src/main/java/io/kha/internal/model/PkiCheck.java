@@ -1,11 +1,14 @@
 package io.kha.internal.model;
 
 import io.kha.Authority;
+import io.kha.Binaries;
 import io.kha.Pki;
 import io.kha.internal.pki.BadPemException;
 import io.kha.internal.pki.CertificateAuthority;
+import io.kha.internal.pki.CertificateText;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.PublicKey;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
@@ -34,6 +37,10 @@ final class PkiCheck implements Check {
         authority("pki.clusterCa", pki.clusterCa(), pki, keys, findings);
         authority("pki.etcdCa", pki.etcdCa(), pki, keys, findings);
         authority("pki.frontProxyCa", pki.frontProxyCa(), pki, keys, findings);
+        var binaries = draft.binaries();
+        if (binaries != null) {
+            binaries.signedIn().ifPresent(folder -> outside(folder, binaries, pki, findings));
+        }
         duration("pki.leafValidity", pki.leafValidity(), findings);
         duration("pki.caValidity", pki.caValidity(), findings);
         duration("pki.renewBefore", pki.renewBefore(), findings);
@@ -86,13 +93,57 @@ final class PkiCheck implements Check {
         }
     }
 
+    private void outside(Path folder, Binaries binaries, Pki pki, Findings findings) {
+        var where = "binaries.signedIn";
+        findings.text(where, folder.toString());
+        binaries.troubles()
+                .forEach(trouble ->
+                        findings.error(where, Shown.plain(trouble), "make the file readable, or remove the file"));
+        if (pki.clusterCa().or(pki::etcdCa).or(pki::frontProxyCa).isPresent()) {
+            findings.error(
+                    where,
+                    "somebody else is to sign, but pki gives kha an authority",
+                    "remove signedIn, or the authorities of pki");
+        }
+        var keys = new HashMap<PublicKey, String>();
+        for (var authority : SignedFolder.AUTHORITIES) {
+            var file = Shown.plain(folder.resolve(authority).resolve("ca.crt").toString());
+            var own = new Findings(false);
+            outside(file, binaries.signed().getOrDefault(authority + "/ca.crt", ""), pki, keys, own);
+            findings.beneath(where, own);
+        }
+    }
+
+    private void outside(String file, String pem, Pki pki, Map<PublicKey, String> keys, Findings findings) {
+        var remedy = "put the certificate of the authority that signs this folder's requests there, and no other";
+        try {
+            var all = CertificateText.read(pem);
+            if (all.size() != 1) {
+                findings.error(
+                        file,
+                        all.isEmpty()
+                                ? "no certificate is there"
+                                : "the file has " + all.size() + " certificates, and each would be trusted",
+                        remedy);
+            } else if (all.get(0).getBasicConstraints() < 0 || !signs(all.get(0))) {
+                findings.error(file, "the certificate is no authority's (CA:TRUE, keyCertSign)", remedy);
+            } else {
+                separate(file, keys.putIfAbsent(all.get(0).getPublicKey(), file), findings);
+                valid(file, all.get(0), pki, findings);
+            }
+        } catch (BadPemException e) {
+            findings.error(file, Shown.plain(String.valueOf(e.getMessage())), remedy);
+        }
+    }
+
     /** A CA with two purposes accepts each certificate for both: a kubelet could write to etcd. */
     private static void separate(String where, @Nullable String other, Findings findings) {
         if (other != null) {
             findings.error(
                     where,
                     "the CA is also used as " + other + ", so each certificate would be accepted for both purposes",
-                    "give each purpose its own CA, or remove one setting and kha makes that CA");
+                    "give each purpose its own CA"
+                            + (where.startsWith("pki.") ? ", or remove one setting and kha makes that CA" : ""));
         }
     }
 

@@ -6,11 +6,12 @@ import io.kha.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Checks that the controller finds the programs where the definition says. */
 final class ProgramCheck implements Check {
-    private static final List<String> NEEDED = List.of("kubeadm", "kubelet", "kubectl");
+
     private static final Pattern PACKAGE_VERSION = Pattern.compile("[0-9][A-Za-z0-9.+~:*-]{0,127}");
 
     private static final Pattern MINOR = Pattern.compile("1\\.([0-9]{1,4})");
@@ -19,7 +20,7 @@ final class ProgramCheck implements Check {
     public void check(Draft draft, Findings findings) {
         Programs programs = draft.programs();
         if (programs instanceof Programs.Folder folder) {
-            folder(folder.path(), findings);
+            folder(folder.path(), ProgramFolder.needed(Optional.ofNullable(draft.binaries())), findings);
         } else if (programs instanceof Programs.Archive archive) {
             findings.text("programs", archive.path().toString());
             if (!Files.isRegularFile(archive.path())) {
@@ -29,21 +30,29 @@ final class ProgramCheck implements Check {
                         "give the path of kubernetes-server-linux-<arch>.tar.gz");
             }
             archive.cni().ifPresent(cni -> Paths.exists("programs.cni", cni, findings));
+        } else if (programs instanceof AptPrograms && draft.binaries() != null) {
+            findings.error(
+                    "programs",
+                    "a cluster from binaries needs kube-apiserver, which Kubernetes' own packages lack",
+                    "give the release's server archive: "
+                            + findings.syntax(".programs(Programs.archive(..))", "programs: {archive: ...}")
+                            + "; or a folder, or programs that are present");
         } else if (programs instanceof AptPrograms apt) {
             apt(apt, draft, findings);
         }
     }
 
-    private static void folder(Path path, Findings findings) {
+    private static void folder(Path path, List<String> needed, Findings findings) {
         findings.text("programs", path.toString());
         if (!Files.isDirectory(path)) {
             findings.error(
                     "programs",
                     Shown.quoted(path.toString()) + " is not a folder",
-                    "give the path of a folder with kubeadm, kubelet and kubectl");
+                    "give the path of a folder with "
+                            + String.join(", ", needed).replaceFirst(", (\\S+)$", " and $1"));
             return;
         }
-        var missing = NEEDED.stream()
+        var missing = needed.stream()
                 .filter(p -> ProgramFolder.find(path, p).isEmpty())
                 .toList();
         if (!missing.isEmpty()) {

@@ -1,7 +1,9 @@
 package io.kha.internal.model;
 
+import io.kha.Binaries;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,6 +13,17 @@ public final class ProgramFolder {
             List.of("", "kubernetes/server/bin", "kubernetes/node/bin", "server/bin", "node/bin", "bin");
 
     private ProgramFolder() {}
+
+    /** The programs that a cluster needs; without {@code binaries}, a cluster of kubeadm. */
+    public static List<String> needed(Optional<Binaries> binaries) {
+        if (binaries.isEmpty()) {
+            return List.of("kubeadm", "kubelet", "kubectl");
+        }
+        var names = new ArrayList<>(List.of(
+                "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy", "kubectl"));
+        binaries.get().flanneld().ifPresent(version -> names.add("flanneld"));
+        return names;
+    }
 
     /** Finds the file of a program. */
     public static Optional<Path> find(Path top, String name) {

@@ -1,6 +1,7 @@
 package io.kha.internal.model;
 
 import io.kha.Cluster;
+import io.kha.Kubeadm;
 import io.kha.Programs;
 import io.kha.Version;
 import java.util.List;
@@ -172,22 +173,29 @@ public record Release(Version version) {
         return since(22) ? "policy/v1" : "policy/v1beta1";
     }
 
-    /** Flags with which a kubelet of this release no longer starts. */
-    public List<String> removedKubeletFlags() {
-        var removed = new TreeMap<>(Map.of(
-                24,
-                        List.of(
-                                "network-plugin",
-                                "network-plugin-mtu",
-                                "cni-bin-dir",
-                                "cni-conf-dir",
-                                "cni-cache-dir",
-                                "docker-endpoint",
-                                "image-pull-progress-deadline",
-                                "dynamic-config-dir"),
-                26, List.of("logtostderr", "alsologtostderr", "log-dir", "log-file", "stderrthreshold"),
-                27, List.of("container-runtime"),
-                35, List.of("pod-infra-container-image")));
+    /** Well-known flags with which a program of this release no longer starts. */
+    public List<String> removedFlags(Kubeadm.Component component) {
+        var logging = List.of("logtostderr", "alsologtostderr", "log-dir", "log-file", "stderrthreshold");
+        var removed = new TreeMap<>(
+                component != Kubeadm.Component.KUBELET
+                        ? Map.of(24, List.of("address", "port", "insecure-bind-address", "insecure-port"), 26, logging)
+                        : Map.of(
+                                24,
+                                List.of(
+                                        "network-plugin",
+                                        "network-plugin-mtu",
+                                        "cni-bin-dir",
+                                        "cni-conf-dir",
+                                        "cni-cache-dir",
+                                        "docker-endpoint",
+                                        "image-pull-progress-deadline",
+                                        "dynamic-config-dir"),
+                                26,
+                                logging,
+                                27,
+                                List.of("container-runtime"),
+                                35,
+                                List.of("pod-infra-container-image")));
         return removed.headMap(version.minor(), true).values().stream()
                 .flatMap(List::stream)
                 .toList();
@@ -218,6 +226,28 @@ public record Release(Version version) {
     /** The names of the images of the cluster's DNS. */
     public List<String> dnsImages() {
         return since(11) ? List.of("coredns") : List.of("k8s-dns-kube-dns", "k8s-dns-dnsmasq-nanny", "k8s-dns-sidecar");
+    }
+
+    // Units from binaries, whose flags are in ControlPlaneFlags and NodeFlags
+
+    /** Whether controller-manager and scheduler serve TLS and may check their clients (kubernetes#72491). */
+    public boolean hasSecurePorts() {
+        return since(14);
+    }
+
+    /** Whether the leaders of the control plane hold a Lease, not an annotation of Endpoints. */
+    public boolean electsByLease() {
+        return since(20);
+    }
+
+    /** Whether kubelets read a configuration file. */
+    public boolean hasKubeletFile() {
+        return since(10);
+    }
+
+    /** Whether kube-proxy reads a configuration file in which 0 is not the default. */
+    public boolean hasProxyFile() {
+        return since(9);
     }
 
     // Kubelets

@@ -35,6 +35,7 @@ public final class Validation {
                 new MaintenanceCheck(),
                 new ImageCheck(),
                 new KubeadmCheck(),
+                new BinariesCheck(),
                 new PkiCheck(now),
                 new PortCheck());
         checks.forEach(c -> c.check(draft, findings));

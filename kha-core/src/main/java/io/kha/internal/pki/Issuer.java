@@ -4,6 +4,7 @@ import io.kha.KhaException;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
+import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
@@ -13,6 +14,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.Locale;
+import org.bouncycastle.asn1.DERUTF8String;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
@@ -64,18 +66,13 @@ public final class Issuer {
             var utils = new JcaX509ExtensionUtils();
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
             builder.addExtension(
-                    Extension.keyUsage,
-                    true,
-                    new KeyUsage(KeyUsage.digitalSignature
-                            | KeyUsage.keyEncipherment
-                            | KeyUsage.keyCertSign
-                            | KeyUsage.cRLSign));
+                    Extension.keyUsage, true, new KeyUsage(usage(pair) | KeyUsage.keyCertSign | KeyUsage.cRLSign));
             builder.addExtension(
                     Extension.subjectKeyIdentifier, false, utils.createSubjectKeyIdentifier(pair.getPublic()));
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalStateException("a certificate extension cannot be encoded", e);
         }
-        return new CertificateAuthority(sign(builder, pair.getPrivate()), Keys.write(pair.getPrivate()));
+        return new CertificateAuthority(sign(builder, pair.getPrivate()), Keys.write(pair));
     }
 
     /** Makes a leaf certificate with a new key. The certificate ends no later than its CA. */
@@ -88,22 +85,28 @@ public final class Issuer {
         }
         var pair = keys.make();
         var subject = new X500NameBuilder(BCStyle.INSTANCE);
-        request.organization().ifPresent(o -> subject.addRDN(BCStyle.O, o));
-        subject.addRDN(BCStyle.CN, request.commonName());
+        request.organizations().forEach(o -> subject.addRDN(BCStyle.O, new DERUTF8String(o)));
+        subject.addRDN(BCStyle.CN, new DERUTF8String(request.commonName())); // a plain string with # would be hex
+
         try {
             var issuer = new JcaX509CertificateHolder(ca).getSubject();
             var builder = builder(issuer, now.minus(BACKDATED), end, subject.build(), pair.getPublic());
+            builder.addExtension(Extension.keyUsage, true, new KeyUsage(usage(pair)));
             addExtensions(builder, request, ca);
-            return new Leaf(sign(builder, Keys.read(authority.key()).getPrivate()), Keys.write(pair.getPrivate()));
+            return new Leaf(sign(builder, Keys.read(authority.key()).getPrivate()), Keys.write(pair));
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalStateException("a certificate extension cannot be encoded", e);
         }
     }
 
+    private static int usage(KeyPair pair) {
+        return KeyUsage.digitalSignature
+                | (pair.getPublic().getAlgorithm().equals("RSA") ? KeyUsage.keyEncipherment : 0);
+    }
+
     private static void addExtensions(X509v3CertificateBuilder builder, LeafRequest request, X509Certificate ca)
             throws IOException, GeneralSecurityException {
-        builder.addExtension(
-                Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature | KeyUsage.keyEncipherment));
+
         builder.addExtension(
                 Extension.extendedKeyUsage,
                 false,

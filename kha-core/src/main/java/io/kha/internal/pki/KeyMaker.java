@@ -24,4 +24,17 @@ public interface KeyMaker {
             }
         };
     }
+
+    /** Makes ECDSA keys on the curve P-256. */
+    static KeyMaker ecdsa(SecureRandom random) {
+        return () -> {
+            try {
+                var generator = KeyPairGenerator.getInstance("EC");
+                generator.initialize(256, random);
+                return generator.generateKeyPair();
+            } catch (NoSuchAlgorithmException e) {
+                throw new IllegalStateException("this Java platform has no ECDSA", e);
+            }
+        };
+    }
 }

@@ -24,6 +24,24 @@ import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 final class Keys {
     private Keys() {}
 
+    /** Writes the private key. An EC key is written as SEC 1 with its curve and its public key, which the JDK's encoding leaves out. */
+    static Secret write(KeyPair pair) {
+        if (!(pair.getPrivate() instanceof java.security.interfaces.ECPrivateKey ec)) {
+            return write(pair.getPrivate());
+        }
+        var info = SubjectPublicKeyInfo.getInstance(pair.getPublic().getEncoded());
+        var sec1 = new ECPrivateKey(
+                ec.getParams().getOrder().bitLength(),
+                ec.getS(),
+                info.getPublicKeyData(),
+                info.getAlgorithm().getParameters());
+        try {
+            return Secret.of(Pem.write("EC PRIVATE KEY", sec1.getEncoded()));
+        } catch (IOException e) {
+            throw new IllegalStateException("the key cannot be encoded", e);
+        }
+    }
+
     static Secret write(PrivateKey key) {
         if (!(key instanceof RSAPrivateCrtKey)) {
             throw new IllegalArgumentException("only RSA keys can be written, not " + key.getAlgorithm());

@@ -66,16 +66,22 @@ public final class LeafCheck {
         return reasonInContent(leaf, wanted);
     }
 
+    /** Whether a readable certificate is for a public key, which is PEM as {@code openssl pkey -pubout} prints it. */
+    public static boolean isFor(String certificate, String publicKey) {
+        return Keys.write(Certificates.first(certificate).getPublicKey())
+                .strip()
+                .equals(publicKey.strip());
+    }
+
     private static Optional<String> reasonInContent(X509Certificate leaf, LeafRequest wanted) {
         try {
             var subject = new JcaX509CertificateHolder(leaf).getSubject();
             if (!valuesOf(subject, BCStyle.CN).contains(wanted.commonName())) {
                 return Optional.of("the certificate lacks the common name " + wanted.commonName());
             }
-            if (!valuesOf(subject, BCStyle.O)
-                    .containsAll(wanted.organization().stream().toList())) {
-                return Optional.of("the certificate lacks the organization "
-                        + wanted.organization().orElseThrow());
+            if (!valuesOf(subject, BCStyle.O).containsAll(wanted.organizations())) {
+                return Optional.of(
+                        "the certificate lacks the organization " + String.join(", ", wanted.organizations()));
             }
             var usage = leaf.getExtendedKeyUsage();
             if (usage == null || !usage.containsAll(wanted.profile().oids())) {

@@ -5,7 +5,7 @@ import io.kha.internal.model.Ip;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Optional;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -14,7 +14,7 @@ import java.util.TreeSet;
  *
  * @param profile the use of the certificate
  * @param commonName the user name, for a client of an apiserver
- * @param organization the group, for a client of an apiserver
+ * @param organizations the groups, for a client of an apiserver
  * @param addresses IP addresses of the server, in canonical form
  * @param names DNS names of the server
  * @param validity the time from now to its end; shortened to the end of the CA
@@ -22,7 +22,7 @@ import java.util.TreeSet;
 public record LeafRequest(
         Profile profile,
         String commonName,
-        Optional<String> organization,
+        List<String> organizations,
         SortedSet<String> addresses,
         SortedSet<String> names,
         Duration validity) {
@@ -38,9 +38,9 @@ public record LeafRequest(
     }
 
     /** A client's certificate. */
-    public static LeafRequest client(String commonName, String organization) {
+    public static LeafRequest client(String commonName, String... organizations) {
         return new LeafRequest(
-                Profile.CLIENT, commonName, Optional.of(organization), new TreeSet<>(), new TreeSet<>(), YEAR);
+                Profile.CLIENT, commonName, List.of(organizations), new TreeSet<>(), new TreeSet<>(), YEAR);
     }
 
     /** A certificate for the hosts in a list of addresses and DNS names. */
@@ -48,7 +48,7 @@ public record LeafRequest(
         var addresses = new TreeSet<String>();
         var names = new TreeSet<String>();
         addressesAndNames.forEach(san -> (isAddress(san) ? addresses : names).add(san));
-        return new LeafRequest(profile, commonName, Optional.empty(), addresses, names, YEAR);
+        return new LeafRequest(profile, commonName, List.of(), addresses, names, YEAR);
     }
 
     /**
@@ -60,9 +60,14 @@ public record LeafRequest(
                 .validity(Duration.ofHours(1));
     }
 
+    /** A copy for a member of a group. */
+    public LeafRequest in(String group) {
+        return new LeafRequest(profile, commonName, List.of(group), addresses, names, validity);
+    }
+
     /** A copy with another validity. */
     public LeafRequest validity(Duration validity) {
-        return new LeafRequest(profile, commonName, organization, addresses, names, validity);
+        return new LeafRequest(profile, commonName, organizations, addresses, names, validity);
     }
 
     /** Whether the cluster's definition takes this for an address. A host may be called {@code 10}, which is a name. */

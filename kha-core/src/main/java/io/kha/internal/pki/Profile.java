@@ -22,7 +22,8 @@ public enum Profile {
         return purposes.toArray(KeyPurposeId[]::new);
     }
 
-    List<String> oids() {
+    /** The object identifiers of the uses. */
+    public List<String> oids() {
         return purposes.stream().map(KeyPurposeId::getId).toList();
     }
 }

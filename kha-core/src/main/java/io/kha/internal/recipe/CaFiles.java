@@ -1,14 +1,17 @@
 package io.kha.internal.recipe;
 
 import io.kha.Authority;
+import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.pki.CertificateAuthority;
 import io.kha.internal.pki.Issuer;
+import io.kha.internal.pki.KeyMaker;
 import io.kha.internal.render.PkiFiles;
 import io.kha.step.Cells.Cell;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
+import io.kha.step.Source;
 import io.kha.transport.Read;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -77,12 +80,24 @@ enum CaFiles {
      * if a master that answers has it, or if all masters answer.
      */
     Optional<Decision> silentOwner(Fleet fleet) {
-        return given(fleet.cluster()).isPresent() || masterWithKey(fleet).isPresent() || ControlPlane.allAnswer(fleet)
+        return Signed.outside(fleet.cluster())
+                        || given(fleet.cluster()).isPresent()
+                        || masterWithKey(fleet).isPresent()
+                        || ControlPlane.allAnswer(fleet)
                 ? Optional.empty()
                 : Optional.of(Decision.refused(
                         certificate(),
                         "some masters do not answer, and one of them may have this file",
                         "make these masters reachable, or remove them from the definition"));
+    }
+
+    /** Makes certificates with the kind of keys that the definition asks for. */
+    static Issuer issuer(Source source, Cluster cluster) {
+        return new Issuer(
+                source.random(),
+                cluster.binaries().filter(Binaries::isEcdsa).isPresent()
+                        ? KeyMaker.ecdsa(source.random())
+                        : source::rsa);
     }
 
     /** Describes the CA in plans. A master that will only get its files by this plan is not named. */
@@ -117,7 +132,7 @@ enum CaFiles {
                     .isPresent()) { // the steps refuse before this; failing is better than making a second CA
                 throw new IllegalStateException("masters that do not answer may have " + certificate());
             }
-            return new Issuer(making.random(), making::rsa)
+            return issuer(making, fleet.cluster())
                     .authority(commonName, fleet.cluster().pki().caValidity(), making.now());
         });
     }

@@ -64,6 +64,11 @@ final class CertificatesCheck implements Check {
     /** The paths of the files with certificates on a host. */
     static Set<String> paths(Host host, Cluster cluster) {
         var paths = new LinkedHashSet<String>();
+        if (cluster.binaries().isPresent()) {
+            Identities.authorities(host, cluster).forEach(ca -> paths.add(ca.certificate()));
+            Identities.all(host, cluster).forEach(leaf -> paths.add(leaf.certificate()));
+            return paths;
+        }
         boolean master = cluster.masters().contains(host);
         if (master) {
             paths.addAll(MASTER);
@@ -137,7 +142,11 @@ final class CertificatesCheck implements Check {
             return "replace this CA before that day, with Kubernetes' guide to the manual rotation of CA certificates;"
                     + " every certificate that the CA signed ends with it, and kha does not replace a CA";
         }
-        if (path.startsWith(PkiFiles.ETCD_FOLDER + "/")
+        if (Signed.outside(cluster)) {
+            return Signed.REMEDY + "; then apply a plan";
+        }
+        if (cluster.binaries().isPresent()
+                || path.startsWith(PkiFiles.ETCD_FOLDER + "/")
                 || path.equals(ETCD_CLIENT)
                 || MASTER.contains(path) && Release.of(cluster).isMaintained()) {
             return "apply a plan; kha renews the certificate when less than "

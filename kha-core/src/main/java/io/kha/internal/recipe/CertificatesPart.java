@@ -14,7 +14,7 @@ import java.util.Collection;
 import java.util.List;
 
 /** Reads the certificates that {@link CertificatesCheck} checks. */
-final class CertificatesPart implements StatusPart {
+public final class CertificatesPart implements StatusPart {
 
     @Override
     public Collection<Host> hosts(Cluster cluster) {

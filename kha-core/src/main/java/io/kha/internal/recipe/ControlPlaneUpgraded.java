@@ -3,6 +3,7 @@ package io.kha.internal.recipe;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
+import io.kha.internal.render.UnitProgram;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -23,6 +24,10 @@ import java.util.stream.Stream;
 final class ControlPlaneUpgraded implements MaintenanceStep {
     static final Unfinished UNFINISHED = new Unfinished("control-plane");
 
+    static final Decision NEEDS_ALL = Decision.refused(
+            "control plane",
+            "an upgrade needs all masters, and some do not answer",
+            "make these masters reachable, or name dead ones in .leaving(..)");
     private static final Map<String, Kubeadm.Component> PROGRAMS = Collections.unmodifiableMap(new TreeMap<>(Map.of(
             "kube-apiserver",
             Kubeadm.Component.APISERVER,
@@ -35,7 +40,7 @@ final class ControlPlaneUpgraded implements MaintenanceStep {
     private static final Pattern VERSION = Pattern.compile("(?m)^\\s*image: \\S+/kube-[a-z-]+:v(1\\.[\\w.-]+)$");
 
     static List<Host> masters(Cluster cluster) {
-        return Upgrade.isOffered(cluster) ? cluster.masters() : List.of();
+        return Upgrade.isOffered(cluster) && cluster.binaries().isEmpty() ? cluster.masters() : List.of();
     }
 
     @Override
@@ -58,6 +63,11 @@ final class ControlPlaneUpgraded implements MaintenanceStep {
 
     /** Whether a master's control plane has another version than the definition. */
     static boolean isDue(Fleet fleet) {
+        if (fleet.cluster().binaries().isPresent()) {
+            return fleet.answering(fleet.cluster().masters()).stream()
+                    .anyMatch(m -> HostUnit.otherVersion(UnitProgram.APISERVER, fleet.seen(m), fleet.cluster())
+                            .isPresent());
+        }
         return fleet.answering(masters(fleet.cluster())).stream()
                 .anyMatch(m -> otherVersion(fleet.seen(m), fleet.cluster()).isPresent());
     }
@@ -99,10 +109,7 @@ final class ControlPlaneUpgraded implements MaintenanceStep {
     private static Optional<Decision> refusal(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         if (!ControlPlane.allAnswer(fleet)) {
-            return Optional.of(Decision.refused(
-                    "control plane",
-                    "an upgrade needs all masters, and some do not answer",
-                    "make these masters reachable, or name dead ones in .leaving(..)"));
+            return Optional.of(NEEDS_ALL);
         }
         if (KubeletUpgraded.install(seen, fleet).isEmpty()) {
             var programs = KubernetesPresent.version(seen.get(KubernetesPresent.KUBELET));

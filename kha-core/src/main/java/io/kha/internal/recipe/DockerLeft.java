@@ -37,6 +37,7 @@ final class DockerLeft extends DrainingStep {
     /** Whether kubeadm's document on a node names Docker, and the definition containerd. */
     static boolean isDue(Seen seen, Cluster cluster) {
         return cluster.runtime().engine() == Engine.CONTAINERD
+                && cluster.binaries().isEmpty()
                 && KubeadmRun.node(seen)
                 && documents(seen).stream()
                         .anyMatch(file -> seen.text(file.path()).contains("/dockershim.sock"));

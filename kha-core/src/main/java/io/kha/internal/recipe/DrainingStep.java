@@ -3,6 +3,7 @@ package io.kha.internal.recipe;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Release;
+import io.kha.internal.render.UnitProgram;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -36,6 +37,11 @@ abstract class DrainingStep implements MaintenanceStep {
 
     @Override
     public int alone(Cluster cluster) {
+        return singly(cluster);
+    }
+
+    /** How many hosts go one at a time. */
+    static int singly(Cluster cluster) {
         return (int) Stream.concat(cluster.masters().stream(), cluster.etcdMembers().stream())
                         .distinct()
                         .count()
@@ -44,6 +50,11 @@ abstract class DrainingStep implements MaintenanceStep {
 
     @Override
     public int atOnce(Cluster cluster) {
+        return batch(cluster);
+    }
+
+    /** How many of the other workers go at once. */
+    static int batch(Cluster cluster) {
         var most = cluster.maintenance().maxUnavailable();
         int number = Integer.parseInt(most.replace("%", "").strip());
         return most.endsWith("%") ? Math.max(1, cluster.workers().size() * number / 100) : number;
@@ -76,6 +87,13 @@ abstract class DrainingStep implements MaintenanceStep {
                             host.name(),
                             cluster.endpoint().hostPort(),
                             cluster.runtime().toString())
+                    .defining(
+                            "kubelet",
+                            List.of(
+                                    "command",
+                                    cluster.binaries().isEmpty()
+                                            ? "kubelet"
+                                            : ProgramsPlaced.path(UnitProgram.KUBELET, cluster, fleet.inventory())))
                     .attached(Duration.ofMinutes(13), ApiLists.DISTURBED));
         }
         if (ControlPlane.INIT.marked(seen)) {

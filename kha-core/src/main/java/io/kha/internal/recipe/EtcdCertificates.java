@@ -36,7 +36,7 @@ final class EtcdCertificates implements Step {
         return "etcd's members have their certificates";
     }
 
-    private static List<LeafFiles> leaves(Host host) {
+    static List<LeafFiles> leaves(Host host) {
         var names = List.of(host.address(), EtcdMember.loopback(host), host.name(), "localhost");
         return List.of(
                 new LeafFiles(PkiFiles.ETCD_SERVER, CaFiles.ETCD, LeafRequest.host(Profile.PEER, host.name(), names)),

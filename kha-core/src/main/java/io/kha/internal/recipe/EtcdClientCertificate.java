@@ -14,7 +14,7 @@ import java.util.List;
 
 /** Gives every master the client certificate that its apiserver uses for etcd. */
 final class EtcdClientCertificate implements Step {
-    private static final LeafFiles LEAF = new LeafFiles(
+    static final LeafFiles LEAF = new LeafFiles(
             PkiFiles.ETCD_CLIENT, CaFiles.ETCD, LeafRequest.client("kube-apiserver-etcd-client", "system:masters"));
 
     @Override

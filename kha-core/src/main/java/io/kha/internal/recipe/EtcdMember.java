@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -68,9 +69,9 @@ record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
                 .substring(0, 16);
     }
 
-    private String unitText(Seen seen) {
+    private Map<String, String> files(Seen seen) {
         var arguments = arguments(seen);
-        return EtcdUnit.unit(cluster, arguments, program("etcd"), digest(seen, arguments));
+        return EtcdUnit.files(cluster, arguments, program("etcd"), digest(seen, arguments));
     }
 
     private String program(String name) {
@@ -85,7 +86,7 @@ record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
             reads.add(EtcdContainer.READ);
         }
         if (!container()) {
-            reads.add(Read.text(EtcdUnit.PATH));
+            EtcdUnit.paths(cluster).forEach(path -> reads.add(Read.text(path)));
         }
         return reads;
     }
@@ -170,7 +171,8 @@ record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
 
     /** Whether the unit file on the host has the wanted text, which includes the program's digest. */
     boolean hasWantedUnit(Seen seen) {
-        return seen.text(EtcdUnit.PATH).equals(unitText(seen));
+        return files(seen).entrySet().stream()
+                .allMatch(file -> seen.text(file.getKey()).equals(file.getValue()));
     }
 
     /** Starts the member with the wanted configuration, without waiting for a quorum. */
@@ -312,7 +314,8 @@ record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
             ops.add(new Op.RunContainer(asContainer().spec(seen, arguments, digest(seen, arguments))));
             return ops;
         }
-        ops.addAll(NeededOps.text(seen, EtcdUnit.PATH, unitText(seen)));
+        ops.addAll(FlagsKnown.ofEtcd(program("etcd"), cluster));
+        files(seen).forEach((path, text) -> ops.addAll(NeededOps.text(seen, path, text)));
         if (withEnvironment) {
             ops.add(new Op.WriteFile(EtcdUnit.ENVIRONMENT, "0644", NeededOps.ROOT, Content.of(environment())));
         }

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.internal.model.Ip;
+import io.kha.internal.render.EtcdArguments;
 import io.kha.transport.CommandAnswer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -98,7 +98,7 @@ record EtcdMembership(
 
     /** The peer URL of a member according to the definition. */
     static String peer(Host host, Cluster cluster) {
-        return "https://" + Ip.bracketed(host.address()) + ":" + cluster.etcd().peerPort();
+        return EtcdArguments.url(cluster, host.address(), cluster.etcd().peerPort());
     }
 
     /**

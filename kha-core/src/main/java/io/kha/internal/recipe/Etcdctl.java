@@ -2,7 +2,8 @@ package io.kha.internal.recipe;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.internal.model.Ip;
+import io.kha.internal.render.EtcdArguments;
+import io.kha.internal.render.Flanneld;
 import io.kha.internal.render.PkiFiles;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -53,17 +54,39 @@ record Etcdctl(Cluster cluster, List<String> program) {
     }
 
     static String url(String address, Cluster cluster) {
-        return "https://" + Ip.bracketed(address) + ":" + cluster.etcd().clientPort();
+        return EtcdArguments.url(cluster, address, cluster.etcd().clientPort());
     }
 
     List<String> command(String endpoints, String... arguments) {
         var argv = new ArrayList<>(program);
-        argv.addAll(List.of(
-                "--endpoints=" + endpoints,
-                "--cacert=" + CaFiles.ETCD.certificate(),
-                "--cert=" + PkiFiles.ETCD_SERVER + PkiFiles.CERTIFICATE,
-                "--key=" + PkiFiles.ETCD_SERVER + PkiFiles.KEY));
+        argv.add("--endpoints=" + endpoints);
+        if (!EtcdArguments.isPlain(cluster)) {
+            argv.addAll(List.of(
+                    "--cacert=" + CaFiles.ETCD.certificate(),
+                    "--cert=" + PkiFiles.ETCD_SERVER + PkiFiles.CERTIFICATE,
+                    "--key=" + PkiFiles.ETCD_SERVER + PkiFiles.KEY));
+        }
         argv.addAll(List.of(arguments));
+        return argv;
+    }
+
+    /** A command for the API that the cluster's flanneld reads. etcdctl has other flags for v2. */
+    List<String> ofFlanneld(List<String> v2, List<String> v3) {
+        var old = Flanneld.readsV2(cluster);
+        var renamed = old
+                ? Map.of(
+                        "ETCDCTL_API=3",
+                        "ETCDCTL_API=2",
+                        "--cacert=",
+                        "--ca-file=",
+                        "--cert=",
+                        "--cert-file=",
+                        "--key=",
+                        "--key-file=")
+                : Map.<String, String>of();
+        var argv = new ArrayList<>(command(endpoints(cluster.etcdMembers())));
+        renamed.forEach((now, then) -> argv.replaceAll(word -> word.replace(now, then)));
+        argv.addAll(old ? v2 : v3);
         return argv;
     }
 

@@ -33,8 +33,13 @@ record HostReset(String id, String title) implements MaintenanceStep {
         }
         var cluster = fleet.cluster();
         var ops = new ArrayList<Op>();
-        ops.add(HostScript.of("reset", cluster.etcd().dataDir(), String.valueOf(PodRoutes.PROTOCOL))
+        ops.add(HostScript.of(
+                        "reset",
+                        cluster.etcd().dataDir(),
+                        String.valueOf(PodRoutes.PROTOCOL),
+                        cluster.network().podSubnet())
                 .attached(Duration.ofMinutes(10), Map.of()));
+        ops.addAll(DockerBridge.undo(seen, cluster));
         for (var path : List.of(HostNames.PATH, HostNames.TEMPLATE)) {
             if (!HostsFile.addresses(seen.text(path)).isEmpty()) {
                 ops.add(NeededOps.rewritten(seen, path, HostsFile.merge(seen.text(path), List.of())));

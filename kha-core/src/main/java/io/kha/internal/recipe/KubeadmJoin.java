@@ -76,6 +76,9 @@ final class KubeadmJoin implements Step {
 
     private Decision decide(Seen seen, Fleet fleet, boolean checked) {
         var cleaning = seen.file(DISCOVERY).exists() ? List.<Op>of(new Op.Remove(DISCOVERY)) : List.<Op>of();
+        if (seen.file(run.mark()).size() > 0) {
+            return SettingsKept.otherWay(seen, fleet.cluster());
+        }
         if (run.marked(seen)) {
             var other = run.otherSettings(seen, fleet.cluster());
             if (other.isPresent()) {

@@ -44,7 +44,7 @@ final class KubeadmRenewed implements MaintenanceStep {
     private static final Duration EARLIEST = Duration.ofDays(180);
 
     static List<Host> masters(Cluster cluster) {
-        return Release.of(cluster).isMaintained() ? cluster.masters() : List.of();
+        return Release.of(cluster).isMaintained() && cluster.binaries().isEmpty() ? cluster.masters() : List.of();
     }
 
     @Override

@@ -46,8 +46,7 @@ record KubeadmRun(String verb, String mark) {
             "Port-10259");
 
     /** The state of a kubeconfig after kubeadm has written it. No step reads its content. */
-    private static final FileState WRITTEN =
-            new FileState(FileState.Kind.FILE, "0600", NeededOps.ROOT, 0, "", null, null);
+    static final FileState WRITTEN = new FileState(FileState.Kind.FILE, "0600", NeededOps.ROOT, 0, "", null, null);
 
     /** The marker file of workers. */
     static final String WORKER = "/var/lib/kha/node";
@@ -114,14 +113,18 @@ record KubeadmRun(String verb, String mark) {
                 seen.host().name(),
                 "the host is already a " + (master ? "worker" : "master") + ", but the definition makes it a "
                         + (master ? "master" : "worker"),
-                !cluster.etcdMembers().contains(seen.host()) || !seen.file(EtcdFormed.MARK).exists() ? "keep the host's role; or first apply a definition that names the host in .leaving(..), and then this one" : "keep the host's role; or drain the node, run `kubectl delete node " + seen.host()
-                        + "`, and on the host "
-                        + (master ? "" : "stop and disable keepalived and the load balancer, and ") + "run `" + reset
-                        + "`"
-                        + (reset.contains(" --")
-                                ? " (a reset without this option can delete the data of an etcd member)"
-                                : "")
-                        + ", then plan again"));
+                !cluster.etcdMembers().contains(seen.host())
+                                || !seen.file(EtcdFormed.MARK).exists()
+                        ? "keep the host's role; or first apply a definition that names the host in .leaving(..), and then this one"
+                        : "keep the host's role; or drain the node, run `kubectl delete node " + seen.host()
+                                + "`, and on the host "
+                                + (master ? "" : "stop and disable keepalived and the load balancer, and ") + "run `"
+                                + reset
+                                + "`"
+                                + (reset.contains(" --")
+                                        ? " (a reset without this option can delete the data of an etcd member)"
+                                        : "")
+                                + ", then plan again"));
     }
 
     /** Whether this run has made the host a node, and the host was not reset since. */

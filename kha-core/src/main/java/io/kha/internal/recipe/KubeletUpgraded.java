@@ -1,10 +1,11 @@
 package io.kha.internal.recipe;
 
-import java.time.Duration;
 import io.kha.AptPrograms;
+import io.kha.internal.render.UnitProgram;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,18 +39,28 @@ final class KubeletUpgraded extends DrainingStep {
 
     @Override
     Optional<String> reason(Seen seen, Fleet fleet) {
-        return install(seen, fleet).isEmpty() ? Optional.empty() : Optional.of("the kubelet has another version");
+        var cluster = fleet.cluster();
+        var same = cluster.binaries().isPresent()
+                ? HostUnit.otherVersion(UnitProgram.KUBELET, seen, cluster).isEmpty()
+                : install(seen, fleet).isEmpty();
+        return same ? Optional.empty() : Optional.of("the kubelet has another version");
     }
 
     @Override
     List<Op> work(Seen seen, Fleet fleet) {
+        if (fleet.cluster().binaries().isPresent()) {
+            return HostUnit.ops(HostUnit.of(UnitProgram.NODE, seen.host(), fleet), seen, true);
+        }
         var ops = new ArrayList<Op>();
         if (!ControlPlane.INIT.marked(seen)) {
             ops.add(Upgrade.kubeadm(fleet.cluster(), false, Map.of()));
         }
         ops.addAll(install(seen, fleet));
         ops.add(new Op.Unit(KubeletRuns.UNIT, Op.Unit.Action.RELOAD));
-        ops.add(ControlPlane.INIT.marked(seen) ? HostScript.of("restart-master").detached(Duration.ofMinutes(3), Map.of()) : new Op.Unit(KubeletRuns.UNIT, Op.Unit.Action.RESTART));
+        ops.add(
+                ControlPlane.INIT.marked(seen)
+                        ? HostScript.of("restart-master").detached(Duration.ofMinutes(3), Map.of())
+                        : new Op.Unit(KubeletRuns.UNIT, Op.Unit.Action.RESTART));
         return ops;
     }
 }

@@ -2,6 +2,7 @@ package io.kha.internal.recipe;
 
 import io.kha.Cluster;
 import io.kha.Programs;
+import io.kha.internal.model.ProgramFolder;
 import io.kha.internal.model.Release;
 import io.kha.internal.render.KubeletUnit;
 import io.kha.step.Decision;
@@ -24,7 +25,6 @@ import java.util.Optional;
 final class KubernetesFiles implements Step {
     private static final String UNIT = "/etc/systemd/system/kubelet.service";
     private static final String DROP_IN = "/etc/systemd/system/kubelet.service.d/10-kubeadm.conf";
-    private static final List<String> NEEDED = List.of("kubeadm", "kubelet", "kubectl");
 
     @Override
     public String id() {
@@ -53,7 +53,7 @@ final class KubernetesFiles implements Step {
     }
 
     /** The path of each program on the host; the etcd steps send etcd's programs. */
-    private static Map<String, String> places(Inventory inventory) {
+    static Map<String, String> places(Inventory inventory) {
         var places = new LinkedHashMap<String, String>();
         inventory.programs().keySet().stream().sorted().forEach(name -> {
             if (name.startsWith("cni/")) {
@@ -86,16 +86,9 @@ final class KubernetesFiles implements Step {
             return Decision.satisfied();
         }
         var programs = fleet.inventory().programs();
-        for (var name : NEEDED) {
-            if (!programs.containsKey(name)) {
-                return Decision.refused(
-                        "programs",
-                        name + " is not in "
-                                + (fleet.cluster().programs() instanceof Programs.Archive archive
-                                        ? archive.path()
-                                        : fleet.cluster().programs()),
-                        "give a folder or archive that has this program");
-            }
+        var lacking = lacking(fleet);
+        if (lacking.isPresent()) {
+            return lacking.get();
         }
         var upgrade = KubeadmRun.node(seen) && !kubelet(seen, fleet).isEmpty();
         var refusal = upgrade
@@ -132,6 +125,19 @@ final class KubernetesFiles implements Step {
         }
         ops.addAll(NeededOps.enabled(seen, "kubelet.service"));
         return Decision.of("programs are missing or have another version", ops);
+    }
+
+    /** Refuses a folder or an archive without a program that the cluster needs. */
+    static Optional<Decision> lacking(Fleet fleet) {
+        var source = fleet.cluster().programs();
+        return ProgramFolder.needed(fleet.cluster().binaries()).stream()
+                .filter(name ->
+                        sent(fleet.cluster()) && !fleet.inventory().programs().containsKey(name))
+                .findFirst()
+                .map(name -> Decision.refused(
+                        "programs",
+                        name + " is not in " + (source instanceof Programs.Archive archive ? archive.path() : source),
+                        "give a folder or archive that has this program"));
     }
 
     /** Replaces the host's kubelet if kha sends another. */

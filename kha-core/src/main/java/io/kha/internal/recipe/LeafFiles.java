@@ -1,6 +1,5 @@
 package io.kha.internal.recipe;
 
-import io.kha.internal.pki.Issuer;
 import io.kha.internal.pki.Leaf;
 import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.pki.LeafRequest;
@@ -43,6 +42,11 @@ record LeafFiles(String path, CaFiles ca, LeafRequest request) {
      */
     Optional<String> reason(Seen seen, Fleet fleet, Duration renewBefore) {
         var certificate = seen.get(Read.text(certificate()));
+        if (Signed.outside(fleet.cluster())) {
+            return Signed.certificate(this, seen.host(), fleet.cluster())
+                    .filter(signed -> !signed.equals(certificate.text()))
+                    .map(signed -> "a certificate was signed");
+        }
         var key = seen.file(key());
         if (certificate.text() == null || !key.isFile()) {
             return Optional.of("the certificate or its key is missing");
@@ -61,8 +65,13 @@ record LeafFiles(String path, CaFiles ca, LeafRequest request) {
 
     /** The operations that make a new certificate. */
     List<Op> ops(Seen seen, Fleet fleet) {
+        if (Signed.outside(fleet.cluster())) {
+            return Signed.certificate(this, seen.host(), fleet.cluster())
+                    .map(signed -> NeededOps.text(seen, certificate(), signed))
+                    .orElse(List.of());
+        }
         var cell = new Cell<Leaf>(
-                path + "@" + seen.host(), "a new certificate", making -> new Issuer(making.random(), making::rsa)
+                path + "@" + seen.host(), "a new certificate", making -> CaFiles.issuer(making, fleet.cluster())
                         .leaf(
                                 making.value(ca.cell(fleet)),
                                 request.validity(fleet.cluster().pki().leafValidity()),

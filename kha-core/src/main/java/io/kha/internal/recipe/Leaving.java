@@ -1,9 +1,9 @@
 package io.kha.internal.recipe;
 
-import io.kha.transport.Read;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.step.Fleet;
+import io.kha.transport.Read;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 /** What is known of hosts that leave a cluster. */
 public final class Leaving {
     /** The read for {@link #isOurs}. */
-public static final Read.File CLAIM = Read.text(HostClaim.MARK);
+    public static final Read.File CLAIM = Read.text(HostClaim.MARK);
 
-private Leaving() {}
+    private Leaving() {}
 
     /** The hosts of a cluster and those that leave it. */
     public static List<Host> withOthers(Cluster cluster) {

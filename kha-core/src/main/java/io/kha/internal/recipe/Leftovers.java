@@ -3,6 +3,8 @@ package io.kha.internal.recipe;
 import io.kha.Cni;
 import io.kha.internal.model.Release;
 import io.kha.internal.render.BridgeCni;
+import io.kha.internal.render.Flanneld;
+import io.kha.internal.render.UnitFiles;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -40,7 +42,7 @@ final class Leftovers {
     }
 
     private static boolean network(Fleet fleet) {
-        return fleet.cluster().network().kind() != Cni.Kind.NONE;
+        return fleet.cluster().network().kind() != Cni.Kind.NONE && !Flanneld.isUsed(fleet.cluster());
     }
 
     /** Refuses a host on which the kubelet or the pod network would fail; empty if there is no problem. */
@@ -50,7 +52,9 @@ final class Leftovers {
         }
         var files = HostFiles.of(seen);
         return distribution(seen, files.keySet(), claimed)
-                .or(() -> Release.of(fleet.cluster()).joins() ? kubelet(seen, files) : Optional.empty())
+                .or(() -> fleet.cluster().binaries().isPresent()
+                        ? dropIn(seen, files)
+                        : Release.of(fleet.cluster()).joins() ? kubelet(seen, files) : Optional.empty())
                 .or(() -> network(fleet) ? network(seen, fleet, files.keySet(), claimed) : Optional.empty());
     }
 
@@ -78,6 +82,19 @@ final class Leftovers {
                         path + " starts the kubelet without the arguments of kubeadm (KUBELET_KUBEADM_ARGS)",
                         "add $KUBELET_KUBEADM_ARGS to the command in this file; or, if nobody needs the file, run `rm "
                                 + path + " && systemctl daemon-reload`"));
+    }
+
+    /** Refuses a drop-in that would replace the command in kha's own unit. */
+    private static Optional<Decision> dropIn(Seen seen, Map<String, String> files) {
+        return files.keySet().stream()
+                .filter(path -> path.startsWith(KUBELET)
+                        && !path.equals(UnitFiles.KUBEADM_DROP_IN)
+                        && !commands(files, path).isEmpty())
+                .findFirst()
+                .map(path -> Decision.refused(
+                        seen.host().name(),
+                        path + " starts the kubelet with other flags than the definition's",
+                        "move the flags into the definition's extraArgs, and remove the file"));
     }
 
     private static String commands(Map<String, String> files, String path) {

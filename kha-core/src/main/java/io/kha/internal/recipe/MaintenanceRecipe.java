@@ -32,14 +32,20 @@ final class MaintenanceRecipe {
     /** Changes of existing nodes, each on all hosts before the next. New hosts join afterwards, with the new version. */
     static List<Placement> changes() {
         var steps = Stream.of(
-                Placement.on(Cluster::masters, new EtcdServersListed()),
+                Placement.on(BinariesRecipe.kubeadm(Cluster::masters), new EtcdServersListed()),
                 Placement.on(DrainingStep::hosts, RUNTIME),
                 Placement.on(ControlPlaneUpgraded::masters, new ControlPlaneUpgraded()),
                 Placement.on(KubeadmRenewed::masters, new KubeadmRenewed()),
                 Placement.on(DrainingStep::hosts, KUBELET),
+                BinariesRecipe.nodeSettings(),
                 Placement.on(DrainingStep::hosts, HOST));
         return inTurn(
-                List.of("upgrade/dead-nodes", "images/loaded", "etcd/healthy", "endpoint/keepalived"),
+                List.of(
+                        "upgrade/dead-nodes",
+                        "images/loaded",
+                        "etcd/healthy",
+                        "endpoint/keepalived",
+                        BinariesRecipe.NODE),
                 steps.map(step -> step.rolling("")).toList());
     }
 
@@ -60,7 +66,15 @@ final class MaintenanceRecipe {
                             Leaving.meanwhile(cluster -> List.of(Fleet.API)),
                             new NodesDeleted("leaving/nodes", Cluster::leaving)));
         }
-        return inTurn(List.of("kubeadm/join-control-plane", "kubeadm/join"), steps);
+        return inTurn(
+                List.of(
+                        "kubeadm/join-control-plane",
+                        "kubeadm/join",
+                        BinariesRecipe.NODE,
+                        BinariesRecipe.NODE_SET,
+                        "upgrade/kubelet",
+                        "upgrade/host"),
+                steps);
     }
 
     private static List<Placement> inTurn(List<String> first, List<Placement> placements) {

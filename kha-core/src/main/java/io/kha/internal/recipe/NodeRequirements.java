@@ -102,7 +102,8 @@ final class NodeRequirements {
     }
 
     private static boolean ignored(Cluster cluster, String check) {
-        return cluster.kubeadm().ignorePreflight().stream().anyMatch(check::equalsIgnoreCase);
+        return cluster.binaries().isPresent()
+                || cluster.kubeadm().ignorePreflight().stream().anyMatch(check::equalsIgnoreCase);
     }
 
     private static Optional<Decision> refused(Seen seen, String what, String remedy) {

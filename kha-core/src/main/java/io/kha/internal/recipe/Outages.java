@@ -4,6 +4,8 @@ import io.kha.Cluster;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.model.Release;
+import io.kha.internal.render.UnitProgram;
+import io.kha.transport.Op;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -40,7 +42,12 @@ public final class Outages {
                     "evicted pods have no other worker to go to",
                     "add a worker first, or accept that these pods do not run meanwhile");
         }
-        if (!Collections.disjoint(ids, RESTARTS) && cluster.masters().size() == 1) {
+        var unit = new Op.Unit(UnitProgram.APISERVER.unit(), Op.Unit.Action.RESTART).describe();
+        var restarts = steps.stream()
+                .anyMatch(step -> step.id().equals(BinariesRecipe.CONTROL_PLANE_SET)
+                        && step.diff().contains(unit));
+        if ((restarts || !Collections.disjoint(ids, RESTARTS))
+                && cluster.masters().size() == 1) {
             warn.accept("the API is away while the only apiserver restarts", "choose the time of the apply");
         }
         return all;

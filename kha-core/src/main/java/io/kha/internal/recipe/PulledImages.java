@@ -1,7 +1,6 @@
 package io.kha.internal.recipe;
 
 import io.kha.Cluster;
-import io.kha.Cni;
 import io.kha.Nginx;
 import io.kha.Problem;
 import io.kha.internal.model.Release;
@@ -69,9 +68,15 @@ public final class PulledImages {
         var mirrored = cluster.images().mirrors().keySet();
         if (cluster.images().repository().filter(r -> !PUBLIC.contains(r)).isEmpty()
                 && PUBLIC.stream().noneMatch(mirrored::contains)) {
-            Stream.of("kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy")
-                    .forEach(name -> all.add(name + ":v" + cluster.kubernetes()));
-            all.addAll(Release.of(cluster).dnsImages());
+            if (cluster.binaries().isEmpty()) {
+                Stream.of("kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy")
+                        .forEach(name -> all.add(name + ":v" + cluster.kubernetes()));
+                all.addAll(Release.of(cluster).dnsImages());
+            } else if (cluster.binaries()
+                    .filter(b -> b.hasDns() && b.dnsImage().isEmpty())
+                    .isPresent()) {
+                all.add("coredns");
+            }
             all.add("pause");
         }
         cluster.network().manifest().ifPresent(manifest -> IMAGE.matcher(manifest)
@@ -79,7 +84,7 @@ public final class PulledImages {
                 .map(found -> found.group(1).replaceFirst("^docker\\.io/", ""))
                 .distinct()
                 .forEach(all::add));
-        if (cluster.network().kind() == Cni.Kind.FLANNEL) {
+        if (Flannel.inPods(cluster)) {
             if (cluster.network().image().isEmpty()) {
                 others.add(Flannel.image(cluster));
             }

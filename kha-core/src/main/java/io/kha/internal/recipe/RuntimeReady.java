@@ -56,7 +56,7 @@ final class RuntimeReady implements Step {
         return reads;
     }
 
-    private static Read.Command driver(Cluster cluster) {
+    static Read.Command driver(Cluster cluster) {
         return cluster.runtime().engine() == Engine.DOCKER ? DOCKER_DRIVER : RuntimeCheck.CONTAINERD;
     }
 

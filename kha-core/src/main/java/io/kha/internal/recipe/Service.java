@@ -19,17 +19,22 @@ import java.util.TreeMap;
  * @param unit the unit's name with its suffix
  * @param files the texts of the files, by path
  * @param executable the paths of files that are programs
+ * @param uses digests of what else the process reads at its start; an empty one is known only after the apply
  */
-record Service(String unit, Map<String, String> files, List<String> executable) {
+record Service(String unit, Map<String, String> files, List<String> executable, List<String> uses) {
+    Service(String unit, Map<String, String> files, List<String> executable) {
+        this(unit, files, executable, List.of());
+    }
 
     private String dropIn() {
         return DigestDropIn.path(unit);
     }
 
-    private String digest() {
+    String digest() {
         var all = new StringBuilder();
         new TreeMap<>(files)
                 .forEach((path, text) -> all.append(path).append('\n').append(text));
+        uses.forEach(all::append);
         return Digests.sha256(all.toString().getBytes(StandardCharsets.UTF_8)).substring(0, 16);
     }
 
@@ -47,7 +52,13 @@ record Service(String unit, Map<String, String> files, List<String> executable) 
         new TreeMap<>(files)
                 .forEach((path, text) -> ops.addAll(
                         NeededOps.file(seen, path, executable.contains(path) ? "0755" : "0644", Content.of(text))));
-        var dropIn = NeededOps.text(seen, dropIn(), DigestDropIn.dropIn(digest()));
+        var dropIn = uses.contains("")
+                ? List.<Op>of(new Op.WriteFile(
+                        dropIn(),
+                        "0644",
+                        NeededOps.ROOT,
+                        new Content.Later("the digest of the settings and certificates")))
+                : NeededOps.text(seen, dropIn(), DigestDropIn.dropIn(digest()));
         ops.addAll(dropIn);
         var state = seen.unit(unit);
         ops.addAll(NeededOps.unmasked(seen, unit));

@@ -17,13 +17,16 @@ public final class StandardRecipe {
 
     /** The recipe. The given provider adds the steps on the API. */
     public static Recipe of(@Nullable ClusterApi api) {
+        var kubeadmNodes = BinariesRecipe.kubeadm(StandardRecipe::nodes);
         var all = new ArrayList<>(MaintenanceRecipe.checks(api != null));
         all.addAll(List.of(
                 Placement.on(Cluster::hosts, new HostFacts()),
                 Placement.on(Cluster::hosts, new HostAddress()),
                 Placement.on(Cluster::hosts, new HostClaim()).after("host/facts"),
-                Placement.on(Cluster::hosts, new RepositoriesPlaced()),
-                Placement.on(Cluster::hosts, new SystemUpdated()),
+                Placement.on(Cluster::hosts, new RepositoriesPlaced())));
+        all.addAll(BinariesRecipe.programs());
+        all.addAll(List.of(
+                Placement.on(Cluster::hosts, new SystemUpdated()).after(BinariesRecipe.checked()),
                 Placement.on(StandardRecipe::nodes, new KernelModules()),
                 Placement.on(StandardRecipe::nodes, new KernelSettings()),
                 Placement.on(StandardRecipe::nodes, new Swap()),
@@ -39,15 +42,19 @@ public final class StandardRecipe {
                 Placement.on(StandardRecipe::mirrored, new MirrorsUsed()).rolling(""),
                 // Before the CAs, for which etcd waits. So if etcd exists, every master has the keys.
                 Placement.on(Cluster::masters, new ServiceAccountKeysPlaced()),
-                Placement.on(Cluster::masters, new AuthoritiesPlaced()),
+                Placement.on(
+                        BinariesRecipe.when(cluster -> !Signed.outside(cluster), Cluster::masters),
+                        new AuthoritiesPlaced())));
+        all.addAll(BinariesRecipe.certificates());
+        all.addAll(List.of(
                 Placement.on(Cluster::masters, new EtcdClientCertificate()),
                 Placement.on(Cluster::etcdMembers, new EtcdCertificates()).after("pki/authorities"),
-                Placement.on(StandardRecipe::nodes, new KubernetesFiles()),
-                Placement.on(StandardRecipe::nodes, new KubernetesPackages()),
-                Placement.on(StandardRecipe::nodes, new KubernetesPresent()),
-                Placement.on(StandardRecipe::nodes, new KubeletDriver()),
-                Placement.on(KubeletFlags::nodes, new KubeletFlags()),
-                Placement.on(StandardRecipe::nodes, new KubeletRuns()),
+                Placement.on(kubeadmNodes, new KubernetesFiles()),
+                Placement.on(kubeadmNodes, new KubernetesPackages()),
+                Placement.on(kubeadmNodes, new KubernetesPresent()),
+                Placement.on(kubeadmNodes, new KubeletDriver()),
+                Placement.on(BinariesRecipe.kubeadm(KubeletFlags::nodes), new KubeletFlags()),
+                Placement.on(kubeadmNodes, new KubeletRuns()),
                 Placement.on(StandardRecipe::runtimes, new ImagesLoaded()),
                 Placement.on(Cluster::etcdMembers, new EtcdProgram()),
                 Placement.on(Cluster::etcdMembers, new EtcdContainerLeft()).rolling(""),
@@ -62,7 +69,9 @@ public final class StandardRecipe {
                 Placement.on(Cluster::etcdMembers, new EtcdConfigured())
                         .after("etcd/formed")
                         .rolling("etcd/healthy"),
-                Placement.on(Cluster::etcdMembers, new EtcdHealthy()).after("etcd/formed"),
+                Placement.on(Cluster::etcdMembers, new EtcdHealthy()).after("etcd/formed")));
+        all.addAll(BinariesRecipe.flanneld());
+        all.addAll(List.of(
                 Placement.on(Cluster::leaving, new VipLeft()).after("etcd/healthy"),
                 Placement.on(Cluster::masters, new NginxRuns())
                         .after("leaving/vip")
@@ -70,18 +79,31 @@ public final class StandardRecipe {
                 Placement.on(Cluster::masters, new ReadyApiserversListed()),
                 Placement.on(Cluster::masters, new KeepalivedRuns()),
                 Placement.on(StandardRecipe::nodes, new BridgeNetwork()),
-                Placement.on(Cluster::masters, new KubeadmInit()).after("etcd/healthy", "endpoint/keepalived")));
+                Placement.on(BinariesRecipe.kubeadm(Cluster::masters), new KubeadmInit())
+                        .after("etcd/healthy", "endpoint/keepalived")));
+        all.addAll(BinariesRecipe.units());
         all.addAll(MaintenanceRecipe.changes());
         var settled = new String[] {"kubeadm/init", "kubeadm/etcd-servers", "upgrade/control-plane", "kubeadm/renewed"};
         all.addAll(List.of(
-                Placement.on(Cluster::masters, KubeadmJoin.master()).after(settled),
+                Placement.on(BinariesRecipe.kubeadm(Cluster::masters), KubeadmJoin.master())
+                        .after(settled),
                 Placement.on(Cluster::masters, new KubectlUsers()),
-                Placement.on(Cluster::workers, KubeadmJoin.worker()).after(settled)));
+                Placement.on(BinariesRecipe.kubeadm(Cluster::workers), KubeadmJoin.worker())
+                        .after(settled)));
+
         all.addAll(MaintenanceRecipe.leaving(api != null));
         if (api != null) {
-            api.placements().forEach(placement -> all.add(placement.after("kubeadm/init", "upgrade/control-plane")));
+            api.placements().forEach(placement -> all.add(onApi(placement)));
         }
         return Recipe.of(all);
+    }
+
+    /** A step that waits for kubeadm's nodes waits for those from binaries too. */
+    private static Placement onApi(Placement placement) {
+        var placed = placement.after("kubeadm/init", "upgrade/control-plane", BinariesRecipe.NODE);
+        return placement.after().contains("kubeadm/join")
+                ? placed.after("upgrade/kubelet", BinariesRecipe.NODE_SET, "upgrade/host")
+                : placed;
     }
 
     /** The checks that need no API. */
@@ -94,6 +116,9 @@ public final class StandardRecipe {
                 new EndpointReached(),
                 new BridgeCheck(),
                 new KubeletCheck(),
+                new UnitsCheck(),
+                new ControllerManagerCheck(),
+                new FlannelLeasesCheck(),
                 new CertificatesCheck());
     }
 

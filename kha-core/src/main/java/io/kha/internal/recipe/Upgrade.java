@@ -52,7 +52,7 @@ final class Upgrade {
                     what,
                     "upgrade to 1." + (from.minor() + 1) + " first; Kubernetes cannot skip a minor version"));
         }
-        var removed = Release.of(cluster).removedKubeletFlags().stream()
+        var removed = Release.of(cluster).removedFlags(Kubeadm.Component.KUBELET).stream()
                 .filter(cluster.kubeadm().extraArgs(Kubeadm.Component.KUBELET)::containsKey)
                 .toList();
         if (!removed.isEmpty()) {

@@ -1,6 +1,7 @@
 package io.kha.internal.render;
 
 import io.kha.Cluster;
+import io.kha.internal.model.Release;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -15,7 +16,7 @@ public final class ContainerdConfig {
 
     /** The versions of the image pause that kubeadm lists and pulls, by the first minor version of Kubernetes. */
     private static final NavigableMap<Integer, String> PAUSE = new TreeMap<>(Map.ofEntries(
-            Map.entry(15, "3.1"),
+            Map.entry(12, "3.1"),
             Map.entry(18, "3.2"),
             Map.entry(21, "3.4.1"),
             Map.entry(22, "3.5"),
@@ -44,11 +45,16 @@ public final class ContainerdConfig {
         var text = cluster.images().mirrors().isEmpty() ? common : ContainerdRegistries.named(common);
         return cluster.images()
                 .repository()
-                .map(repository -> repository + "/pause:"
-                        + PAUSE.floorEntry(cluster.kubernetes().minor()).getValue())
+                .map(repository -> repository + "/" + pause(cluster))
                 .or(() -> archived.filter(PAUSE_IMAGE.asMatchPredicate()).findFirst())
                 .map(image -> text.replace("version = 2\n", "version = 2\n" + SECTION + "\"" + image + "\"\n"))
                 .orElse(text);
+    }
+
+    /** The name and tag of the image of the pods' sandbox. */
+    static String pause(Cluster cluster) {
+        var tag = PAUSE.floorEntry(cluster.kubernetes().minor());
+        return tag == null ? Release.of(cluster).pause() : "pause:" + tag.getValue();
     }
 
     private static String text(boolean systemdCgroup) {

@@ -85,6 +85,16 @@ public final class DockerSettings {
         return text(fields.deepCopy().put(field, value));
     }
 
+    /** Returns the file's text with the settings of Docker's bridge for flanneld, which does the masquerading. */
+    public String withBridge(String address, int mtu) {
+        return text(fields.deepCopy().put("bip", address).put("mtu", mtu).put("ip-masq", false));
+    }
+
+    /** Returns the file's text without these settings. */
+    public String withoutBridge() {
+        return text(fields.deepCopy().remove(List.of("bip", "mtu", "ip-masq")));
+    }
+
     private static String text(ObjectNode fields) {
         var separators = Separators.createDefaultInstance().withObjectFieldValueSpacing(Separators.Spacing.AFTER);
         var lines = new DefaultIndenter("  ", "\n");

@@ -1,5 +1,6 @@
 package io.kha.internal.render;
 
+import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Ip;
@@ -33,9 +34,9 @@ public record EtcdArguments(List<String> lasting, String members, String state, 
      */
     public static EtcdArguments of(Cluster cluster, Host member, List<Host> initial, boolean existing) {
         var etcd = cluster.etcd();
-        var client = url(member.address(), etcd.clientPort());
-        var peer = url(member.address(), etcd.peerPort());
-        var local = url(member.address().contains(":") ? "::1" : "127.0.0.1", etcd.clientPort());
+        var client = url(cluster, member.address(), etcd.clientPort());
+        var peer = url(cluster, member.address(), etcd.peerPort());
+        var local = url(cluster, member.address().contains(":") ? "::1" : "127.0.0.1", etcd.clientPort());
         var flags = new LinkedHashMap<String, String>();
         flags.put("name", member.name());
         flags.put("data-dir", etcd.dataDir());
@@ -43,17 +44,22 @@ public record EtcdArguments(List<String> lasting, String members, String state, 
         flags.put("advertise-client-urls", client);
         flags.put("listen-peer-urls", peer);
         flags.put("initial-advertise-peer-urls", peer);
-        flags.put("cert-file", PkiFiles.ETCD_SERVER + PkiFiles.CERTIFICATE);
-        flags.put("key-file", PkiFiles.ETCD_SERVER + PkiFiles.KEY);
-        flags.put("trusted-ca-file", PkiFiles.ETCD_CA + PkiFiles.CERTIFICATE);
-        flags.put("client-cert-auth", "true");
-        flags.put("peer-cert-file", PkiFiles.ETCD_PEER + PkiFiles.CERTIFICATE);
-        flags.put("peer-key-file", PkiFiles.ETCD_PEER + PkiFiles.KEY);
-        flags.put("peer-trusted-ca-file", PkiFiles.ETCD_CA + PkiFiles.CERTIFICATE);
-        flags.put("peer-client-cert-auth", "true");
+        if (!isPlain(cluster)) {
+            flags.put("cert-file", PkiFiles.ETCD_SERVER + PkiFiles.CERTIFICATE);
+            flags.put("key-file", PkiFiles.ETCD_SERVER + PkiFiles.KEY);
+            flags.put("trusted-ca-file", PkiFiles.ETCD_CA + PkiFiles.CERTIFICATE);
+            flags.put("client-cert-auth", "true");
+            flags.put("peer-cert-file", PkiFiles.ETCD_PEER + PkiFiles.CERTIFICATE);
+            flags.put("peer-key-file", PkiFiles.ETCD_PEER + PkiFiles.KEY);
+            flags.put("peer-trusted-ca-file", PkiFiles.ETCD_CA + PkiFiles.CERTIFICATE);
+            flags.put("peer-client-cert-auth", "true");
+        }
+        if (Flanneld.readsV2(cluster)) {
+            flags.put("enable-v2", "true");
+        }
         flags.putAll(new TreeMap<>(etcd.extraArgs()));
         var members = initial.stream()
-                .map(m -> m.name() + "=" + url(m.address(), etcd.peerPort()))
+                .map(m -> m.name() + "=" + url(cluster, m.address(), etcd.peerPort()))
                 .collect(Collectors.joining(","));
         return new EtcdArguments(list(flags), members, existing ? "existing" : "new", "kha-" + cluster.name());
     }
@@ -93,7 +99,13 @@ public record EtcdArguments(List<String> lasting, String members, String state, 
                 .toList();
     }
 
-    private static String url(String address, int port) {
-        return "https://" + Ip.bracketed(address) + ":" + port;
+    /** Whether etcd runs without TLS. */
+    public static boolean isPlain(Cluster cluster) {
+        return cluster.binaries().filter(Binaries::isPlainHttp).isPresent();
+    }
+
+    /** The URL of a port of a member. */
+    public static String url(Cluster cluster, String address, int port) {
+        return (isPlain(cluster) ? "http://" : "https://") + Ip.bracketed(address) + ":" + port;
     }
 }

@@ -1,7 +1,11 @@
 package io.kha.internal.render;
 
 import io.kha.Cluster;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** An etcd member as a systemd unit. */
 public final class EtcdUnit {
@@ -14,7 +18,31 @@ public final class EtcdUnit {
     /** The path of {@link #environment} on the host. */
     public static final String ENVIRONMENT = "/etc/kha/etcd.env";
 
+    private static final String SETTINGS = "/etc/etcd/etcd.conf";
+
     private EtcdUnit() {}
+
+    /** The paths of {@link #files}. */
+    public static List<String> paths(Cluster cluster) {
+        return UnitFiles.hasEnvironmentFiles(cluster) ? List.of(SETTINGS, PATH) : List.of(PATH);
+    }
+
+    /** The {@link #unit} by its path, and the arguments as variables if the definition asks for environment files. */
+    public static Map<String, String> files(Cluster cluster, EtcdArguments arguments, String program, String digest) {
+        var files = new TreeMap<>(Map.of(PATH, unit(cluster, arguments, program, digest)));
+        if (UnitFiles.hasEnvironmentFiles(cluster)) {
+            files.put(
+                    SETTINGS,
+                    UnitFiles.HEAD
+                            + arguments.lasting().stream()
+                                    .map(flag -> flag.substring(2).split("=", 2))
+                                    .map(flag -> "ETCD_"
+                                            + flag[0].toUpperCase(Locale.ROOT).replace('-', '_') + "=\""
+                                            + SystemdText.value(flag[1]) + "\"\n")
+                                    .collect(Collectors.joining()));
+        }
+        return files;
+    }
 
     /**
      * The unit's text. How the member entered the cluster is not in it, so the text stays the same when other members come and go.
@@ -32,6 +60,8 @@ public final class EtcdUnit {
                 ENVIRONMENT,
                 "program",
                 program,
+                "settings",
+                UnitFiles.hasEnvironmentFiles(cluster) ? SETTINGS : "",
                 "arguments",
                 arguments.lasting().stream().map(SystemdText::argument).toList()));
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Cluster;
+import io.kha.Cni;
 import io.kha.transport.Digests;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -16,6 +17,11 @@ public final class Flannel {
             "ghcr.io/flannel-io/flannel-cni-plugin:v1.8.0-flannel1"; // of the same manifest
 
     private Flannel() {}
+
+    /** Whether flannel is the network, and does not run as a unit. */
+    public static boolean inPods(Cluster cluster) {
+        return cluster.network().kind() == Cni.Kind.FLANNEL && !Flanneld.isUsed(cluster);
+    }
 
     /** The image of flannel. */
     public static String image(Cluster cluster) {

@@ -3,7 +3,6 @@ package io.kha.internal.render;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
-import io.kha.internal.model.Ip;
 import io.kha.internal.model.Release;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -104,8 +103,7 @@ public final class KubeadmDocuments {
     /** The client URLs of etcd's members, for the apiservers. */
     public static List<String> etcdEndpoints(Cluster cluster) {
         return cluster.etcdMembers().stream()
-                .map(m -> "https://" + Ip.bracketed(m.address()) + ":"
-                        + cluster.etcd().clientPort())
+                .map(m -> EtcdArguments.url(cluster, m.address(), cluster.etcd().clientPort()))
                 .toList();
     }
 

@@ -23,6 +23,12 @@ public final class PkiFiles {
     /** The apiservers' client certificate for etcd. */
     public static final String ETCD_CLIENT = FOLDER + "apiserver-etcd-client";
 
+    /** The apiservers' client certificate for kubelets. */
+    public static final String KUBELET_CLIENT = FOLDER + "apiserver-kubelet-client";
+
+    /** The apiservers' client certificate for extension servers. */
+    public static final String FRONT_PROXY_CLIENT = FOLDER + "front-proxy-client";
+
     /** The folder of the files that etcd's members need. */
     public static final String ETCD_FOLDER = FOLDER + "etcd";
 

@@ -22,4 +22,16 @@ final class SystemdText {
                 .replace("$", "$$");
         return '"' + escaped + '"';
     }
+
+    /** Escapes a value for double quotes in an environment file. */
+    static String value(String value) {
+        return value.replaceAll("[\\\\\"`$]", "\\\\$0");
+    }
+
+    /** The same for one argument in a variable that {@code ExecStart} splits into words. */
+    static String word(String argument) {
+        return PLAIN.matcher(argument).matches()
+                ? argument
+                : value('"' + argument.replaceAll("[\\\\\"]", "\\\\$0") + '"');
+    }
 }

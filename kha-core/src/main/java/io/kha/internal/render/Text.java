@@ -16,6 +16,7 @@ public enum Text {
     APISERVERS_UNIT("apiservers.service"),
     ETCD_UNIT("etcd.service"),
     ETCD_ENVIRONMENT("etcd.env"),
+    PROGRAM_UNIT("program.service"),
     STARTED_WITH("started-with.conf"),
     POD_ROUTES("pod-routes"),
     POD_ROUTES_UNIT("pod-routes.service"),

@@ -88,7 +88,8 @@ class PkiCheckTest {
                                 pki,
                                 draft.system(),
                                 draft.leaving(),
-                                draft.maintenance()),
+                                draft.maintenance(),
+                                null),
                         findings);
         return findings.all();
     }

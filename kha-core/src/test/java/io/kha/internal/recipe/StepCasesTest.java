@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Every step of the standard recipe, by cases that are data: {@code steps/<id>/<case>.yaml}. A case that changes something also shows
  * that what is done at apply is what the plan showed, and that once it is done nothing is left to do ({@code proof: false} where only
- * doing it can tell). Maintenance steps need a running cluster: {@code SeedsTest} and {@code KeptClusterTest} have them.
+ * doing it can tell). Maintenance steps need a running cluster: {@code SeedsTest} and {@code KeptClusterTest} have them. {@code BinariesTest} has the steps for clusters from binaries.
  */
 class StepCasesTest {
     private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
@@ -42,7 +42,7 @@ class StepCasesTest {
     @TestFactory
     Stream<DynamicNode> steps() {
         return Recipe.standard(null).placements().stream()
-                .filter(p -> !(p.step() instanceof MaintenanceStep))
+                .filter(p -> !(p.step() instanceof MaintenanceStep) && !BinariesRecipe.has(p.step()))
                 .map(p -> dynamicContainer(p.step().id(), cases(p)));
     }
 

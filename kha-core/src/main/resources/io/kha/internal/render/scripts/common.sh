@@ -14,6 +14,9 @@ within() {
   done
 }
 
+# replace FILE: writes the input into a file that only root reads. No crash leaves half of it.
+replace() { (umask 077 && cat >"$1.new") && sync "$1.new" && mv "$1.new" "$1" && sync "${1%/*}"; }
+
 # A kubelet may cordon its own node and evict its own pods, so no administrator's key comes to a worker.
 as_node() { kubectl --kubeconfig /etc/kubernetes/kubelet.conf --server "https://$endpoint" --request-timeout 15s "$@"; }
 as_admin() { kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout 15s "$@"; }
@@ -23,7 +26,7 @@ process() {
   local each words
   for each in /proc/[0-9]*/cmdline; do
     mapfile -d '' words 2>/dev/null <"$each" || continue
-    [[ ${words[0]:-} = "$1" && ${words[*]} = */etc/kubernetes/* ]] && echo "${each//[^0-9]/}" && return
+    [[ /${words[0]:-} = */"$1" && ${words[*]} = */etc/kubernetes/* ]] && echo "${each//[^0-9]/}" && return
   done
   return 1
 }

@@ -1,12 +1,16 @@
 # plan: delete pods, kha's units, keys, Kubernetes' files and rules, and a member's data in $1
 # Removes a cluster from this host, and fails with a list of what is left. Programs, packages and images stay.
-data=$1 protocol=$2
+data=$1 protocol=$2 pods=$3
 shopt -s nullglob
 have() { command -v "$1" >/dev/null; }
 [ -e /var/lib/kha/etcd-formed ] || [ -e /etc/kubernetes/pki/etcd/peer.crt ] || data='' # the folder may be somebody else's
 
 # The first release ran the packages' own nginx and keepalived.
 units=(/etc/systemd/system/kha-{keepalived,apiservers,nginx,etcd,pod-routes,drill-*}.servic[e])
+# Packages have files of the same names as a cluster from binaries.
+from_binaries() { grep -lsx '# Written by kha for a cluster from binaries.' "$@" /dev/null || true; }
+mapfile -t -O ${#units[@]} units < <(from_binaries /etc/systemd/system/{kube*,flanneld}.service)
+mapfile -t settings < <(from_binaries /etc/etcd/etcd.conf /etc/sysconfig/flanneld /etc/systemd/system/kubelet.service.d/10-kubeadm.conf)
 for file in "${units[@]}" /etc/systemd/system/{nginx,keepalived}.service.d/*kha*.conf; do
   unit=${file#/etc/systemd/system/}
   systemctl disable --now "${unit%%.d/*}"
@@ -24,7 +28,13 @@ fi
 mounts() { awk -v top="$(realpath -m /var/lib/kubelet)/" 'index($2, top) == 1 { print $2 }' /proc/self/mounts | sort -r; }
 unmounted() { mounts | xargs -r -d '\n' umount; mounts; [ -z "$(mounts)" ]; }
 within 30 'these volumes stay mounted, so nothing was deleted' unmounted
-if [ -n "$(in_containerd)" ]; then # only the runtime's own interface takes the pods' networks down
+if [ -n "$(in_containerd)" ] && ! have kubeadm; then
+  ctr -n k8s.io tasks ls -q | xargs -r -n 1 ctr -n k8s.io tasks rm --force || true # containerd removes some meanwhile
+  in_containerd | xargs -r ctr -n k8s.io containers rm
+  { ctr -n k8s.io sandboxes list 2>/dev/null || true; } | awk 'NR > 1 { print $1 }' | xargs -r ctr -n k8s.io sandboxes remove --force
+  for network in /run/netns/cni-*; do [ -n "$(ip netns pids "${network##*/}")" ] || ip netns delete "${network##*/}"; done
+  systemctl restart containerd # which keeps its pods in memory
+elif [ -n "$(in_containerd)" ]; then # only the runtime's own interface takes the pods' networks down
   [ ! -e /etc/kubernetes/pki/ca.crt ] || cp /etc/kubernetes/pki/ca.crt /var/lib/kha/ca.crt
   [ -z "$data" ] || touch /var/lib/kha/etcd-formed
   rm -f /etc/kubernetes/admin.conf # or kubeadm waits for an API that may be gone
@@ -33,6 +43,7 @@ fi
 
 # Only the chains of Kubernetes and the jumps to them: a flush would end SSH where the policy is DROP.
 ours='^:(KUBE-|CNI-|FLANNEL-|cali-)|^-A (KUBE-|CNI-|FLANNEL-|cali-)| -[jg] (KUBE-|CNI-|FLANNEL-|cali-)|--comment (kha |"cali:)'
+[ ! -e /var/lib/kha/flannel.env ] || ours+="|^-A (FORWARD|POSTROUTING) .*-[sd] $pods " # old flannelds have no chains
 tools=()
 for tool in ip{,6}tables{,-legacy,-nft}; do
   have $tool-save || continue
@@ -57,9 +68,9 @@ done
 
 files=(${data:+"$data/member"} /etc/kubernetes/* /etc/kha /var/lib/kubelet/* /var/lib/cni /var/lib/dockershim /run/flannel
   /var/log/pods /var/log/containers /etc/cni/net.d/*{kha,flannel,calico,cilium}* /etc/keepalived/kha-check /usr/local/sbin/kha-{apiservers,pod-routes,drill}
-  "${units[@]/%/.d}" "${units[@]}" /etc/systemd/system/{kubelet,nginx,keepalived}.service.d/*kha*.conf
+  "${settings[@]}" "${units[@]/%/.d}" "${units[@]}" /etc/systemd/system/{kubelet,nginx,keepalived}.service.d/*kha*.conf
   /etc/sysctl.d/*-kha.conf /etc/modules-load.d/kha.conf /etc/NetworkManager/{conf.d/kha.conf,dispatcher.d/50-kha-vip}
-  /var/lib/kha/{runs/*,before-kubeadm*,unfinished-*,ca.crt,control-plane,node,etcd-formed,network-manager,dropped,updated,rebooted})
+  /var/lib/kha/{runs/*,before-kubeadm*,unfinished-*,ca.crt,control-plane,node,etcd-formed,network-manager,flannel.env,dropped,updated,rebooted})
 rm -rf --one-file-system "${files[@]}"
 systemctl daemon-reload
 sync -f /etc /var/lib ${data:+"${data%/*}/"}

@@ -19,7 +19,7 @@ steady() {
   local before
   before=$(processes) && sleep 30 && [ "$(processes)" = "$before" ]
 }
-[ ! -e /var/lib/kha/control-plane ] || within 300 "the control plane of $node does not keep running" steady
+[ ! -e /etc/kubernetes/manifests/kube-apiserver.yaml ] || within 300 "the control plane of $node does not keep running" steady
 
 within 60 'the API does not answer the node' as_node get node "$node" -o 'jsonpath=ours={.metadata.annotations.io\.kha/cordoned}'
 [[ $said != *ours=true* ]] || within 60 'the node cannot be uncordoned' as_node patch node "$node" \

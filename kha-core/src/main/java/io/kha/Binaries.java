@@ -1,0 +1,174 @@
+package io.kha;
+
+import io.kha.internal.model.Given;
+import io.kha.internal.model.SignedFolder;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * A cluster without kubeadm: etcd, the control plane, the kubelets and kube-proxy run as systemd units. Their flags and fields are set
+ * with {@link Cluster.Builder#kubeadm(java.util.function.UnaryOperator)}, as for any cluster. Immutable: every setter returns a new value.
+ * Values are checked when a {@link Cluster} is built.
+ */
+public final class Binaries {
+    private final Values values;
+
+    private Binaries(Values values) {
+        this.values = values;
+    }
+
+    private static final class Values {
+        boolean environmentFiles;
+        boolean plainHttp;
+        boolean ecdsa;
+        boolean dns = true;
+        Optional<String> dnsImage = Optional.empty();
+        Optional<String> flanneld = Optional.empty();
+        List<String> packages = List.of();
+        Optional<SignedFolder> signed = Optional.empty();
+
+        List<Object> all() {
+            return List.of(environmentFiles, plainHttp, ecdsa, dns, dnsImage, flanneld, packages, signed);
+        }
+    }
+
+    private Binaries with(Consumer<Values> change) {
+        var next = new Values();
+        next.environmentFiles = values.environmentFiles;
+        next.plainHttp = values.plainHttp;
+        next.ecdsa = values.ecdsa;
+        next.dns = values.dns;
+        next.dnsImage = values.dnsImage;
+        next.flanneld = values.flanneld;
+        next.packages = values.packages;
+        next.signed = values.signed;
+        change.accept(next);
+        return new Binaries(next);
+    }
+
+    /** Returns the defaults: flags in the units, TLS everywhere, RSA keys that kha certifies, and CoreDNS. */
+    public static Binaries units() {
+        return new Binaries(new Values());
+    }
+
+    /** Keeps the flags in {@code /etc/etcd/etcd.conf} and {@code /etc/kubernetes/{config,apiserver,..}} instead of the units. */
+    public Binaries environmentFiles() {
+        return with(v -> v.environmentFiles = true);
+    }
+
+    /** Runs etcd without TLS, and before Kubernetes 1.20 opens the apiserver's port 8080. <b>Whoever reaches these ports owns the cluster.</b> */
+    public Binaries plainHttp() {
+        return with(v -> v.plainHttp = true);
+    }
+
+    /** Makes new keys of certificates with ECDSA (P-256) instead of RSA. Existing keys stay. */
+    public Binaries ecdsa() {
+        return with(v -> v.ecdsa = true);
+    }
+
+    /** Installs no DNS in the cluster. A DNS that is there stays. */
+    public Binaries withoutDns() {
+        return with(v -> v.dns = false);
+    }
+
+    /** Sets the image of CoreDNS 1.6 or later, a full name with a tag. */
+    public Binaries dnsImage(String image) {
+        return with(v -> v.dnsImage = Optional.of(Given.word("dnsImage", image)));
+    }
+
+    /**
+     * Runs flanneld as a unit, with its network in etcd and Docker's bridge in the host's subnet. Needs {@link Cni#flannel}, Docker, and
+     * {@code flanneld} among the programs.
+     *
+     * @param version that of the program, such as {@code 0.14.0}. Versions before 0.18 read etcd's API v2, which etcd has up to 3.5
+     */
+    public Binaries flanneld(String version) {
+        return with(
+                v -> v.flanneld = Optional.of(Given.word("flanneld", version).replaceFirst("^v", "")));
+    }
+
+    /** Installs packages from the nodes' own repositories that bring the programs to {@code /usr/bin}. Needs {@link Programs#present()}. */
+    public Binaries packages(String... names) {
+        return with(v -> v.packages = Given.list("packages", Arrays.asList(Objects.requireNonNull(names, "packages"))));
+    }
+
+    /**
+     * Leaves the signing of all certificates to somebody else; see {@link Kha#requests}.
+     *
+     * @param folder has the folders {@code cluster}, {@code etcd} and {@code front-proxy}, each with an authority's {@code ca.crt} and
+     *     the certificates that this authority has signed. The files are read now, so call this again after the signing
+     */
+    public Binaries signedIn(Path folder) {
+        return with(v -> v.signed = Optional.of(SignedFolder.read(Objects.requireNonNull(folder, "signedIn"))));
+    }
+
+    /** Whether the flags are in environment files. */
+    public boolean hasEnvironmentFiles() {
+        return values.environmentFiles;
+    }
+
+    /** Whether etcd runs without TLS. */
+    public boolean isPlainHttp() {
+        return values.plainHttp;
+    }
+
+    /** Whether new keys are made with ECDSA. */
+    public boolean isEcdsa() {
+        return values.ecdsa;
+    }
+
+    /** Whether kha installs CoreDNS. */
+    public boolean hasDns() {
+        return values.dns;
+    }
+
+    /** The image of CoreDNS; empty if none was set. */
+    public Optional<String> dnsImage() {
+        return values.dnsImage;
+    }
+
+    /** The version of flanneld; empty unless flanneld runs as a unit. */
+    public Optional<String> flanneld() {
+        return values.flanneld;
+    }
+
+    /** The packages that bring the programs. The default is none. */
+    public List<String> packages() {
+        return values.packages;
+    }
+
+    /** The folder of requests and signed certificates; empty if kha signs. */
+    public Optional<Path> signedIn() {
+        return values.signed.map(SignedFolder::path);
+    }
+
+    /** The certificates that were read from that folder in PEM form, by their paths in the folder. */
+    public Map<String, String> signed() {
+        return values.signed.map(SignedFolder::certificates).orElse(Map.of());
+    }
+
+    /** Why files of that folder could not be read; always empty in a {@link Cluster}. */
+    public List<String> troubles() {
+        return values.signed.map(SignedFolder::troubles).orElse(List.of());
+    }
+
+    @Override
+    public boolean equals(Object o) {
+        return o instanceof Binaries b && values.all().equals(b.values.all());
+    }
+
+    @Override
+    public int hashCode() {
+        return values.all().hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return "units from binaries";
+    }
+}

@@ -1,0 +1,110 @@
+package io.kha.internal.recipe;
+
+import io.kha.Cluster;
+import io.kha.internal.render.Flanneld;
+import io.kha.internal.render.NodeFlags;
+import io.kha.internal.render.UnitFiles;
+import io.kha.internal.render.UnitProgram;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.CommandAnswer;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Asks a program on its host whether it has the definition's version and takes its new flags. The plan tells if the program is there
+ * already. Otherwise the apply does, when it has sent the programs and before it changes settings.
+ */
+record FlagsKnown(UnitProgram program) implements Step {
+    private static final Pattern COMPLAINT =
+            Pattern.compile("(?im)(unknown flag|flag provided but|invalid (argument|value)|unrecognized).*");
+
+    @Override
+    public String id() {
+        return "binaries/flags-" + program.stem();
+    }
+
+    @Override
+    public String title() {
+        return program + " takes its flags";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of(Read.text(program.unitPath()), Read.text(UnitFiles.flagFile(program, scope.cluster())));
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var path = ProgramsPlaced.path(program, cluster, fleet.inventory());
+        var flags = program.flags(cluster, seen.host(), NodeFlags.Found.NOTHING).entrySet().stream()
+                .filter(flag ->
+                        !Set.of("cgroup-driver", "resolv-conf").contains(flag.getKey())) // these come from the host
+                .map(flag -> "--" + flag)
+                .toList();
+        var written = seen.text(UnitFiles.flagFile(program, cluster));
+        if (seen.text(program.unitPath()).contains(path)
+                && HostUnit.otherVersion(program, seen, cluster).isEmpty()
+                && flags.stream().allMatch(flag -> UnitFiles.has(written, flag, cluster))) {
+            return Decision.satisfied();
+        }
+        var question = new Read.Command(question(path, flags), Duration.ofMinutes(1), true);
+        var answer = seen.get(question);
+        if (answer.exit() == CommandAnswer.NO_PROGRAM) {
+            return Decision.satisfied(); // not sent yet
+        }
+        if (answer.exit() == CommandAnswer.NO_TIME) {
+            throw CommandOutput.unknown(seen, question);
+        }
+        var said = (answer.err() + answer.out()).strip();
+        var last = said.substring(said.lastIndexOf('\n') + 1);
+        var version = program.version(cluster);
+        if (!answer.ok()) {
+            return Decision.refused(
+                    program.toString(),
+                    "version " + version + " does not take its flags: "
+                            + COMPLAINT
+                                    .matcher(said)
+                                    .results()
+                                    .map(MatchResult::group)
+                                    .findFirst()
+                                    .orElse(last),
+                    "correct the definition's extraArgs; `" + path + " --help` on a host lists the flags");
+        }
+        return last.matches("(.* )?v?" + Pattern.quote(version) + "([+-].*)?")
+                ? Decision.satisfied()
+                : Decision.refused(
+                        program.toString(),
+                        "the program's version is " + last + ", but the definition has " + version,
+                        "give programs of the definition's version");
+    }
+
+    /** Programs read all flags before they tell their version. */
+    private static List<String> question(String path, List<String> flags) {
+        return Stream.of(List.of(path), flags, List.of("--version"))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /** Fails before a member of a cluster from binaries gets flags that its etcd does not take. As variables, etcd would ignore them. */
+    static List<Op> ofEtcd(String path, Cluster cluster) {
+        var flags = new ArrayList<>(Flanneld.readsV2(cluster) ? List.of("--enable-v2=true") : List.<String>of());
+        new TreeMap<>(cluster.etcd().extraArgs()).entrySet().forEach(flag -> flags.add("--" + flag));
+        return flags.isEmpty() || cluster.binaries().isEmpty()
+                ? List.of()
+                : List.of(new Op.Exec(question(path, flags), null, null, Duration.ofMinutes(1), Map.of()));
+    }
+}

@@ -1,0 +1,59 @@
+package io.kha.internal.recipe;
+
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+
+/** Gives the programs of a node their certificates, and renews them. Later steps restart the programs, one host at a time. */
+final class IdentitiesIssued implements Step {
+    @Override
+    public String id() {
+        return "binaries/certificates";
+    }
+
+    @Override
+    public String title() {
+        return "the programs have their certificates";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return Identities.own(scope.host(), scope.cluster()).stream()
+                .flatMap(leaf -> leaf.reads().stream())
+                .toList();
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var reasons = new LinkedHashSet<String>();
+        var ops = new ArrayList<Op>();
+        for (var leaf : Identities.own(seen.host(), fleet.cluster())) {
+            leaf.reason(seen, fleet, fleet.cluster().pki().renewBefore()).ifPresent(reason -> {
+                reasons.add(reason);
+                ops.addAll(leaf.ops(seen, fleet));
+            });
+        }
+        return Decision.of(String.join(", ", reasons), ops);
+    }
+
+    /** If an authority's certificate is restored first, the most that can follow is a renewal. */
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        var leaves = Identities.own(seen.host(), fleet.cluster());
+        return leaves.stream().anyMatch(leaf -> leaf.unsettled(unknown))
+                ? Decision.change(
+                        LeafFiles.UNSETTLED,
+                        leaves.stream()
+                                .flatMap(leaf -> leaf.ops(seen, fleet).stream())
+                                .toList())
+                : Step.super.bound(seen, fleet, unknown);
+    }
+}

@@ -1,0 +1,23 @@
+package io.kha.internal.recipe;
+
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Read;
+import java.util.Optional;
+
+/** For steps that know what to do when an earlier step changes an answer, whatever the new answer is. */
+final class Settled {
+    private Settled() {}
+
+    /** The answer; empty if an earlier step of the same plan changes it. */
+    static <A> Optional<A> get(Seen seen, Read<A> read) {
+        try {
+            return Optional.of(seen.get(read));
+        } catch (UnknownRead u) {
+            if (u.why() != UnknownRead.Why.UNSETTLED) {
+                throw u;
+            }
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package io.kha.internal.recipe;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.model.Ip;
+import io.kha.internal.model.Release;
+import io.kha.internal.render.Kubeconfig;
+import io.kha.internal.render.NodeFlags;
+import io.kha.internal.render.UnitProgram;
+import io.kha.step.Seen;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** How a program of a cluster from binaries tells that it is well. Asked with kubectl, which every node has. */
+record UnitHealth(UnitProgram program, Host host, Cluster cluster) {
+    /** A leader writes its lock every two seconds. */
+    private static final String RENEWED = "before=$(\"$@\") && sleep 3 && now=$(\"$@\") && [ \"$before\" != \"$now\" ]";
+
+    static List<String> get(String kubeconfig, String server, String path) {
+        return List.of(
+                "kubectl",
+                "--kubeconfig=" + kubeconfig,
+                "--server=" + server,
+                "--request-timeout=5s",
+                "get",
+                "--raw=" + path);
+    }
+
+    /** The URL at which the program answers its own host; empty if the program serves nothing. */
+    Optional<String> server() {
+        var flags = program.flags(cluster, host, NodeFlags.Found.NOTHING);
+        var manager = program == UnitProgram.CONTROLLER_MANAGER;
+        return switch (program) {
+            case APISERVER -> Optional.of(Apiservers.url(host, cluster));
+            case CONTROLLER_MANAGER, SCHEDULER ->
+                Release.of(cluster).hasSecurePorts()
+                        ? url(
+                                "https",
+                                flags.getOrDefault("bind-address", ""),
+                                flags.getOrDefault("secure-port", manager ? "10257" : "10259"))
+                        : url(
+                                "http",
+                                flags.getOrDefault("address", ""),
+                                flags.getOrDefault("port", manager ? "10252" : "10251"));
+            case KUBELET ->
+                url(
+                        "http",
+                        flags.getOrDefault(
+                                "healthz-bind-address",
+                                field(cluster.kubeadm().kubelet(), "healthzBindAddress", "127.0.0.1")),
+                        flags.getOrDefault(
+                                "healthz-port", field(cluster.kubeadm().kubelet(), "healthzPort", "10248")));
+            case PROXY ->
+                cluster.kubeadm().kubeProxy().containsKey("healthzBindAddress")
+                        ? Optional.empty()
+                        : url("http", "127.0.0.1", "10256");
+            case FLANNELD -> Optional.empty();
+        };
+    }
+
+    private static String field(Map<String, Object> fields, String name, String otherwise) {
+        return fields.getOrDefault(name, otherwise).toString();
+    }
+
+    private Optional<String> url(String scheme, String address, String port) {
+        var reached = List.of("0.0.0.0", "::").contains(address) ? host.address() : address;
+        return port.equals("0") ? Optional.empty() : Optional.of(scheme + "://" + Ip.bracketed(reached) + ":" + port);
+    }
+
+    Read.Command read() {
+        var path = program == UnitProgram.APISERVER
+                ? Release.of(cluster).previous().readiness()
+                : "/healthz";
+        var argv = server().map(
+                        server -> get(server.startsWith("https") ? Kubeconfig.ADMIN : "/dev/null", server, path))
+                .orElse(List.of("systemctl", "is-active", program.unit()));
+        return Read.passing(argv.toArray(String[]::new));
+    }
+
+    boolean isWell(Seen seen) {
+        return seen.get(read()).ok();
+    }
+
+    Op await() {
+        return new Op.Await(
+                program + " is healthy on " + host + " (journalctl -u " + program + ")",
+                read().argv(),
+                Duration.ofMinutes(3),
+                Duration.ofSeconds(1));
+    }
+
+    /** Waits until some master renews the program's lock. */
+    Op awaitLeader() {
+        var name = program.flags(cluster, host, NodeFlags.Found.NOTHING)
+                .getOrDefault("leader-elect-resource-name", program.toString());
+        var lock = Release.of(cluster).electsByLease()
+                ? "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/"
+                : "/api/v1/namespaces/kube-system/endpoints/";
+        var argv = new ArrayList<>(List.of("bash", "-c", RENEWED, "leads"));
+        argv.addAll(get(Kubeconfig.ADMIN, Apiservers.url(host, cluster), lock + name));
+        return new Op.Await("a " + program + " leads", argv, Duration.ofMinutes(3), Duration.ofSeconds(1));
+    }
+}

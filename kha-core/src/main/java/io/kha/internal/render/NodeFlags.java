@@ -1,0 +1,112 @@
+package io.kha.internal.render;
+
+import io.kha.Binaries;
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.Kubeadm.Component;
+import io.kha.internal.model.KubeProxyFlags;
+import io.kha.internal.model.Release;
+import io.kha.transport.Engine;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The flags and configuration files of the kubelet and kube-proxy in a cluster from binaries. */
+public final class NodeFlags {
+    private static final String KUBELET = "/var/lib/kubelet/config.yaml";
+    private static final String PROXY = "/etc/kubernetes/proxy.yaml";
+
+    private NodeFlags() {}
+
+    /**
+     * What a kubelet takes from its host.
+     *
+     * @param resolved whether systemd-resolved runs, whose address in /etc/resolv.conf pods cannot reach
+     */
+    public record Found(String cgroupDriver, boolean resolved) {
+        /** For other programs, and for a host whose runtime does not run yet. */
+        public static final Found NOTHING = new Found("driver-of-the-runtime", false);
+
+        String resolver() {
+            return resolved ? "/run/systemd/resolve/resolv.conf" : "/etc/resolv.conf";
+        }
+    }
+
+    static Map<String, String> kubelet(Cluster cluster, Host host, Found found) {
+        var flags = new FlagSet(cluster)
+                .set("kubeconfig", UnitProgram.KUBELET.kubeconfig())
+                .set("hostname-override", host.name())
+                .set("node-ip", host.address())
+                .before(8, "require-kubeconfig", true)
+                .before(12, "cadvisor-port", 0)
+                .before(15, "allow-privileged", true);
+        if (cluster.masters().contains(host)) {
+            flags.set("register-with-taints", "node-role.kubernetes.io/control-plane=:NoSchedule")
+                    .before(24, "register-with-taints", "node-role.kubernetes.io/master=:NoSchedule");
+        }
+        if (cluster.runtime().engine() == Engine.DOCKER) {
+            flags.set(Flanneld.isUsed(cluster) ? Map.of() : Map.of("network-plugin", "cni"));
+            cluster.images()
+                    .repository()
+                    .ifPresent(r -> flags.set("pod-infra-container-image", r + "/" + ContainerdConfig.pause(cluster)));
+        } else { // from 1.27 on this socket is the default
+            flags.before(24, "container-runtime", "remote")
+                    .before(27, "container-runtime-endpoint", "unix:///run/containerd/containerd.sock");
+        }
+        if (Release.of(cluster).hasKubeletFile()) {
+            flags.set("config", KUBELET);
+        } else { // the defaults of flags let everybody in
+            flags.serving(UnitProgram.KUBELET)
+                    .set("anonymous-auth", false)
+                    .set("authorization-mode", "Webhook")
+                    .set("authentication-token-webhook", true)
+                    .set("read-only-port", 0)
+                    .set("cgroup-driver", found.cgroupDriver())
+                    .set("resolv-conf", found.resolver())
+                    .set("cluster-domain", cluster.dnsDomain());
+            dns(cluster).ifPresent(address -> flags.set("cluster-dns", address));
+        }
+        return flags.of(Component.KUBELET);
+    }
+
+    /** Without a DNS in the cluster, pods use the host's. */
+    private static Optional<String> dns(Cluster cluster) {
+        return cluster.binaries().filter(Binaries::hasDns).map(binaries -> cluster.clusterDns());
+    }
+
+    static Map<String, String> proxy(Cluster cluster, Host host) {
+        return Release.of(cluster).hasProxyFile()
+                ? Map.of("config", PROXY)
+                : new FlagSet(cluster)
+                        .set("kubeconfig", UnitProgram.PROXY.kubeconfig())
+                        .set("hostname-override", host.name())
+                        .set(KubeProxyFlags.of(cluster))
+                        .all();
+    }
+
+    /** A program's configuration file by its path; none if the program has only flags. */
+    static Map<String, String> files(UnitProgram program, Cluster cluster, Host host, Found found) {
+        if (program == UnitProgram.KUBELET && Release.of(cluster).hasKubeletFile()) {
+            var fields = Tree.of("kubelet.config.k8s.io/v1beta1", "KubeletConfiguration")
+                    .set(
+                            "authentication",
+                            Map.of("x509", Map.of("clientCAFile", PkiFiles.CLUSTER_CA + PkiFiles.CERTIFICATE)))
+                    .set("tlsCertFile", program.pair() + PkiFiles.CERTIFICATE)
+                    .set("tlsPrivateKeyFile", program.pair() + PkiFiles.KEY)
+                    .set("clusterDNS", dns(cluster).map(List::of))
+                    .set("clusterDomain", cluster.dnsDomain())
+                    .set("resolvConf", found.resolver())
+                    .over(KubeadmDefaults.kubelet(cluster, found.cgroupDriver()));
+            return Map.of(KUBELET, Yaml.write(fields.over(cluster.kubeadm().kubelet())));
+        }
+        if (program == UnitProgram.PROXY && Release.of(cluster).hasProxyFile()) {
+            var fields = Tree.of("kubeproxy.config.k8s.io/v1alpha1", "KubeProxyConfiguration")
+                    .set("clientConnection", Map.of("kubeconfig", program.kubeconfig()))
+                    .set("hostnameOverride", host.name())
+                    .set("mode", "iptables")
+                    .over(KubeadmDefaults.kubeProxy(cluster));
+            return Map.of(PROXY, Yaml.write(fields.over(cluster.kubeadm().kubeProxy())));
+        }
+        return Map.of();
+    }
+}

@@ -1,0 +1,59 @@
+package io.kha.testing;
+
+import io.kha.transport.CommandAnswer;
+import java.util.List;
+import java.util.Map;
+
+/** kubectl on a host: knows the questions for the health of programs, for locks, metrics and the default rights. */
+final class KubectlProgram implements Program {
+    private static final Map<String, List<String>> PORTS = Map.of(
+            "kube-controller-manager",
+            List.of("10252", "10257"),
+            "kube-scheduler",
+            List.of("10251", "10259"),
+            "kubelet",
+            List.of("10248"),
+            "kube-proxy",
+            List.of("10256"));
+
+    @Override
+    public CommandAnswer run(SimulatedHost host, List<String> argv, byte[] input) {
+        var server = Flags.value(argv, "--server").replaceFirst("https?://", "");
+        if (!Flags.has(argv, "--raw") && !argv.contains("can-i")) {
+            return Defaults.unknown(argv);
+        }
+        if (!answers(host, server)) {
+            return Program.failed(1, "The connection to the server " + server + " was refused");
+        }
+        var path = Flags.value(argv, "--raw");
+        if (argv.contains("can-i")) {
+            return Program.ok(
+                    argv.contains("pods") && argv.contains("--as=system:kube-controller-manager") ? "no\n" : "yes\n");
+        }
+        if (path.equals("/metrics")) {
+            return Program.ok(
+                    Flags.value(argv, "--kubeconfig").endsWith("admin.conf")
+                            ? "# HELP\n"
+                            : "Error from server (Forbidden)\n");
+        }
+        var lock = path.contains("/kube-system/");
+        return lock
+                        && !new Leases(host.fleet(), HostScripts.objects(host))
+                                .lead(path.substring(path.lastIndexOf('/') + 1))
+                ? Program.failed(1, "nobody renews the lock")
+                : Program.ok("ok");
+    }
+
+    private static boolean answers(SimulatedHost host, String server) {
+        var port = server.substring(server.lastIndexOf(':') + 1);
+        for (var program : PORTS.entrySet()) {
+            if (program.getValue().contains(port)
+                    || Processes.of(host, program.getKey()).stream()
+                            .anyMatch(l -> l.flag("secure-port").equals(port)
+                                    || l.flag("healthz-port").equals(port))) {
+                return host.unit(program.getKey() + ".service").isActive();
+            }
+        }
+        return new KubeadmNode(host, "", Json.object()).at(server).isPresent();
+    }
+}

@@ -1,0 +1,50 @@
+package io.kha.examples;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Cluster;
+import io.kha.Definition;
+import io.kha.Event;
+import io.kha.Kha;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/** A controller in a process of its own, which dies some seconds after a host has begun an operation. */
+final class Dying {
+    private Dying() {}
+
+    public static void main(String[] point) {
+        try (var kha = Kha.over(Lab.ofThisProcess().ssh())) {
+            kha.apply(kha.plan(Definition.read(Path.of(point[3]))), event -> {
+                        if (event instanceof Event.Began began
+                                && began.host().equals(point[0])
+                                && began.toString().contains(point[1])) {
+                            OnTheLab.pause(Duration.ofSeconds(Long.parseLong(point[2])));
+                            System.out.println("killed");
+                            Runtime.getRuntime().halt(0);
+                        }
+                    })
+                    .orThrow();
+        }
+    }
+
+    static void in(Cluster cluster, String host, String operation, int seconds) throws IOException {
+        var definition = Files.writeString(Path.of("target", "dying.yaml"), Definition.toYaml(cluster));
+        var said = Command.run(List.of(
+                        System.getProperty("java.home") + "/bin/java",
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Dying.class.getName(),
+                        host,
+                        operation,
+                        String.valueOf(seconds),
+                        definition.toString()))
+                .out();
+        assertTrue(said.endsWith("killed\n"), said);
+        System.out.println("    killed in " + operation + " on " + host);
+    }
+}
