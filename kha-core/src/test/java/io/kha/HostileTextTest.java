@@ -70,7 +70,7 @@ class HostileTextTest {
                         new Part(vip.loadBalancer(), (c, v) -> c.endpoint(vip.nginx(n -> (Nginx) v))),
                         new Part(Cni.flannel("10.244.0.0/16"), (c, v) -> c.network((Cni) v)),
                         new Part(Programs.apt(), (c, v) -> c.programs((Programs) v)),
-                        new Part(Images.pulled(), (c, v) -> c.images((Images) v)),
+                        new Part(Binaries.units(), (c, v) -> c.binaries((Binaries) v)), new Part(Images.pulled(), (c, v) -> c.images((Images) v)),
                         new Part(Maintenance.defaults(), (c, v) -> c.maintenance(m -> (Maintenance) v)),
                         new Part(Kubeadm.defaults(), (c, v) -> c.kubeadm((Kubeadm) v)))
                 .flatMap(Part::setters);
@@ -93,7 +93,7 @@ class HostileTextTest {
     void setters_areAllFound() {
         var names = setters().map(Setter::toString).sorted().toList();
         assertEquals(
-                "[AptPrograms.key, AptPrograms.uri, AptPrograms.version, Builder.controlPlane, Builder.dnsDomain,"
+                "[AptPrograms.key, AptPrograms.uri, AptPrograms.version, Binaries.dnsImage, Binaries.flanneld, Binaries.packages, Builder.controlPlane, Builder.dnsDomain,"
                         + " Builder.kubernetes, Builder.leaving, Builder.masters, Builder.serviceSubnet, Builder.workers, Cni.backend,"
                         + " Cni.image, Cni.pluginImage, Cni.podSubnet, Etcd.dataDir, Etcd.image, Etcd.members, Images.repository, Kubeadm.certSans,"
                         + " Kubeadm.ignorePreflight, Kubeadm.kubectlUsers, Maintenance.hostUpdate, Maintenance.maxUnavailable, Nginx.image, Vip.on]",

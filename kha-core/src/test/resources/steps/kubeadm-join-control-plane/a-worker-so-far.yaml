@@ -3,4 +3,4 @@ given:
   m2: {runs: {kubeadm-join: DONE 0}, files: {/etc/kubernetes/kubelet.conf: x, /var/lib/kha/node: ""}}
 on: m2
 expect:
-  refused: {where: m2, what: the host is already a worker, remedy: kubectl delete node m2}
+  refused: {where: m2, what: the host is already a worker, remedy: names the host in .leaving}

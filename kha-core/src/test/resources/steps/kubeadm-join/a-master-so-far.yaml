@@ -3,4 +3,4 @@ given:
   w1: {runs: {kubeadm-join: DONE 0}, files: {/etc/kubernetes/kubelet.conf: x, /var/lib/kha/control-plane: ""}}
 on: w1
 expect:
-  refused: {where: w1, what: the host is already a master, remedy: stop and disable keepalived}
+  refused: {where: w1, what: the host is already a master, remedy: names the host in .leaving}
