@@ -2,11 +2,18 @@ package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Plan;
+import io.kha.Programs;
+import io.kha.step.Recipe;
+import io.kha.transport.Op;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -25,6 +32,26 @@ class ResumedPlanTest {
         whole.fleet.log().forEach(e -> operations.merge(e.host(), 1, Integer::sum));
         for (int run = 0; run < RUNS; run++) {
             goesOn(kind, operations, new Random(kind.ordinal() * 1000L + run), run % 2 == 0);
+        }
+    }
+
+    /** The runtime's configuration is decided with a look at the masters, the rest of that step without. */
+    @Test
+    void aHalfDoneStepOnTheOnlyChangedHostGoesOn() {
+        var cluster = Cluster.of("two", c -> c.kubernetes("1.36.2")
+                .masters("10.0.0.11")
+                .workers("10.0.0.21")
+                .network(Cni.bridge("10.244.0.0/16"))
+                .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+        var fleet = SimulatedFleet.of(cluster);
+        fleet.failAt(p -> p.host().equals("ip-10-0-0-11") && p.kind() == Point.Kind.OP, Failure.exit(1, "no"));
+        fleet.failAt(
+                p -> p.op() instanceof Op.Install i && i.versions().containsKey("containerd"), Failure.exit(1, "no"));
+        try (var kha = Kha.over(fleet, o -> o.recipe(Recipe.standard(null)).executor(Runnable::run))) {
+            var saved = Plan.read(cluster, kha.plan(cluster).toJson());
+            assertInstanceOf(Outcome.Failed.class, kha.apply(saved));
+            fleet.clearFailures();
+            kha.apply(saved).orThrow();
         }
     }
 

@@ -35,6 +35,7 @@ final class ReadDigests {
     private static final List<String> PASSING = List.of("status", "resourceVersion", "managedFields");
 
     private static final String UNKNOWN = "changed";
+    private static final String NOTHING = digestOf(Map.of());
 
     private record Answer(Host host, Read<?> read, Object value) {}
 
@@ -68,10 +69,11 @@ final class ReadDigests {
                 seen.get(part(a.host())).put(a.host().name() + ' ' + a.read(), text(a.read(), a.value()));
             }
         }
-        return seen.stream()
-                .map(part -> Digests.sha256(part.toString().getBytes(StandardCharsets.UTF_8))
-                        .substring(0, LENGTH))
-                .collect(Collectors.joining("-"));
+        return seen.stream().map(ReadDigests::digestOf).collect(Collectors.joining("-"));
+    }
+
+    private static String digestOf(Map<String, String> part) {
+        return Digests.sha256(part.toString().getBytes(StandardCharsets.UTF_8)).substring(0, LENGTH);
     }
 
     private int part(Host host) {
@@ -102,12 +104,15 @@ final class ReadDigests {
         return digests.startsWith(UNKNOWN);
     }
 
-    /** Whether the digests are equal, except for the parts that are known to have changed. */
+    /** Whether the digests are equal, except for the parts that are known to have changed. A half-done step may no longer ask other hosts. */
     static boolean same(String before, String now) {
         var old = before.split("-", -1);
         var fresh = now.split("-", -1);
         return old.length == fresh.length
-                && IntStream.range(0, old.length).allMatch(i -> old[i].equals(UNKNOWN) || old[i].equals(fresh[i]));
+                && IntStream.range(0, old.length)
+                        .allMatch(i -> old[i].equals(UNKNOWN)
+                                || old[i].equals(fresh[i])
+                                || (ownChanged(before) && fresh[i].equals(NOTHING)));
     }
 
     private static String text(Read<?> read, Object answer) {
