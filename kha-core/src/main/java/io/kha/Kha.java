@@ -1,15 +1,11 @@
 package io.kha;
 
 import io.kha.internal.drill.DrillRun;
-import io.kha.internal.engine.Connections;
-import io.kha.internal.engine.DaemonThreads;
 import io.kha.internal.engine.DrillTarget;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.HostNames;
 import io.kha.internal.engine.InventoryReader;
-import io.kha.internal.engine.SystemSource;
 import io.kha.internal.recipe.ResetRecipe;
-import io.kha.internal.recipe.StandardRecipe;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
 import io.kha.step.Inventory;
@@ -18,17 +14,14 @@ import io.kha.step.Source;
 import io.kha.step.StatusPart;
 import io.kha.transport.Transport;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Plans, applies and verifies clusters. Methods block and can be called from any thread; a second call waits until the first has returned.
@@ -36,47 +29,26 @@ import org.jspecify.annotations.Nullable;
  * Connections stay open until {@link #close()}.
  */
 public final class Kha implements AutoCloseable {
-    private final Transport transport;
+    private final Resources resources;
     private final Engine engine;
     private final Recipe recipe;
     private final List<Check> checks;
     private final Consumer<RunEvent> listener;
     private final List<StatusPart> parts;
-    private final InventoryReader inventories = new InventoryReader();
-
-    @Nullable
-    private final ExecutorService own;
-
+    private final InventoryReader inventories;
     private final boolean incomplete;
     private final Calls calls = new Calls();
 
-    private Kha(Transport transport, Builder options) {
+    private Kha(Transport transport, KhaOptions options) {
         Libraries.check();
-        this.transport = transport;
-        var given = options.recipe;
-        var api = options.api != null
-                ? options.api
-                : given != null && given.api().isPresent() ? given.api().get() : Libraries.clusterApi();
-        this.incomplete = api == null && given == null;
-        this.recipe = given != null ? given : Recipe.standard(api);
-        this.checks = new ArrayList<>(StandardRecipe.checks());
-        this.parts = new ArrayList<>(StandardRecipe.statusParts());
-        if (api != null) {
-            parts.addAll(api.statusParts());
-            checks.addAll(api.checks());
-        }
-        checks.addAll(options.checks);
-        Executor executor = options.executor;
-        if (executor == null) {
-            own = DaemonThreads.create(options.parallelism);
-            executor = own;
-        } else {
-            own = null;
-        }
-        var source = options.source != null ? options.source : new SystemSource(transport);
-        var id = Long.toHexString(source.random().nextLong());
-        var holder = "kha " + ProcessHandle.current().pid() + "-" + id;
-        this.engine = new Engine(new Connections(transport, executor, options.parallelism, holder), source, api, id);
+        var api = options.chosenApi();
+        this.incomplete = api == null && options.recipe == null;
+        this.recipe = options.recipe != null ? options.recipe : Recipe.standard(api);
+        this.checks = options.allChecks(api);
+        this.parts = KhaOptions.statusParts(api);
+        this.resources = new Resources(transport, options, api);
+        this.engine = resources.engine();
+        this.inventories = resources.inventories();
         this.listener = options.listener;
     }
 
@@ -89,44 +61,30 @@ public final class Kha implements AutoCloseable {
     public static Kha over(Transport transport, Consumer<? super Builder> options) {
         var builder = new Builder();
         options.accept(builder);
-        return new Kha(Objects.requireNonNull(transport, "transport"), builder);
+        return new Kha(Objects.requireNonNull(transport, "transport"), builder.options);
     }
 
     /** Options of a {@link Kha}. Not thread-safe. */
     public static final class Builder {
-        @Nullable
-        private Recipe recipe;
-
-        @Nullable
-        private ClusterApi api;
-
-        @Nullable
-        private Executor executor;
-
-        @Nullable
-        private Source source;
-
-        private int parallelism = 16;
-        private Consumer<RunEvent> listener = event -> {};
-        private final List<Check> checks = new ArrayList<>();
+        private final KhaOptions options = new KhaOptions();
 
         private Builder() {}
 
         /** Sets the steps that build clusters. The default is {@link Recipe#standard}. */
         public Builder recipe(Recipe recipe) {
-            this.recipe = Objects.requireNonNull(recipe, "recipe");
+            options.recipe = Objects.requireNonNull(recipe, "recipe");
             return this;
         }
 
         /** Sets the client for the Kubernetes API. The default is the recipe's client, otherwise that of the module kha-k8s. */
         public Builder api(ClusterApi api) {
-            this.api = Objects.requireNonNull(api, "api");
+            options.api = Objects.requireNonNull(api, "api");
             return this;
         }
 
         /** Adds a check to {@link Kha#verify}. */
         public Builder check(Check check) {
-            checks.add(Objects.requireNonNull(check, "check"));
+            options.checks.add(Objects.requireNonNull(check, "check"));
             return this;
         }
 
@@ -138,7 +96,7 @@ public final class Kha implements AutoCloseable {
          * {@link java.util.concurrent.ExecutorService} that was shut down.
          */
         public Builder executor(Executor executor) {
-            this.executor = Objects.requireNonNull(executor, "executor");
+            options.executor = Objects.requireNonNull(executor, "executor");
             return this;
         }
 
@@ -147,13 +105,19 @@ public final class Kha implements AutoCloseable {
          * {@code apply} is called after this one.
          */
         public Builder listener(Consumer<? super RunEvent> listener) {
-            this.listener = this.listener.andThen(listener);
+            options.listener = options.listener.andThen(listener);
+            return this;
+        }
+
+        /** Shares digests and unpacked programs with other instances. kha does not close the cache. By default, each has its own. */
+        public Builder fileCache(FileCache cache) {
+            options.fileCache = Objects.requireNonNull(cache, "cache");
             return this;
         }
 
         /** Sets the source of time, random numbers and keys. The default is the transport's clock and this machine's random numbers. */
         public Builder source(Source source) {
-            this.source = Objects.requireNonNull(source, "source");
+            options.source = Objects.requireNonNull(source, "source");
             return this;
         }
 
@@ -166,7 +130,7 @@ public final class Kha implements AutoCloseable {
             if (parallelism < 1) {
                 throw new IllegalArgumentException("parallelism must be at least 1, not " + parallelism);
             }
-            this.parallelism = parallelism;
+            options.parallelism = parallelism;
             return this;
         }
     }
@@ -378,16 +342,8 @@ public final class Kha implements AutoCloseable {
     public synchronized void close() {
         calls.requireIdle();
         if (!calls.isClosed()) {
-            try (inventories) {
-                try (transport;
-                        engine) {
-                    calls.close(); // now each part is closed, whatever becomes of another
-                } finally {
-                    if (own != null) {
-                        DaemonThreads.end(own);
-                    }
-                }
-            }
+            calls.close();
+            resources.close();
         }
     }
 }

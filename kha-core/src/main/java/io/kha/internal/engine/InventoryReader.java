@@ -7,52 +7,54 @@ import io.kha.internal.model.ProgramFolder;
 import io.kha.step.Inventory;
 import io.kha.transport.Content;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 
-/** Finds the files that hosts need on this machine, and their digests. A digest is kept until the size or time of the file changes. */
+/** Finds the files that hosts need on this machine, and their digests. */
 public final class InventoryReader implements AutoCloseable {
     private static final List<String> PROGRAMS = List.of("kubeadm", "kubelet", "kubectl", "etcd", "etcdctl", "crictl");
     private static final String NO_IMAGES =
             " is not a Docker-style image archive: manifest.json is missing; create the archive with `docker save`";
 
-    private record Key(Path path, long size, FileTime time) {}
+    private final LocalFiles cache;
+    private final boolean shared;
 
-    private final Map<Key, String> digests = new ConcurrentHashMap<>();
-    private final Map<Key, Optional<ImageArchive>> images = new ConcurrentHashMap<>();
-    private final UnpackedArchives unpacked = new UnpackedArchives();
+    /** Creates a reader with a cache of its own. */
+    public InventoryReader() {
+        this.cache = new LocalFiles();
+        this.shared = false;
+    }
+
+    /** Creates a reader with a cache that outlives the reader. */
+    public InventoryReader(LocalFiles cache) {
+        this.cache = cache;
+        this.shared = true;
+    }
 
     /** Reads the programs and images of a cluster. */
     public Inventory read(Cluster cluster) {
+        cache.requireOpen();
         try {
             var programs = new TreeMap<String, Content.Local>();
             var source = cluster.programs();
             if (source instanceof Programs.Folder folder) {
                 folder(programs, folder.path());
             } else if (source instanceof Programs.Archive archive) {
-                folder(programs, unpacked.folder(archive.path()));
+                folder(programs, cache.unpacked(archive.path(), this));
                 if (archive.cni().isPresent()) {
                     var cni = archive.cni().get();
-                    plugins(programs, Files.isDirectory(cni) ? cni : unpacked.folder(cni));
+                    plugins(programs, Files.isDirectory(cni) ? cni : cache.unpacked(cni, this));
                 }
             }
             if (cluster.etcd().programs().isPresent()) {
                 var folder = cluster.etcd().programs().get();
                 for (var name : List.of("etcd", "etcdctl")) {
-                    programs.put(name, local(folder.resolve(name)));
+                    programs.put(name, cache.content(folder.resolve(name)));
                 }
             }
             var machines = new TreeMap<String, String>();
@@ -66,8 +68,8 @@ public final class InventoryReader implements AutoCloseable {
             var archives = new ArrayList<Inventory.Archive>();
             var imagesFor = new TreeMap<String, String>();
             for (var path : archives(cluster)) {
-                var archive = images(path).orElseThrow(() -> new KhaException(path + NO_IMAGES));
-                archives.add(new Inventory.Archive(local(path), archive.names()));
+                var archive = cache.images(path).orElseThrow(() -> new KhaException(path + NO_IMAGES));
+                archives.add(new Inventory.Archive(cache.content(path), archive.names()));
                 archive.names()
                         .forEach(name -> imagesFor.merge(
                                 "image " + name,
@@ -93,7 +95,7 @@ public final class InventoryReader implements AutoCloseable {
         for (var name : PROGRAMS) {
             var file = ProgramFolder.find(top, name);
             if (file.isPresent()) {
-                programs.put(name, local(file.get()));
+                programs.put(name, cache.content(file.get()));
             }
         }
         if (Files.isDirectory(top.resolve("cni"))) {
@@ -105,14 +107,10 @@ public final class InventoryReader implements AutoCloseable {
         try (var files = Files.walk(folder)) {
             for (var file : files.filter(Files::isRegularFile).sorted().toList()) {
                 if (Elf.of(file).isProgram()) { // whether or not whoever packed it kept the execute bit
-                    programs.put("cni/" + file.getFileName(), local(file));
+                    programs.put("cni/" + file.getFileName(), cache.content(file));
                 }
             }
         }
-    }
-
-    private Optional<ImageArchive> images(Path path) {
-        return images.computeIfAbsent(key(path.toAbsolutePath()), k -> ImageArchive.of(k.path()));
     }
 
     /**
@@ -127,7 +125,7 @@ public final class InventoryReader implements AutoCloseable {
                     for (var file : files.sorted().toList()) {
                         if (ImageArchive.is(file)
                                 && (file.toString().endsWith(".tar")
-                                        || images(file).isPresent())) {
+                                        || cache.images(file).isPresent())) {
                             all.add(file);
                         }
                     }
@@ -143,32 +141,12 @@ public final class InventoryReader implements AutoCloseable {
         return all;
     }
 
-    private static Key key(Path path) {
-        try {
-            return new Key(path, Files.size(path), Files.getLastModifiedTime(path));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private Content.Local local(Path path) {
-        var key = key(path.toAbsolutePath());
-        return new Content.Local(key.path(), key.size(), digests.computeIfAbsent(key, k -> sha256(k.path())));
-    }
-
-    private static String sha256(Path path) {
-        try (var in = new DigestInputStream(Files.newInputStream(path), MessageDigest.getInstance("SHA-256"))) {
-            in.transferTo(OutputStream.nullOutputStream());
-            return HexFormat.of().formatHex(in.getMessageDigest().digest());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
-    }
-
     @Override
     public void close() {
-        unpacked.close();
+        if (shared) {
+            cache.release(this);
+        } else {
+            cache.close();
+        }
     }
 }

@@ -5,39 +5,56 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
-/** Unpacks archives of programs, each once, into temporary folders. {@link #close()} removes the folders. */
+/** Unpacks archives of programs, each once, into temporary folders. {@link #close()} removes the folders. Not thread-safe. */
 final class UnpackedArchives implements AutoCloseable {
-    private final Map<Version, TemporaryFolder> folders = new HashMap<>();
+    private final Map<FileVersion, Unpacked> folders = new HashMap<>();
 
-    /** An archive in its current state; a replaced file counts as another archive. */
-    private record Version(Path archive, long size, FileTime time) {}
+    private record Unpacked(TemporaryFolder folder, Set<InventoryReader> readers) {}
 
-    /** Returns the folder with the unpacked content of a tar archive. */
-    synchronized Path folder(Path archive) throws IOException {
-        var version = new Version(archive, Files.size(archive), Files.getLastModifiedTime(archive));
+    /** Returns the folder with the unpacked content of a tar archive. The folder stays at least until the reader is released. */
+    Path folder(Path archive, InventoryReader reader) throws IOException {
+        var version = FileVersion.of(archive);
         var known = folders.get(version);
         if (known == null) {
-            known = TemporaryFolder.make();
-            var whole = false;
-            try {
-                unpack(archive, known.folder());
-                whole = true;
-            } finally {
-                if (!whole) {
-                    known.close();
-                }
-            }
+            known = new Unpacked(unpack(archive), new HashSet<>());
             folders.put(version, known);
         }
-        return known.folder();
+        known.readers().add(reader);
+        return known.folder().folder();
+    }
+
+    /** Removes the folders of replaced and deleted archives that no other reader uses. */
+    void release(InventoryReader reader) {
+        folders.values().forEach(known -> known.readers().remove(reader));
+        var outdated = folders.entrySet().stream()
+                .filter(e -> e.getValue().readers().isEmpty() && !e.getKey().isCurrent())
+                .map(Map.Entry::getValue)
+                .toList();
+        folders.values().removeAll(outdated);
+        FailLate.of(outdated, UnpackedArchives::remove);
+    }
+
+    private static TemporaryFolder unpack(Path archive) throws IOException {
+        var folder = TemporaryFolder.make();
+        var whole = false;
+        try {
+            unpack(archive, folder.folder());
+            whole = true;
+            return folder;
+        } finally {
+            if (!whole) {
+                folder.close();
+            }
+        }
     }
 
     private static void unpack(Path archive, Path into) throws IOException {
@@ -81,15 +98,15 @@ final class UnpackedArchives implements AutoCloseable {
     }
 
     @Override
-    public synchronized void close() {
+    public void close() {
         var all = List.copyOf(folders.values());
         folders.clear();
         FailLate.of(all, UnpackedArchives::remove);
     }
 
-    private static void remove(TemporaryFolder folder) {
+    private static void remove(Unpacked unpacked) {
         try {
-            folder.close();
+            unpacked.folder().close();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,0 +1,29 @@
+package io.kha;
+
+import io.kha.internal.engine.InventoryReader;
+import io.kha.internal.engine.LocalFiles;
+
+/**
+ * Digests of programs and images, and unpacked archives of programs, for {@link Kha.Builder#fileCache several instances of Kha}. A file is
+ * read again when it was replaced, or when its size or time has changed. The cache holds nothing of any cluster. Thread-safe.
+ */
+public final class FileCache implements AutoCloseable {
+    private final LocalFiles files = new LocalFiles();
+
+    private FileCache() {}
+
+    /** Creates an empty cache. Close it after the last {@link Kha} that uses it. */
+    public static FileCache create() {
+        return new FileCache();
+    }
+
+    InventoryReader reader() {
+        return new InventoryReader(files);
+    }
+
+    /** Removes the unpacked programs. A {@link Kha} with this cache can no longer plan, apply or verify. Further calls have no effect. */
+    @Override
+    public void close() {
+        files.close();
+    }
+}

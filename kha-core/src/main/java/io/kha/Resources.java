@@ -1,0 +1,58 @@
+package io.kha;
+
+import io.kha.internal.engine.Connections;
+import io.kha.internal.engine.DaemonThreads;
+import io.kha.internal.engine.Engine;
+import io.kha.internal.engine.InventoryReader;
+import io.kha.internal.engine.SystemSource;
+import io.kha.step.ClusterApi;
+import io.kha.transport.Transport;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import org.jspecify.annotations.Nullable;
+
+/** What a {@link Kha} has to close: connections, its own threads, unpacked archives. */
+final class Resources implements AutoCloseable {
+    private final Transport transport;
+    private final Engine engine;
+    private final InventoryReader inventories;
+    private final @Nullable ExecutorService own;
+
+    Resources(Transport transport, KhaOptions options, @Nullable ClusterApi api) {
+        this.transport = transport;
+        this.inventories = options.fileCache == null ? new InventoryReader() : options.fileCache.reader();
+        Executor executor = options.executor;
+        if (executor == null) {
+            own = DaemonThreads.create(options.parallelism);
+            executor = own;
+        } else {
+            own = null;
+        }
+        var source = options.source != null ? options.source : new SystemSource(transport);
+        var id = Long.toHexString(source.random().nextLong());
+        var holder = "kha " + ProcessHandle.current().pid() + "-" + id;
+        this.engine = new Engine(new Connections(transport, executor, options.parallelism, holder), source, api, id);
+    }
+
+    Engine engine() {
+        return engine;
+    }
+
+    InventoryReader inventories() {
+        return inventories;
+    }
+
+    /** Closes each part, whatever becomes of another. */
+    @Override
+    public void close() {
+        try (inventories) {
+            try (transport) {
+                engine.close();
+            } finally {
+                if (own != null) {
+                    DaemonThreads.end(own);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package io.kha;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.testing.SimulatedFleet;
+import io.kha.transport.Content;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FileCacheTest {
+    @TempDir
+    Path folder;
+
+    private Cluster packed(String comment) throws IOException {
+        var next = folder.resolve("next.tar");
+        try (var tar = new TarArchiveOutputStream(Files.newOutputStream(next))) {
+            for (var name : List.of("kubeadm", "kubelet", "kubectl", "etcd", "etcdctl")) {
+                var bytes = ("#!/bin/sh\n# " + comment).getBytes(StandardCharsets.UTF_8);
+                var entry = new TarArchiveEntry("kubernetes/server/bin/" + name);
+                entry.setSize(bytes.length);
+                tar.putArchiveEntry(entry);
+                tar.write(bytes);
+                tar.closeArchiveEntry();
+            }
+        }
+        Files.setLastModifiedTime(next, FileTime.fromMillis(0)); // as reproducible builds do
+        var archive = Files.move(next, folder.resolve("server.tar"), StandardCopyOption.ATOMIC_MOVE);
+        return Cluster.of("one", c -> c.kubernetes("1.36.2")
+                .masters("10.0.0.1")
+                .network(Cni.bridge("10.244.0.0/16"))
+                .programs(Programs.archive(archive)));
+    }
+
+    private static Content.Local kubelet(FileCache cache, Cluster cluster) {
+        try (var reader = cache.reader()) {
+            return reader.read(cluster).programs().get("kubelet");
+        }
+    }
+
+    @Test
+    void anArchiveIsUnpackedAndDigestedOnce() throws IOException {
+        var cluster = packed("a");
+        Content.Local first;
+        try (var cache = FileCache.create()) {
+            var all = IntStream.range(0, 8)
+                    .parallel()
+                    .mapToObj(i -> kubelet(cache, cluster))
+                    .toList();
+            first = all.get(0);
+            assertEquals(Set.of(first), Set.copyOf(all));
+            try (var kha = Kha.over(SimulatedFleet.of(cluster), o -> o.fileCache(cache))) {
+                kha.plan(cluster);
+            }
+            assertSame(first.sha256(), kubelet(cache, cluster).sha256());
+            assertTrue(Files.exists(first.path()));
+        }
+        assertFalse(Files.exists(first.path()));
+    }
+
+    @Test
+    void programsOfAReplacedArchiveStayUntilTheirLastUserEnds() throws IOException {
+        try (var cache = FileCache.create()) {
+            Content.Local before;
+            Content.Local after;
+            try (var reader = cache.reader()) {
+                before = reader.read(packed("a")).programs().get("kubelet");
+                after = kubelet(cache, packed("b"));
+                assertNotEquals(before.sha256(), after.sha256());
+                assertTrue(Files.exists(before.path()));
+            }
+            assertFalse(Files.exists(before.path()));
+            assertTrue(Files.exists(after.path()));
+        }
+    }
+
+    @Test
+    void aClosedCacheIsRefused() throws IOException {
+        var cluster = packed("a");
+        var cache = FileCache.create();
+        try (var kha = Kha.over(SimulatedFleet.of(cluster), o -> o.fileCache(cache))) {
+            cache.close();
+            var thrown = assertThrows(KhaException.class, () -> kha.plan(cluster));
+            assertTrue(thrown.getMessage().startsWith("the FileCache is closed"), thrown.getMessage());
+        }
+    }
+}
