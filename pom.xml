@@ -38,6 +38,7 @@
     <jackson.version>2.21.0</jackson.version>
     <slf4j.version>2.0.18</slf4j.version>
     <resilience4j.version>2.4.0</resilience4j.version>
+    <temporal.version>1.38.0</temporal.version>
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
   </properties>

@@ -17,11 +17,23 @@
     <excludedGroups>lab,proof,recording</excludedGroups>
   </properties>
 
+  <dependencyManagement>
+    <dependencies>
+      <!-- Temporal's dependencies disagree on these, with each other or with Gson. -->
+      <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>33.4.8-jre</version></dependency>
+      <dependency><groupId>com.google.j2objc</groupId><artifactId>j2objc-annotations</artifactId><version>3.0.0</version></dependency>
+      <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>2.48.0</version></dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency><groupId>io.kha</groupId><artifactId>kha-core</artifactId></dependency>
     <dependency><groupId>io.kha</groupId><artifactId>kha-ssh</artifactId></dependency>
     <dependency><groupId>io.kha</groupId><artifactId>kha-k8s</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></dependency>
+    <!-- "provided" keeps Temporal off the class path of the other examples; bin/fleet adds target/temporal-classpath. -->
+    <dependency><groupId>io.temporal</groupId><artifactId>temporal-sdk</artifactId><version>${temporal.version}</version><scope>provided</scope></dependency>
+    <dependency><groupId>io.temporal</groupId><artifactId>temporal-test-server</artifactId><version>${temporal.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-console</artifactId><scope>test</scope></dependency>
   </dependencies>
 
@@ -36,6 +48,15 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputFile>${project.build.directory}/classpath</outputFile>
+            </configuration>
+          </execution>
+          <execution>
+            <id>temporal-classpath</id>
+            <phase>package</phase>
+            <goals><goal>build-classpath</goal></goals>
+            <configuration>
+              <includeScope>provided</includeScope>
+              <outputFile>${project.build.directory}/temporal-classpath</outputFile>
             </configuration>
           </execution>
           <execution>

@@ -2,6 +2,7 @@ package io.kha.examples;
 
 import io.kha.Cluster;
 import io.kha.Event;
+import io.kha.FileCache;
 import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Progress;
@@ -54,18 +55,20 @@ final class Embedded {
 
     static List<Outcome> several(List<Cluster> clusters, Function<Cluster, Transport> transports, Executor threads) {
         // tag::several[]
-        var runs = clusters.stream()
-                .map(cluster -> CompletableFuture.supplyAsync(
-                        () -> {
-                            try (var kha = Kha.over(transports.apply(cluster))) {
-                                return kha.apply(kha.plan(cluster));
-                            }
-                        },
-                        threads))
-                .toList();
-        var outcomes = runs.stream().map(CompletableFuture::join).toList();
+        try (var files = FileCache.create()) {
+            var runs = clusters.stream()
+                    .map(cluster -> CompletableFuture.supplyAsync(
+                            () -> {
+                                try (var kha = Kha.over(transports.apply(cluster), o -> o.fileCache(files))) {
+                                    return kha.apply(kha.plan(cluster));
+                                }
+                            },
+                            threads))
+                    .toList();
+            CompletableFuture.allOf(runs.toArray(CompletableFuture[]::new)).join(); // all end before the cache does
+            return runs.stream().map(CompletableFuture::join).toList();
+        }
         // end::several[]
-        return outcomes;
     }
 
     static int nodes(Kha kha, Cluster cluster, Transport ssh) throws ApiException {

@@ -1,0 +1,30 @@
+package io.kha.examples.simulation;
+
+import io.kha.testing.SimulatedFleet;
+import io.kha.transport.Op;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The hosts of one simulated cluster, with a record of who changed what. Thread-safe. */
+final class AuditedHosts {
+    private final SimulatedFleet fleet;
+    private final List<Journal.Entry> entries = new ArrayList<>();
+
+    AuditedHosts(String name) {
+        fleet = SimulatedFleet.of(Definitions.cluster(name));
+    }
+
+    SimulatedFleet fleet() {
+        return fleet;
+    }
+
+    synchronized void changed(String writer, String host, Op op) {
+        var content = op.content();
+        var shown = op instanceof Op.Exec exec ? exec.asWhole() : op; // plans show the whole command of a part
+        entries.add(new Journal.Entry(writer, host, shown.describe(), content == null ? "" : content.sha256()));
+    }
+
+    synchronized Journal journal() {
+        return new Journal(List.copyOf(entries));
+    }
+}

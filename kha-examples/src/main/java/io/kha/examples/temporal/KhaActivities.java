@@ -1,0 +1,112 @@
+package io.kha.examples.temporal;
+
+import io.kha.Cluster;
+import io.kha.Definition;
+import io.kha.FileCache;
+import io.kha.InterruptedRunException;
+import io.kha.Kha;
+import io.kha.KhaException;
+import io.kha.Outcome;
+import io.kha.Plan;
+import io.kha.Progress;
+import io.kha.Secret;
+import io.kha.transport.Transport;
+import io.temporal.activity.Activity;
+import io.temporal.failure.ApplicationFailure;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/** Creates a {@link Kha} for each activity, so that a worker keeps nothing of a cluster in between. */
+final class KhaActivities implements ClusterActivities {
+    private final Function<String, Transport> logins;
+    private final Function<String, Secret> secrets;
+    private final FileCache files;
+
+    KhaActivities(Function<String, Transport> logins, Function<String, Secret> secrets, FileCache files) {
+        this.logins = logins;
+        this.secrets = secrets;
+        this.files = files;
+    }
+
+    @Override
+    public Proposal plan(ClusterSpec spec) {
+        return call(spec, (kha, heartbeat) -> propose(kha, spec));
+    }
+
+    private Proposal propose(Kha kha, ClusterSpec spec) {
+        var plan = kha.plan(cluster(spec));
+        if (!plan.errors().isEmpty()) {
+            throw new KhaException(plan.summary());
+        }
+        return Proposal.of(spec.definition(), plan);
+    }
+
+    @Override
+    public PlannedUpgrade planUpgrade(ClusterSpec spec, String change, boolean unfinished) {
+        return call(spec, (kha, heartbeat) -> {
+            if (!unfinished) {
+                var pending = propose(kha, spec);
+                if (pending.kind() == Proposal.Kind.CHANGE) {
+                    throw new KhaException(
+                            "the cluster has pending changes: approve the plan of its nightly run first\n"
+                                    + pending.summary());
+                }
+            }
+            var changed = spec.withDefinition(DefinitionChange.apply(change, spec.definition()));
+            return new PlannedUpgrade(changed, propose(kha, changed));
+        });
+    }
+
+    @Override
+    public void apply(ClusterSpec spec, Proposal approved) {
+        call(spec, (kha, heartbeat) -> {
+            var plan = Plan.read(cluster(spec), approved.json());
+            var outcome = kha.apply(plan, heartbeat::progress, heartbeat.cancellation());
+            heartbeat.throwIfCancelled();
+            if (outcome instanceof Outcome.Failed failed
+                    && failed.failure().step().equals("lock")) {
+                // Wait instead of takeOver: the holder may be a person, and the lock of a dead worker ends by itself.
+                throw ApplicationFailure.newFailure(failed.failure().message(), "Locked");
+            }
+            return outcome.orThrow();
+        });
+    }
+
+    @Override
+    public Health verify(ClusterSpec spec) {
+        var report = call(spec, (kha, heartbeat) -> kha.verify(cluster(spec)));
+        return new Health(report.healthy(), report.toString());
+    }
+
+    @Override
+    public String drill(ClusterSpec spec) {
+        return call(spec, (kha, heartbeat) -> kha.run(
+                        kha.drill(cluster(spec)), heartbeat::progress, heartbeat.cancellation())
+                .toString());
+    }
+
+    private Cluster cluster(ClusterSpec spec) {
+        return Definition.parse(spec.definition(), secrets);
+    }
+
+    private Transport transport(ClusterSpec spec) {
+        return Optional.ofNullable(logins.apply(spec.login()))
+                .orElseThrow(() -> new KhaException("the worker has no login \"" + spec.login()
+                        + "\": add the login, or define the cluster with another"));
+    }
+
+    private <T> T call(ClusterSpec spec, BiFunction<Kha, Heartbeat, T> work) {
+        try (var heartbeat = new Heartbeat(Activity.getExecutionContext());
+                var kha = Kha.over(transport(spec), o -> o.fileCache(files).listener(Progress.logged()))) {
+            var result = work.apply(kha, heartbeat);
+            heartbeat.throwIfCancelled();
+            return result;
+        } catch (InterruptedRunException e) {
+            throw e; // this worker shuts down, and another goes on
+        } catch (KhaException e) {
+            throw ApplicationFailure.newNonRetryableFailure(
+                    e.getMessage(), e.getClass().getSimpleName());
+        }
+    }
+}
