@@ -29,7 +29,8 @@ class FromBinariesTest extends OnTheLab {
     @Test
     @Order(1)
     void aControllerThatIsKilledThreeTimesLosesNothing() throws IOException {
-        Dying.in(units, "master-2", "pki/scheduler.crt", 0);
+        giveNameServers();
+Dying.in(units, "master-2", "pki/scheduler.crt", 0);
         Dying.in(units, "master-1", "restart kube-apiserver", 2);
         Dying.in(units, "worker-1", "restart kubelet", 0);
         become(units);
@@ -73,8 +74,8 @@ class FromBinariesTest extends OnTheLab {
                             : "still " + before);
             assertEquals(before.changes().orElseThrow() + 1, leader().changes().orElseThrow());
         }
-        System.out.print(kha.status(units));
-        become(units);
+        System.out.println(kha.status(units));
+become(units.with(c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.KUBELET, Map.of("max-pods", "50")))));
     }
 
     private Leader leader() {

@@ -1,5 +1,6 @@
 package io.kha.k8s;
 
+import java.util.HashMap;
 import io.kha.KhaException;
 import io.kha.transport.Content;
 import io.kubernetes.client.openapi.ApiClient;
@@ -129,7 +130,9 @@ public final class Application {
             throw new IllegalArgumentException("the number of pods is negative: " + replicas);
         }
         var deployment = deployment();
-        var body = Doc.of(Map.of("spec", Map.of("replicas", replicas)));
+        var fields = new HashMap<String, Object>(Map.of("spec", Map.of("replicas", replicas)));
+if (deployment.kind().equals(Workload.CONTROLLER)) { fields.put("metadata", Map.of("annotations", Map.of(ControllerRoll.REPLICAS, ""))); }
+var body = Doc.of(fields);
         api.carryOut(ObjectOps.merge(
                 "scale " + deployment + " to " + replicas, deployment.path(), Content.of(body.toString())));
         return awaited(List.of());

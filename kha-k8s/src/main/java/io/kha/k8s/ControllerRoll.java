@@ -14,9 +14,10 @@ import java.util.Map;
  */
 record ControllerRoll(Api api, Workload controller) {
     private static final Duration PATIENCE = Duration.ofMinutes(10);
-    private static final String REPLICAS = "io.kha/replicas";
+    /** The number of pods before an update that has not ended. */
+static final String REPLICAS = "io.kha/replicas";
     private static final String BEFORE = "io.kha/image-before";
-    private static final String IMAGE = "io.kha/image";
+    private static final String UPDATE = "io.kha/update";
 
     private Doc now() {
         return api.object(controller.path()).orElseThrow(() -> new KhaException("the cluster has no " + controller));
@@ -39,25 +40,27 @@ record ControllerRoll(Api api, Workload controller) {
         long replicas = interrupted ? Long.parseLong(noted) : now.number("spec", "replicas");
         var had = Rolled.image(image, now);
         var rolled = Rolled.to(image, now, api.version());
-        var template = Map.of(
+        // Pods are told apart by this, because admission may rewrite their images.
+var update = interrupted && had.equals(image) ? now.text("spec", "template", "metadata", "annotations", UPDATE) : now.text("metadata", "generation");
+var template = Map.of(
                 "metadata",
-                Map.of("annotations", Map.of(IMAGE, image)),
+                Map.of("annotations", Map.of(UPDATE, update)),
                 "spec",
                 rolled.patch().at("spec", "template", "spec").json());
         var before = interrupted || had.equals(image) ? now.text("metadata", "annotations", BEFORE) : had;
         patch(
                 Map.of(REPLICAS, String.valueOf(replicas), BEFORE, before),
                 Map.of("replicas", replicas + 1, "template", template));
-        replace(image, replicas + 1);
+        replace(update, replicas + 1);
         patch(Map.of(REPLICAS, ""), Map.of("replicas", replicas));
         return rolled.notes();
     }
 
-    private void replace(String image, long count) {
+    private void replace(String update, long count) {
         var deadline = System.nanoTime() + PATIENCE.toNanos();
         while (true) {
             var pods = pods();
-            var old = pods.stream().filter(pod -> !isNew(pod, image)).min(Comparator.comparing(Pods::ready));
+            var old = pods.stream().filter(pod -> !pod.text("metadata", "annotations", UPDATE).equals(update)).min(Comparator.comparing(Pods::ready));
             var whole = pods.stream().filter(Pods::ready).count() >= count;
             if (old.isPresent() && (whole || !Pods.ready(old.get()))) {
                 var name = old.get().name();
@@ -81,9 +84,7 @@ record ControllerRoll(Api api, Workload controller) {
         }
     }
 
-    private static boolean isNew(Doc pod, String image) {
-        return pod.text("metadata", "annotations", IMAGE).equals(image);
-    }
+    
 
     /** Other owners' pods may have the same labels. */
     private List<Doc> pods() {

@@ -145,7 +145,12 @@ class BinariesTest {
         become(cluster);
     }
 
-    @Test
+    @Test void aFirstStartWithABadSettingIsMended() {
+assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(withFlag(Kubeadm.Component.CONTROLLER_MANAGER, "root-ca-file", "/missing.crt"))));
+assertFalse(become(cluster).diff().contains("control-plane-set"));
+}
+
+@Test
     void anUnknownFlagIsRefusedBeforeAnySettingChanges() {
         fleet.programWhenInstalled(
                 "kube-apiserver",
@@ -166,12 +171,13 @@ class BinariesTest {
     @Test
     void anUpgradeTakesControlPlanesFirstAndLeavesNoOldProgram() {
         become(cluster);
-        refuses(cluster.with(c -> c.kubernetes("1.37.0")), "upgrade to 1.36 first");
+        host(5).stop("kubelet.service");
+refuses(cluster.with(c -> c.kubernetes("1.37.0")), "upgrade to 1.36 first");
         var plan = become(cluster.with(c -> c.kubernetes("1.36.3")));
         assertEquals(
                 List.of("3 kube-scheduler", "1 kubelet", "1 kube-proxy", "2 kubelet"),
                 restarts().subList(8, 12));
-        assertTrue(plan.diff().contains("script drain"));
+        assertTrue(plan.diff().contains("script drain: cordon ip-10-0-0-6"));
         assertFalse(host(0).below("/opt/kubernetes").stream().anyMatch(path -> path.matches(".*1\\.35.*/kube.*")));
         refuses(cluster, "no way back");
     }

@@ -1,5 +1,7 @@
 package io.kha.k8s;
 
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import java.security.PublicKey;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -30,12 +32,13 @@ class PrivateKeysTest {
         } else if (words.length > 1) {
             generator.initialize(Integer.parseInt(words[1]));
         }
-        var key = generator.generateKeyPair().getPrivate();
+        var pair = generator.generateKeyPair();
+var key = pair.getPrivate();
         var pkcs8 = "-----BEGIN PRIVATE KEY-----\n" + Base64.getMimeEncoder().encodeToString(key.getEncoded())
                 + "\n-----END PRIVATE KEY-----\n";
         assertEquals(key, PrivateKeys.read(pkcs8.getBytes(StandardCharsets.US_ASCII)));
         if (key instanceof ECPrivateKey ec) {
-            var read = assertInstanceOf(ECPrivateKey.class, PrivateKeys.read(sec1(ec)));
+            var read = assertInstanceOf(ECPrivateKey.class, PrivateKeys.read(sec1(ec, pair.getPublic())));
             assertEquals(ec.getS(), read.getS());
             assertEquals(ec.getParams(), read.getParams());
         } else if (words[0].equals("RSA")) {
@@ -43,13 +46,13 @@ class PrivateKeysTest {
         }
     }
 
-    /** As Go and OpenSSL write it: with the curve's name. */
-    private static byte[] sec1(ECPrivateKey key) throws IOException {
+    /** As Go and OpenSSL write it: with the curve's name and the public key. */
+    private static byte[] sec1(ECPrivateKey key, PublicKey half) throws IOException {
         var curve = PrivateKeyInfo.getInstance(key.getEncoded())
                 .getPrivateKeyAlgorithm()
                 .getParameters();
         var bits = key.getParams().getOrder().bitLength();
-        var der = new org.bouncycastle.asn1.sec.ECPrivateKey(bits, key.getS(), curve).getEncoded();
+        var der = new org.bouncycastle.asn1.sec.ECPrivateKey(bits, key.getS(), SubjectPublicKeyInfo.getInstance(half.getEncoded()).getPublicKeyData(), curve).getEncoded();
         return ("-----BEGIN EC PRIVATE KEY-----\n" + Base64.getMimeEncoder().encodeToString(der)
                         + "\n-----END EC PRIVATE KEY-----\n")
                 .getBytes(StandardCharsets.US_ASCII);

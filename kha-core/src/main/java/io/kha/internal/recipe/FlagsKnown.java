@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import io.kha.Programs;
 import io.kha.Cluster;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.render.NodeFlags;
@@ -43,8 +44,9 @@ record FlagsKnown(UnitProgram program) implements Step {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return List.of(Read.text(program.unitPath()), Read.text(UnitFiles.flagFile(program, scope.cluster())));
-    }
+        var reads = new ArrayList<Read<?>>(List.of(Read.text(program.unitPath()), Read.text(UnitFiles.flagFile(program, scope.cluster()))));
+if (scope.cluster().programs() instanceof Programs.Present) { reads.add(Read.passing(ProgramsPlaced.path(program, scope.cluster(), scope.inventory()), "--version")); }
+return reads; }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
@@ -56,13 +58,11 @@ record FlagsKnown(UnitProgram program) implements Step {
                 .map(flag -> "--" + flag)
                 .toList();
         var written = seen.text(UnitFiles.flagFile(program, cluster));
-        if (seen.text(program.unitPath()).contains(path)
-                && HostUnit.otherVersion(program, seen, cluster).isEmpty()
-                && flags.stream().allMatch(flag -> UnitFiles.has(written, flag, cluster))) {
-            return Decision.satisfied();
-        }
-        var question = new Read.Command(question(path, flags), Duration.ofMinutes(1), true);
-        var answer = seen.get(question);
+        var taken = seen.text(program.unitPath()).contains(path) && HostUnit.otherVersion(program, seen, cluster).isEmpty() && flags.stream().allMatch(flag -> UnitFiles.has(written, flag, cluster));
+if (taken && !(cluster.programs() instanceof Programs.Present)) { // somebody may have replaced the hosts' own
+return Decision.satisfied(); }
+var question = Read.passing(question(path, taken ? List.of() : flags).toArray(String[]::new));
+var answer = seen.get(question);
         if (answer.exit() == CommandAnswer.NO_PROGRAM) {
             return Decision.satisfied(); // not sent yet
         }

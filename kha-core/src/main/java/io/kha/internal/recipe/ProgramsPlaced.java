@@ -88,7 +88,8 @@ final class ProgramsPlaced implements Step {
                 .filter(name -> !distribution.has(seen, name))
                 .toList();
         if (!packages.isEmpty()) {
-            return Decision.change("packages are missing", distribution.install(packages));
+            var install = distribution.install(packages); // held, or an update of the host would upgrade Kubernetes
+return Decision.change("packages are missing", new Op.Install(install.versions(), !distribution.isRedHat(), install.source()));
         }
         var missing = present(seen.host(), cluster)
                 .filter(path -> !seen.file(path).exists())

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import java.util.stream.Stream;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Ip;
@@ -18,8 +19,10 @@ import java.util.Optional;
 
 /** How a program of a cluster from binaries tells that it is well. Asked with kubectl, which every node has. */
 record UnitHealth(UnitProgram program, Host host, Cluster cluster) {
-    /** A leader writes its lock every two seconds. */
-    private static final String RENEWED = "before=$(\"$@\") && sleep 3 && now=$(\"$@\") && [ \"$before\" != \"$now\" ]";
+    /** A leader writes its lock every two seconds. Twice in a row, because a process that ends as soon as it leads writes once. */
+private static final String RENEWED = "was=$(\"$@\") || exit; for turn in 1 2; do sleep 3; now=$(\"$@\") && [ \"$was\" != \"$now\" ] || exit; was=$now; done";
+
+private static final String READY = "sleep \"$0\"; [[ $(\"$@\") = *KubeletReady* ]]";
 
     static List<String> get(String kubeconfig, String server, String path) {
         return List.of(
@@ -94,7 +97,16 @@ record UnitHealth(UnitProgram program, Host host, Cluster cluster) {
                 Duration.ofSeconds(1));
     }
 
-    /** Waits until some master renews the program's lock. */
+    /** Whether the host's node is Ready after some seconds. */
+Read.Command nodeReady(int seconds) {
+ var get = get(UnitProgram.KUBELET.kubeconfig(), "https://" + cluster.endpoint().hostPort(), "/api/v1/nodes/" + host.name());
+ return Read.passing(Stream.concat(Stream.of("bash", "-c", READY, String.valueOf(seconds)), get.stream()).toArray(String[]::new));
+}
+
+/** The API keeps what a kubelet said before its restart, until the new process reports. */
+Op awaitNode() { return new Op.Await(host + " stays Ready", nodeReady(10).argv(), Duration.ofMinutes(3), Duration.ofSeconds(1)); }
+
+/** Waits until some master renews the program's lock. */
     Op awaitLeader() {
         var name = program.flags(cluster, host, NodeFlags.Found.NOTHING)
                 .getOrDefault("leader-elect-resource-name", program.toString());

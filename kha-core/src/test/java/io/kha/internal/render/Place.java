@@ -1,5 +1,6 @@
 package io.kha.internal.render;
 
+import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.ContainerRuntime;
@@ -175,3 +176,4 @@ record Place(String name, Part part, Method method, UnaryOperator<Object> argume
         throw new IllegalStateException("how is a setting of this type given hostile text? " + type);
     }
 }
+

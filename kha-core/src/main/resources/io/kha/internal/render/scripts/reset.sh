@@ -28,7 +28,7 @@ fi
 mounts() { awk -v top="$(realpath -m /var/lib/kubelet)/" 'index($2, top) == 1 { print $2 }' /proc/self/mounts | sort -r; }
 unmounted() { mounts | xargs -r -d '\n' umount; mounts; [ -z "$(mounts)" ]; }
 within 30 'these volumes stay mounted, so nothing was deleted' unmounted
-if [ -n "$(in_containerd)" ] && ! have kubeadm; then
+if [ -n "$(in_containerd)" ] && [ ${#settings[@]} -gt 0 ]; then
   ctr -n k8s.io tasks ls -q | xargs -r -n 1 ctr -n k8s.io tasks rm --force || true # containerd removes some meanwhile
   in_containerd | xargs -r ctr -n k8s.io containers rm
   { ctr -n k8s.io sandboxes list 2>/dev/null || true; } | awk 'NR > 1 { print $1 }' | xargs -r ctr -n k8s.io sandboxes remove --force
