@@ -1,6 +1,7 @@
 package io.kha;
 
 import io.kha.internal.drill.DrillRun;
+import io.kha.internal.engine.BackupRun;
 import io.kha.internal.engine.Credentials;
 import io.kha.internal.engine.DrillTarget;
 import io.kha.internal.engine.Engine;
@@ -199,7 +200,7 @@ public final class Kha implements AutoCloseable {
         var reset = ResetRecipe.of(plan);
         Supplier<Outcome> run = () -> calls.run(() -> engine.apply(
                 plan,
-                reset.orElse(recipe),
+                reset.orElseGet(() -> resources.restores().recipe(plan, recipe)),
                 reset.isPresent() ? Inventory.EMPTY : inventories.read(plan.cluster()),
                 accepted,
                 this.listener.andThen(event -> listener.accept(event.event())),
@@ -355,6 +356,25 @@ public final class Kha implements AutoCloseable {
     public synchronized Plan resetHosts(Cluster cluster, String... names) {
         var reset = ResetRecipe.ofHosts(Stream.of(names).map(cluster::host).toList());
         var plan = calls.run(() -> engine.plan(cluster, reset, Inventory.EMPTY, Set.of()));
+        return incomplete ? MissingApi.addTo(plan) : plan;
+    }
+
+    /**
+     * Writes a snapshot of etcd and the cluster's keys into a new file, and checks the file. Needs a quorum of etcd and one master.
+     *
+     * @return the size of the snapshot in bytes, without compression
+     */
+    public synchronized long backup(Cluster cluster, Backup backup) {
+        return calls.run(() -> new BackupRun(engine, cluster, inventories.read(cluster), backup).run());
+    }
+
+    /**
+     * Checks a backup, and returns a plan that <b>takes the cluster back</b> to it, on the same hosts or on bare ones. Changes nothing until
+     * this {@code Kha} applies the plan. After an interruption, call this again: the new plan goes on from there.
+     */
+    public synchronized Plan restore(Cluster cluster, Backup backup) {
+        var plan =
+                calls.run(() -> resources.restores().plan(engine, cluster, recipe, inventories.read(cluster), backup));
         return incomplete ? MissingApi.addTo(plan) : plan;
     }
 

@@ -4,6 +4,7 @@ import io.kha.internal.engine.Connections;
 import io.kha.internal.engine.DaemonThreads;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.InventoryReader;
+import io.kha.internal.engine.Restores;
 import io.kha.internal.engine.SystemSource;
 import io.kha.step.ClusterApi;
 import io.kha.transport.Transport;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class Resources implements AutoCloseable {
     private final Transport transport;
     private final Engine engine;
+    private final Restores restores = new Restores();
     private final InventoryReader inventories;
     private final @Nullable ExecutorService own;
 
@@ -38,6 +40,10 @@ final class Resources implements AutoCloseable {
         return engine;
     }
 
+    Restores restores() {
+        return restores;
+    }
+
     InventoryReader inventories() {
         return inventories;
     }
@@ -45,7 +51,8 @@ final class Resources implements AutoCloseable {
     /** Closes each part, whatever becomes of another. */
     @Override
     public void close() {
-        try (inventories) {
+        try (inventories;
+                restores) {
             try (transport) {
                 engine.close();
             } finally {

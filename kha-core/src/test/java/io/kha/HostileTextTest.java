@@ -70,7 +70,8 @@ class HostileTextTest {
                         new Part(vip.loadBalancer(), (c, v) -> c.endpoint(vip.nginx(n -> (Nginx) v))),
                         new Part(Cni.flannel("10.244.0.0/16"), (c, v) -> c.network((Cni) v)),
                         new Part(Programs.apt(), (c, v) -> c.programs((Programs) v)),
-                        new Part(Binaries.units(), (c, v) -> c.binaries((Binaries) v)), new Part(Images.pulled(), (c, v) -> c.images((Images) v)),
+                        new Part(Binaries.units(), (c, v) -> c.binaries((Binaries) v)),
+                        new Part(Images.pulled(), (c, v) -> c.images((Images) v)),
                         new Part(Maintenance.defaults(), (c, v) -> c.maintenance(m -> (Maintenance) v)),
                         new Part(Kubeadm.defaults(), (c, v) -> c.kubeadm((Kubeadm) v)))
                 .flatMap(Part::setters);

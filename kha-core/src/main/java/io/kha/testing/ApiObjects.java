@@ -52,6 +52,12 @@ final class ApiObjects {
         return object;
     }
 
+    /** Stores an object of a snapshot as it is. */
+    void restore(String key, ObjectNode object) {
+        objects.put(key, object);
+        version = Math.max(version, object.at("/metadata/resourceVersion").asLong());
+    }
+
     boolean remove(ApiPath path) {
         applied.keySet().removeIf(k -> k.startsWith(path.key() + "|"));
         if (path.resource().equals("namespaces")) {

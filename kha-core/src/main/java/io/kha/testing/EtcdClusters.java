@@ -112,6 +112,12 @@ final class EtcdClusters {
         return Optional.of(new Running(host, settings, cluster, member));
     }
 
+    /** Gives a host the data of a member of a new etcd, and returns that etcd. */
+    EtcdCluster restored(SimulatedHost host, EtcdSettings settings) {
+        begin(host, settings, List.of());
+        return made(settings);
+    }
+
     /** A process without data; true when it is a member now. */
     private boolean begin(SimulatedHost host, EtcdSettings settings, List<Running> sofar) {
         var found = settings.state().equals("existing") ? joined(settings, sofar) : made(settings);

@@ -31,6 +31,10 @@ final class HostScripts implements Program {
             case "kubeconfig" -> UnitPrograms.kubeconfig(host, arguments);
             case "request" -> Openssl.request(host, arguments);
             case "docker-bridge" -> FlannelDaemon.bridge(host);
+            case "snapshot" -> Snapshots.take(host, arguments);
+            case "restore-prepare" -> Snapshots.prepare(host, arguments);
+            case "restore-swap" -> Snapshots.swap(host, arguments.get(0));
+            case "end-control-plane" -> {} // simulated static pods end with their kubelet
             case "reboot-if-needed" -> reboot(host);
             case "reset" -> reset(host, arguments.get(0));
             case "etcd-member" -> {

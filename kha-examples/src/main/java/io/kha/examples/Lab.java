@@ -115,7 +115,8 @@ public record Lab(Map<String, String> env) {
         var dns = Files.exists(folder.resolve("real-coredns.tar")) ? "real-coredns" : "coredns";
         var flanneld = get("LAB_RUNTIME").equals("docker") && Files.exists(Path.of(get("LAB_PROGRAMS"), "flanneld"));
         var units = Binaries.units().dnsImage(dns.equals("coredns") ? dnsImage(folder) : "kha.lab/coredns:1");
-        return cluster().with(c -> c.binaries(flanneld ? units.flanneld(env.getOrDefault("KHA_LAB_FLANNELD", "0.14.0")) : units)
+        return cluster().with(c -> c.binaries(
+                        flanneld ? units.flanneld(env.getOrDefault("KHA_LAB_FLANNELD", "0.14.0")) : units)
                 .network(flanneld ? Cni.flannel("10.244.0.0/16") : cluster().network())
                 .etcd(Etcd.external())
                 .kubeadm(k -> k.ignorePreflight(new String[0]))

@@ -30,7 +30,7 @@ class FromBinariesTest extends OnTheLab {
     @Order(1)
     void aControllerThatIsKilledThreeTimesLosesNothing() throws IOException {
         giveNameServers();
-Dying.in(units, "master-2", "pki/scheduler.crt", 0);
+        Dying.in(units, "master-2", "pki/scheduler.crt", 0);
         Dying.in(units, "master-1", "restart kube-apiserver", 2);
         Dying.in(units, "worker-1", "restart kubelet", 0);
         become(units);
@@ -75,7 +75,7 @@ Dying.in(units, "master-2", "pki/scheduler.crt", 0);
             assertEquals(before.changes().orElseThrow() + 1, leader().changes().orElseThrow());
         }
         System.out.println(kha.status(units));
-become(units.with(c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.KUBELET, Map.of("max-pods", "50")))));
+        become(units.with(c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.KUBELET, Map.of("max-pods", "50")))));
     }
 
     private Leader leader() {

@@ -244,12 +244,16 @@ abstract class OnTheLab {
                 script.ssh(
                                 host,
                                 "find /etc/kubernetes /etc/kha /var/lib/etcd /var/lib/kubelet /etc/cni -type f 2>/dev/null;"
-                                        + " grep -rlF -e 192.168.60.80 -e " + (host.equals("master-1") ? "master-2" : "master-1") + " /etc /var/lib/kha /usr/local/sbin; ps -eo comm | grep -E 'kube|etcd|nginx|keepalived|pause|coredns|flannel';"
+                                        + " grep -rlF -e 192.168.60.80 -e "
+                                        + (host.equals("master-1") ? "master-2" : "master-1")
+                                        + " /etc /var/lib/kha /usr/local/sbin; ps -eo comm | grep -E 'kube|etcd|nginx|keepalived|pause|coredns|flannel';"
                                         + " ip route | grep 10.24; nft list ruleset 2>/dev/null | grep -iE 'kube|10.24'; ip -o link | grep -E 'cni|veth'; true")
                         .strip(),
                 host);
     }
 
-/** A real CoreDNS does not start on a host without a name server. The lab's gateway refuses each question. */
-void giveNameServers() { cluster.hosts().forEach(host -> script.ssh(host.name(), "echo nameserver 192.168.60.1 >/etc/resolv.conf")); }
+    /** A real CoreDNS does not start on a host without a name server. The lab's gateway refuses each question. */
+    void giveNameServers() {
+        cluster.hosts().forEach(host -> script.ssh(host.name(), "echo nameserver 192.168.60.1 >/etc/resolv.conf"));
+    }
 }

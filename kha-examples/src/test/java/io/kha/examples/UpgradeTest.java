@@ -93,7 +93,7 @@ class UpgradeTest extends OnTheLab {
     @Order(1)
     void usersDoNotNoticeAnUpgrade() throws Exception {
         giveNameServers();
-become(after(0));
+        become(after(0));
         try (var client = ClusterClient.through(lab.ssh(), cluster, kha.access(cluster))) {
             Application.deploy(client.api(), APPLICATION);
         }

@@ -1,6 +1,5 @@
 package io.kha.k8s;
 
-import java.util.HashMap;
 import io.kha.KhaException;
 import io.kha.transport.Content;
 import io.kubernetes.client.openapi.ApiClient;
@@ -8,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -131,8 +131,10 @@ public final class Application {
         }
         var deployment = deployment();
         var fields = new HashMap<String, Object>(Map.of("spec", Map.of("replicas", replicas)));
-if (deployment.kind().equals(Workload.CONTROLLER)) { fields.put("metadata", Map.of("annotations", Map.of(ControllerRoll.REPLICAS, ""))); }
-var body = Doc.of(fields);
+        if (deployment.kind().equals(Workload.CONTROLLER)) {
+            fields.put("metadata", Map.of("annotations", Map.of(ControllerRoll.REPLICAS, "")));
+        }
+        var body = Doc.of(fields);
         api.carryOut(ObjectOps.merge(
                 "scale " + deployment + " to " + replicas, deployment.path(), Content.of(body.toString())));
         return awaited(List.of());

@@ -15,7 +15,8 @@ import java.util.Map;
 record ControllerRoll(Api api, Workload controller) {
     private static final Duration PATIENCE = Duration.ofMinutes(10);
     /** The number of pods before an update that has not ended. */
-static final String REPLICAS = "io.kha/replicas";
+    static final String REPLICAS = "io.kha/replicas";
+
     private static final String BEFORE = "io.kha/image-before";
     private static final String UPDATE = "io.kha/update";
 
@@ -41,8 +42,10 @@ static final String REPLICAS = "io.kha/replicas";
         var had = Rolled.image(image, now);
         var rolled = Rolled.to(image, now, api.version());
         // Pods are told apart by this, because admission may rewrite their images.
-var update = interrupted && had.equals(image) ? now.text("spec", "template", "metadata", "annotations", UPDATE) : now.text("metadata", "generation");
-var template = Map.of(
+        var update = interrupted && had.equals(image)
+                ? now.text("spec", "template", "metadata", "annotations", UPDATE)
+                : now.text("metadata", "generation");
+        var template = Map.of(
                 "metadata",
                 Map.of("annotations", Map.of(UPDATE, update)),
                 "spec",
@@ -60,7 +63,9 @@ var template = Map.of(
         var deadline = System.nanoTime() + PATIENCE.toNanos();
         while (true) {
             var pods = pods();
-            var old = pods.stream().filter(pod -> !pod.text("metadata", "annotations", UPDATE).equals(update)).min(Comparator.comparing(Pods::ready));
+            var old = pods.stream()
+                    .filter(pod -> !pod.text("metadata", "annotations", UPDATE).equals(update))
+                    .min(Comparator.comparing(Pods::ready));
             var whole = pods.stream().filter(Pods::ready).count() >= count;
             if (old.isPresent() && (whole || !Pods.ready(old.get()))) {
                 var name = old.get().name();
@@ -83,8 +88,6 @@ var template = Map.of(
             }
         }
     }
-
-    
 
     /** Other owners' pods may have the same labels. */
     private List<Doc> pods() {

@@ -75,7 +75,9 @@ final class PrivateKeys {
         int length = content.length;
         var head = length < 128
                 ? new byte[] {(byte) tag, (byte) length}
-                : length < 256 ? new byte[] {(byte) tag, (byte) 0x81, (byte) length} : new byte[] {(byte) tag, (byte) 0x82, (byte) (length >> 8), (byte) length};
+                : length < 256
+                        ? new byte[] {(byte) tag, (byte) 0x81, (byte) length}
+                        : new byte[] {(byte) tag, (byte) 0x82, (byte) (length >> 8), (byte) length};
         return join(head, content);
     }
 

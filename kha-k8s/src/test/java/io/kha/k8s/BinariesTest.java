@@ -145,12 +145,15 @@ class BinariesTest {
         become(cluster);
     }
 
-    @Test void aFirstStartWithABadSettingIsMended() {
-assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(withFlag(Kubeadm.Component.CONTROLLER_MANAGER, "root-ca-file", "/missing.crt"))));
-assertFalse(become(cluster).diff().contains("control-plane-set"));
-}
+    @Test
+    void aFirstStartWithABadSettingIsMended() {
+        assertInstanceOf(
+                Outcome.Failed.class,
+                kha.apply(kha.plan(withFlag(Kubeadm.Component.CONTROLLER_MANAGER, "root-ca-file", "/missing.crt"))));
+        assertFalse(become(cluster).diff().contains("control-plane-set"));
+    }
 
-@Test
+    @Test
     void anUnknownFlagIsRefusedBeforeAnySettingChanges() {
         fleet.programWhenInstalled(
                 "kube-apiserver",
@@ -172,7 +175,7 @@ assertFalse(become(cluster).diff().contains("control-plane-set"));
     void anUpgradeTakesControlPlanesFirstAndLeavesNoOldProgram() {
         become(cluster);
         host(5).stop("kubelet.service");
-refuses(cluster.with(c -> c.kubernetes("1.37.0")), "upgrade to 1.36 first");
+        refuses(cluster.with(c -> c.kubernetes("1.37.0")), "upgrade to 1.36 first");
         var plan = become(cluster.with(c -> c.kubernetes("1.36.3")));
         assertEquals(
                 List.of("3 kube-scheduler", "1 kubelet", "1 kube-proxy", "2 kubelet"),

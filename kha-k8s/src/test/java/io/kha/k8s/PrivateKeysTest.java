@@ -1,7 +1,5 @@
 package io.kha.k8s;
 
-import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
-import java.security.PublicKey;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -12,10 +10,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
+import java.security.PublicKey;
 import java.security.interfaces.ECPrivateKey;
 import java.security.spec.ECGenParameterSpec;
 import java.util.Base64;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,7 +33,7 @@ class PrivateKeysTest {
             generator.initialize(Integer.parseInt(words[1]));
         }
         var pair = generator.generateKeyPair();
-var key = pair.getPrivate();
+        var key = pair.getPrivate();
         var pkcs8 = "-----BEGIN PRIVATE KEY-----\n" + Base64.getMimeEncoder().encodeToString(key.getEncoded())
                 + "\n-----END PRIVATE KEY-----\n";
         assertEquals(key, PrivateKeys.read(pkcs8.getBytes(StandardCharsets.US_ASCII)));
@@ -52,7 +52,12 @@ var key = pair.getPrivate();
                 .getPrivateKeyAlgorithm()
                 .getParameters();
         var bits = key.getParams().getOrder().bitLength();
-        var der = new org.bouncycastle.asn1.sec.ECPrivateKey(bits, key.getS(), SubjectPublicKeyInfo.getInstance(half.getEncoded()).getPublicKeyData(), curve).getEncoded();
+        var der = new org.bouncycastle.asn1.sec.ECPrivateKey(
+                        bits,
+                        key.getS(),
+                        SubjectPublicKeyInfo.getInstance(half.getEncoded()).getPublicKeyData(),
+                        curve)
+                .getEncoded();
         return ("-----BEGIN EC PRIVATE KEY-----\n" + Base64.getMimeEncoder().encodeToString(der)
                         + "\n-----END EC PRIVATE KEY-----\n")
                 .getBytes(StandardCharsets.US_ASCII);

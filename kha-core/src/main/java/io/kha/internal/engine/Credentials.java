@@ -66,7 +66,7 @@ public record Credentials(Engine engine, Cluster cluster) {
                     + " itself: for requests, set .binaries(Binaries.units().signedIn(folder))");
         }
         var names = HostNames.of(cluster, absent);
-        engine.carryOut(cluster, RequestsMade.recipe(), names, "no request was made");
+        engine.carryOut(cluster, RequestsMade.recipe(), Inventory.EMPTY, names, "no request was made");
         var fleet = engine.read(cluster, cluster.hosts(), host -> RequestsMade.reads(host, cluster));
         var silent = cluster.hosts().stream()
                 .filter(host -> !fleet.answers(host) && !names.contains(host.name()))

@@ -206,18 +206,19 @@ public final class Engine implements AutoCloseable {
         var token = JoinToken.create(source, life);
         var recipe = Recipe.of(List.of(Placement.onApi(token)));
         var masters = cluster.masters().stream().map(Host::name).collect(Collectors.toSet());
-        carryOut(cluster, recipe, masters, "no token was created");
+        carryOut(cluster, recipe, Inventory.EMPTY, masters, "no token was created");
         return token;
     }
 
     /** Plans and applies a small recipe in one go. */
-    void carryOut(Cluster cluster, Recipe recipe, Set<String> absent, String otherwise) throws InterruptedException {
-        var plan = plan(cluster, recipe, Inventory.EMPTY, absent);
+    void carryOut(Cluster cluster, Recipe recipe, Inventory inventory, Set<String> absent, String otherwise)
+            throws InterruptedException {
+        var plan = plan(cluster, recipe, inventory, absent);
         if (!plan.errors().isEmpty()) {
             throw new KhaException(otherwise + ": "
                     + plan.errors().stream().map(Object::toString).collect(Collectors.joining("; ")));
         }
-        apply(plan, recipe, Inventory.EMPTY, absent, event -> {}, () -> {}, Cancellation.create())
+        apply(plan, recipe, inventory, absent, event -> {}, () -> {}, Cancellation.create())
                 .orThrow();
     }
 

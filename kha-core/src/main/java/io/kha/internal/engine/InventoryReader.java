@@ -17,7 +17,7 @@ import java.util.TreeMap;
 
 /** Finds the files that hosts need on this machine, and their digests. */
 public final class InventoryReader implements AutoCloseable {
-    private static final List<String> OPTIONAL = List.of("etcd", "etcdctl", "crictl");
+    private static final List<String> OPTIONAL = List.of("etcd", "etcdctl", "etcdutl", "crictl");
     private static final String NO_IMAGES =
             " is not a Docker-style image archive: manifest.json is missing; create the archive with `docker save`";
 
@@ -53,7 +53,10 @@ public final class InventoryReader implements AutoCloseable {
             }
             if (cluster.etcd().programs().isPresent()) {
                 var folder = cluster.etcd().programs().get();
-                for (var name : List.of("etcd", "etcdctl")) {
+                programs.remove("etcdutl");
+                for (var name : Files.isRegularFile(folder.resolve("etcdutl"))
+                        ? List.of("etcd", "etcdctl", "etcdutl")
+                        : List.of("etcd", "etcdctl")) {
                     programs.put(name, cache.content(folder.resolve(name)));
                 }
             }

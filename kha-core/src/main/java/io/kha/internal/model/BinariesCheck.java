@@ -1,10 +1,10 @@
 package io.kha.internal.model;
 
-import io.kha.Version;
 import io.kha.Cni;
 import io.kha.Etcd;
 import io.kha.Kubeadm;
 import io.kha.Programs;
+import io.kha.Version;
 import io.kha.transport.Engine;
 import java.util.List;
 import java.util.Locale;
@@ -69,7 +69,12 @@ final class BinariesCheck implements Check {
         if (!version.matches("(0|[1-9]\\d{0,3})(\\.(0|[1-9]\\d{0,3})){2}")) {
             findings.error(
                     where, Shown.quoted(version) + " is not a version", "give all three parts, for example 0.14.0");
-        } else if (!Version.parse(version).atLeast(0, 10)) { findings.warning(where, "flanneld " + version + " may add no rule for forwarding, and Docker drops forwarded packets", "use 0.10.0 or later, or accept the pods' network in the chain FORWARD"); }
+        } else if (!Version.parse(version).atLeast(0, 10)) {
+            findings.warning(
+                    where,
+                    "flanneld " + version + " may add no rule for forwarding, and Docker drops forwarded packets",
+                    "use 0.10.0 or later, or accept the pods' network in the chain FORWARD");
+        }
         if (draft.effectiveRuntime()
                 .filter(runtime -> runtime.engine() != Engine.DOCKER)
                 .isPresent()) {

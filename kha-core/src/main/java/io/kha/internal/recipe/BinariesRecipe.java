@@ -75,7 +75,9 @@ public final class BinariesRecipe {
                 Placement.on(hosts, new UnitsRestarted(FLANNELD_SET, "flanneld has its settings", flanneld))
                         .after(FLANNELD)
                         .rolling(""),
-                Placement.on(hosts, new DockerBridge()).after(FLANNELD, FLANNELD_SET).rolling(""));
+                Placement.on(hosts, new DockerBridge())
+                        .after(FLANNELD, FLANNELD_SET)
+                        .rolling(""));
     }
 
     /** All apiservers have the definition's version before a kubelet starts with it. */

@@ -63,13 +63,23 @@ final class ControlPlaneUpgraded implements MaintenanceStep {
 
     /** Whether a master's control plane has another version than the definition. */
     static boolean isDue(Fleet fleet) {
-        if (fleet.cluster().binaries().isPresent()) {
-            return fleet.answering(fleet.cluster().masters()).stream()
-                    .anyMatch(m -> HostUnit.otherVersion(UnitProgram.APISERVER, fleet.seen(m), fleet.cluster())
-                            .isPresent());
-        }
-        return fleet.answering(masters(fleet.cluster())).stream()
-                .anyMatch(m -> otherVersion(fleet.seen(m), fleet.cluster()).isPresent());
+        var masters = fleet.cluster().binaries().isPresent() ? fleet.cluster().masters() : masters(fleet.cluster());
+        return fleet.answering(masters).stream()
+                .anyMatch(m -> running(fleet.seen(m), fleet.cluster()).isPresent());
+    }
+
+    /** The reads for {@link #running}. */
+    static List<Read<?>> versionReads() {
+        return Stream.of(KubeadmRun.nodeReads(), MANIFESTS, List.of(Read.text(UnitProgram.APISERVER.unitPath())))
+                .<Read<?>>flatMap(List::stream)
+                .toList();
+    }
+
+    /** The version that a master of either kind runs, if that is not the definition's. */
+    static Optional<String> running(Seen seen, Cluster cluster) {
+        return cluster.binaries().isPresent()
+                ? HostUnit.otherVersion(UnitProgram.APISERVER, seen, cluster)
+                : otherVersion(seen, cluster);
     }
 
     /** The version of a master's control plane, if that is not the definition's. */

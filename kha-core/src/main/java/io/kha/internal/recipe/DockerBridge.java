@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 final class DockerBridge implements Step {
     static final Read.File SUBNET = Read.text(Flanneld.SUBNET);
     private static final Unfinished UNFINISHED = new Unfinished("docker-bridge");
-private static final Pattern LEASE = Pattern.compile("(?m)^FLANNEL_SUBNET=([\\d./]+)\\s+FLANNEL_MTU=(\\d{1,5})$");
+    private static final Pattern LEASE = Pattern.compile("(?m)^FLANNEL_SUBNET=([\\d./]+)\\s+FLANNEL_MTU=(\\d{1,5})$");
 
     @Override
     public String id() {
@@ -39,9 +39,10 @@ private static final Pattern LEASE = Pattern.compile("(?m)^FLANNEL_SUBNET=([\\d.
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return List.of(SUBNET, Read.text(DockerSettings.PATH), HostAddresses.READ, UNFINISHED.read()); }
+        return List.of(SUBNET, Read.text(DockerSettings.PATH), HostAddresses.READ, UNFINISHED.read());
+    }
 
-/** The address of the host's bridge, with its prefix length. */
+    /** The address of the host's bridge, with its prefix length. */
     static Optional<IPAddress> address(Seen seen) {
         return HostAddresses.of(seen.get(HostAddresses.READ)).all().stream()
                 .filter(own -> own.device().equals("docker0") && own.address().isIPv4())
@@ -67,9 +68,14 @@ private static final Pattern LEASE = Pattern.compile("(?m)^FLANNEL_SUBNET=([\\d.
                     DockerSettings.PATH,
                     settings.get().withBridge(lease.group(1), Integer.parseInt(lease.group(2)))));
         }
-        if (ops.isEmpty() && !seen.get(UNFINISHED.read()).exists() && address(seen).equals(Ip.interfaceAddress(lease.group(1)))) { return Decision.satisfied(); }
-ops.add(restart());
-return Decision.change("the bridge lacks " + lease.group(1) + " or the MTU " + lease.group(2), UNFINISHED.around(ops));
+        if (ops.isEmpty()
+                && !seen.get(UNFINISHED.read()).exists()
+                && address(seen).equals(Ip.interfaceAddress(lease.group(1)))) {
+            return Decision.satisfied();
+        }
+        ops.add(restart());
+        return Decision.change(
+                "the bridge lacks " + lease.group(1) + " or the MTU " + lease.group(2), UNFINISHED.around(ops));
     }
 
     @Override
@@ -77,12 +83,13 @@ return Decision.change("the bridge lacks " + lease.group(1) + " or the MTU " + l
         var file = (Op.WriteFile) NeededOps.rewritten(seen, DockerSettings.PATH, "");
         return Decision.change(
                 "flanneld has no subnet yet",
-                UNFINISHED.around(List.of(new Op.WriteFile(
-                        file.path(),
-                        file.mode(),
-                        file.owner(),
-                        new Content.Later("bip, mtu and ip-masq for the host's subnet")),
-                restart())));
+                UNFINISHED.around(List.of(
+                        new Op.WriteFile(
+                                file.path(),
+                                file.mode(),
+                                file.owner(),
+                                new Content.Later("bip, mtu and ip-masq for the host's subnet")),
+                        restart())));
     }
 
     private static Op restart() {

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Commands of etcdctl on a member's host.
@@ -51,6 +52,23 @@ record Etcdctl(Cluster cluster, List<String> program) {
                         "--volume=" + PkiFiles.ETCD_FOLDER + ":" + PkiFiles.ETCD_FOLDER + ":ro",
                         "--entrypoint=etcdctl",
                         image));
+    }
+
+    /** How a member's host runs any of etcd's programs with the member's folders and kha's, whether or not the member runs. */
+    static List<String> tools(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        if (!cluster.etcd().containers(cluster.runtime())) {
+            return List.of(
+                    "env",
+                    "ETCDCTL_API=3",
+                    "PATH=" + EtcdProgram.path("", fleet.inventory().programs().containsKey("etcdctl")));
+        }
+        var argv = new ArrayList<>(
+                List.of("docker", "run", "--rm", "--network=host", "--env=ETCDCTL_API=3", "--entrypoint="));
+        Stream.of(PkiFiles.ETCD_FOLDER, cluster.etcd().dataDir(), "/var/lib/kha")
+                .forEach(folder -> argv.add("--volume=" + folder + ":" + folder));
+        argv.add(new EtcdContainer(cluster, seen.host(), fleet.inventory()).image(seen));
+        return argv;
     }
 
     static String url(String address, Cluster cluster) {

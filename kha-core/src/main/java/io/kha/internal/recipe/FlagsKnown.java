@@ -1,7 +1,7 @@
 package io.kha.internal.recipe;
 
-import io.kha.Programs;
 import io.kha.Cluster;
+import io.kha.Programs;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.render.NodeFlags;
 import io.kha.internal.render.UnitFiles;
@@ -44,9 +44,13 @@ record FlagsKnown(UnitProgram program) implements Step {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var reads = new ArrayList<Read<?>>(List.of(Read.text(program.unitPath()), Read.text(UnitFiles.flagFile(program, scope.cluster()))));
-if (scope.cluster().programs() instanceof Programs.Present) { reads.add(Read.passing(ProgramsPlaced.path(program, scope.cluster(), scope.inventory()), "--version")); }
-return reads; }
+        var reads = new ArrayList<Read<?>>(
+                List.of(Read.text(program.unitPath()), Read.text(UnitFiles.flagFile(program, scope.cluster()))));
+        if (scope.cluster().programs() instanceof Programs.Present) {
+            reads.add(Read.passing(ProgramsPlaced.path(program, scope.cluster(), scope.inventory()), "--version"));
+        }
+        return reads;
+    }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
@@ -58,11 +62,14 @@ return reads; }
                 .map(flag -> "--" + flag)
                 .toList();
         var written = seen.text(UnitFiles.flagFile(program, cluster));
-        var taken = seen.text(program.unitPath()).contains(path) && HostUnit.otherVersion(program, seen, cluster).isEmpty() && flags.stream().allMatch(flag -> UnitFiles.has(written, flag, cluster));
-if (taken && !(cluster.programs() instanceof Programs.Present)) { // somebody may have replaced the hosts' own
-return Decision.satisfied(); }
-var question = Read.passing(question(path, taken ? List.of() : flags).toArray(String[]::new));
-var answer = seen.get(question);
+        var taken = seen.text(program.unitPath()).contains(path)
+                && HostUnit.otherVersion(program, seen, cluster).isEmpty()
+                && flags.stream().allMatch(flag -> UnitFiles.has(written, flag, cluster));
+        if (taken && !(cluster.programs() instanceof Programs.Present)) { // somebody may have replaced the hosts' own
+            return Decision.satisfied();
+        }
+        var question = Read.passing(question(path, taken ? List.of() : flags).toArray(String[]::new));
+        var answer = seen.get(question);
         if (answer.exit() == CommandAnswer.NO_PROGRAM) {
             return Decision.satisfied(); // not sent yet
         }

@@ -21,6 +21,7 @@ final class MaintenanceRecipe {
         var stays = Placement.on(Leaving.meanwhile(Cluster::masters), new ClusterStays());
         return List.of(
                 stays,
+                Placement.on(Cluster::etcdMembers, new RestoreFinished()),
                 onApi(api, new MaintenanceAllowed(List.of(RUNTIME, KUBELET, HOST), Cluster::leaving)),
                 onApi(api, new DeadMastersDeleted()));
     }

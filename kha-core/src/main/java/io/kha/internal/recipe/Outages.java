@@ -25,6 +25,11 @@ public final class Outages {
         var ids = steps.stream().map(PlannedStep::id).collect(Collectors.toSet());
         var all = new ArrayList<Problem>();
         BiConsumer<String, String> warn = (what, remedy) -> all.add(Problem.warning(cluster.name(), what, remedy));
+        if (ids.contains(RestoreRecipe.SWAPPED)) {
+            warn.accept(
+                    "this plan stops the API, and takes back every change since the backup",
+                    "switch off all former hosts of the cluster that the definition does not name");
+        }
         if (ids.contains(ResetRecipe.CLUSTER)) {
             warn.accept(
                     "this plan destroys the cluster and all its data",

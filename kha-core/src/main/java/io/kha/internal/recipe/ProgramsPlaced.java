@@ -89,7 +89,9 @@ final class ProgramsPlaced implements Step {
                 .toList();
         if (!packages.isEmpty()) {
             var install = distribution.install(packages); // held, or an update of the host would upgrade Kubernetes
-return Decision.change("packages are missing", new Op.Install(install.versions(), !distribution.isRedHat(), install.source()));
+            return Decision.change(
+                    "packages are missing",
+                    new Op.Install(install.versions(), !distribution.isRedHat(), install.source()));
         }
         var missing = present(seen.host(), cluster)
                 .filter(path -> !seen.file(path).exists())

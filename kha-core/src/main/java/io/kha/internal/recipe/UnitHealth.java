@@ -1,6 +1,5 @@
 package io.kha.internal.recipe;
 
-import java.util.stream.Stream;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Ip;
@@ -16,13 +15,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** How a program of a cluster from binaries tells that it is well. Asked with kubectl, which every node has. */
 record UnitHealth(UnitProgram program, Host host, Cluster cluster) {
     /** A leader writes its lock every two seconds. Twice in a row, because a process that ends as soon as it leads writes once. */
-private static final String RENEWED = "was=$(\"$@\") || exit; for turn in 1 2; do sleep 3; now=$(\"$@\") && [ \"$was\" != \"$now\" ] || exit; was=$now; done";
+    private static final String RENEWED =
+            "was=$(\"$@\") || exit; for turn in 1 2; do sleep 3; now=$(\"$@\") && [ \"$was\" != \"$now\" ] || exit; was=$now; done";
 
-private static final String READY = "sleep \"$0\"; [[ $(\"$@\") = *KubeletReady* ]]";
+    private static final String READY = "sleep \"$0\"; [[ $(\"$@\") = *KubeletReady* ]]";
 
     static List<String> get(String kubeconfig, String server, String path) {
         return List.of(
@@ -98,15 +99,21 @@ private static final String READY = "sleep \"$0\"; [[ $(\"$@\") = *KubeletReady*
     }
 
     /** Whether the host's node is Ready after some seconds. */
-Read.Command nodeReady(int seconds) {
- var get = get(UnitProgram.KUBELET.kubeconfig(), "https://" + cluster.endpoint().hostPort(), "/api/v1/nodes/" + host.name());
- return Read.passing(Stream.concat(Stream.of("bash", "-c", READY, String.valueOf(seconds)), get.stream()).toArray(String[]::new));
-}
+    Read.Command nodeReady(int seconds) {
+        var get = get(
+                UnitProgram.KUBELET.kubeconfig(),
+                "https://" + cluster.endpoint().hostPort(),
+                "/api/v1/nodes/" + host.name());
+        return Read.passing(Stream.concat(Stream.of("bash", "-c", READY, String.valueOf(seconds)), get.stream())
+                .toArray(String[]::new));
+    }
 
-/** The API keeps what a kubelet said before its restart, until the new process reports. */
-Op awaitNode() { return new Op.Await(host + " stays Ready", nodeReady(10).argv(), Duration.ofMinutes(3), Duration.ofSeconds(1)); }
+    /** The API keeps what a kubelet said before its restart, until the new process reports. */
+    Op awaitNode() {
+        return new Op.Await(host + " stays Ready", nodeReady(10).argv(), Duration.ofMinutes(3), Duration.ofSeconds(1));
+    }
 
-/** Waits until some master renews the program's lock. */
+    /** Waits until some master renews the program's lock. */
     Op awaitLeader() {
         var name = program.flags(cluster, host, NodeFlags.Found.NOTHING)
                 .getOrDefault("leader-elect-resource-name", program.toString());

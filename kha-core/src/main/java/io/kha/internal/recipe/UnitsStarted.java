@@ -1,6 +1,5 @@
 package io.kha.internal.recipe;
 
-import io.kha.transport.Op;
 import io.kha.internal.render.UnitProgram;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -8,6 +7,7 @@ import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.Step;
 import io.kha.step.UnknownRead;
+import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,13 +32,18 @@ record UnitsStarted(String id, String title, List<UnitProgram> programs) impleme
 
     private Decision decide(Seen seen, Fleet fleet, boolean known) {
         var all = HostUnit.of(programs, seen.host(), fleet);
-// A first start may have ended at a bad setting of a program that the missing ones need.
-var first = !seen.unit(programs.get(programs.size() - 1).unit()).exists();
-var off = all.stream().filter(unit -> first || unit.isOff(seen)).toList();
-var older = off.stream().filter(unit -> !first && HostUnit.otherVersion(unit.program(), seen, fleet.cluster()).isPresent()).toList();
-var ops = new ArrayList<Op>();
-older.forEach(unit -> ops.add(new Op.Unit(unit.program().unit(), Op.Unit.Action.START))); // upgraded in turn
-ops.addAll(HostUnit.ops(off.stream().filter(unit -> !older.contains(unit)).toList(), seen, known));
+        // A first start may have ended at a bad setting of a program that the missing ones need.
+        var first = !seen.unit(programs.get(programs.size() - 1).unit()).exists();
+        var off = all.stream().filter(unit -> first || unit.isOff(seen)).toList();
+        var older = off.stream()
+                .filter(unit -> !first
+                        && HostUnit.otherVersion(unit.program(), seen, fleet.cluster())
+                                .isPresent())
+                .toList();
+        var ops = new ArrayList<Op>();
+        older.forEach(unit -> ops.add(new Op.Unit(unit.program().unit(), Op.Unit.Action.START))); // upgraded in turn
+        ops.addAll(
+                HostUnit.ops(off.stream().filter(unit -> !older.contains(unit)).toList(), seen, known));
         if (!ops.isEmpty() && programs.equals(UnitProgram.NODE)) {
             ops.add(0, EndpointReached.await(fleet.cluster()));
         }

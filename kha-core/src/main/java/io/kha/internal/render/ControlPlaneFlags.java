@@ -12,9 +12,10 @@ final class ControlPlaneFlags {
     private static final String CA = PkiFiles.CLUSTER_CA + PkiFiles.CERTIFICATE;
     private static final String TOKEN_KEY = PkiFiles.FOLDER + "sa.key";
 
-    private static final String ADMISSION = "NamespaceLifecycle,LimitRanger,ServiceAccount,DefaultStorageClass,DefaultTolerationSeconds,NodeRestriction,";
+    private static final String ADMISSION =
+            "NamespaceLifecycle,LimitRanger,ServiceAccount,DefaultStorageClass,DefaultTolerationSeconds,NodeRestriction,";
 
-private ControlPlaneFlags() {}
+    private ControlPlaneFlags() {}
 
     static Map<String, String> apiserver(Cluster cluster, Host master) {
         var flags = new FlagSet(cluster)
@@ -36,7 +37,11 @@ private ControlPlaneFlags() {}
                 .set("requestheader-group-headers", "X-Remote-Group")
                 .set("requestheader-extra-headers-prefix", "X-Remote-Extra-")
                 .set(Release.of(cluster).apiserver())
-                .before(10, "admission-control", ADMISSION + "MutatingAdmissionWebhook,ValidatingAdmissionWebhook,ResourceQuota").before(9, "admission-control", ADMISSION + "ResourceQuota")
+                .before(
+                        10,
+                        "admission-control",
+                        ADMISSION + "MutatingAdmissionWebhook,ValidatingAdmissionWebhook,ResourceQuota")
+                .before(9, "admission-control", ADMISSION + "ResourceQuota")
                 .since(16, "shutdown-delay-duration", "5s") // load balancers see /readyz fail first
                 .before(20, "insecure-port", 0)
                 .since(20, "service-account-issuer", "https://kubernetes.default.svc." + cluster.dnsDomain())
@@ -82,6 +87,7 @@ private ControlPlaneFlags() {}
                         .set("authentication-kubeconfig", program.kubeconfig())
                         .set("authorization-kubeconfig", program.kubeconfig())
                         .before(23, "port", 0)
-                : flags.set("address", "127.0.0.1").since(program == UnitProgram.SCHEDULER ? 13 : 12, "bind-address", "127.0.0.1");
+                : flags.set("address", "127.0.0.1")
+                        .since(program == UnitProgram.SCHEDULER ? 13 : 12, "bind-address", "127.0.0.1");
     }
 }

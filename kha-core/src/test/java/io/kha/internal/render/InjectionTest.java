@@ -54,21 +54,26 @@ class InjectionTest {
             "10.200.0.0/16",
             "-----BEGIN PGP PUBLIC KEY BLOCK-----\n\nbenign\n-----END PGP PUBLIC KEY BLOCK-----\n");
 
-    private static final String NAMES = "[AptPrograms.key, AptPrograms.uri, AptPrograms.version, Binaries.dnsImage, Binaries.flanneld, Binaries.packages, Builder.controlPlane,"
-            + " Builder.controlPlane address, Builder.controlPlane name, Builder.dnsDomain, Builder.kubernetes, Builder.leaving, Builder.leaving address, Builder.leaving name,"
-            + " Builder.masters, Builder.masters address, Builder.masters name, Builder.serviceSubnet, Builder.workers,"
-            + " Builder.workers address, Builder.workers name, Cluster.name, Cni.backend, Cni.bridge, Cni.flannel,"
-            + " Cni.image, Cni.manifest, Cni.none, Cni.pluginImage, Cni.podSubnet, Endpoint.existing, Endpoint.vip, Etcd.dataDir, Etcd.external, Etcd.extraArgs key,"
-            + " Etcd.extraArgs value, Etcd.image, Etcd.members, Etcd.members address, Etcd.members name,"
-            + " Images.mirror, Images.repository, Kubeadm.certSans, Kubeadm.extraArgs key, Kubeadm.extraArgs value,"
-            + " Kubeadm.ignorePreflight, Kubeadm.kubeProxy key, Kubeadm.kubeProxy value, Kubeadm.kubectlUsers, Kubeadm.kubelet key,"
-            + " Kubeadm.kubelet value, Nginx.image, OperatingSystem.repository, Pki.clusterCa, Pki.etcdCa, Pki.frontProxyCa, Vip.on]";
+    private static final String NAMES =
+            "[AptPrograms.key, AptPrograms.uri, AptPrograms.version, Binaries.dnsImage, Binaries.flanneld, Binaries.packages, Builder.controlPlane,"
+                    + " Builder.controlPlane address, Builder.controlPlane name, Builder.dnsDomain, Builder.kubernetes, Builder.leaving, Builder.leaving address, Builder.leaving name,"
+                    + " Builder.masters, Builder.masters address, Builder.masters name, Builder.serviceSubnet, Builder.workers,"
+                    + " Builder.workers address, Builder.workers name, Cluster.name, Cni.backend, Cni.bridge, Cni.flannel,"
+                    + " Cni.image, Cni.manifest, Cni.none, Cni.pluginImage, Cni.podSubnet, Endpoint.existing, Endpoint.vip, Etcd.dataDir, Etcd.external, Etcd.extraArgs key,"
+                    + " Etcd.extraArgs value, Etcd.image, Etcd.members, Etcd.members address, Etcd.members name,"
+                    + " Images.mirror, Images.repository, Kubeadm.certSans, Kubeadm.extraArgs key, Kubeadm.extraArgs value,"
+                    + " Kubeadm.ignorePreflight, Kubeadm.kubeProxy key, Kubeadm.kubeProxy value, Kubeadm.kubectlUsers, Kubeadm.kubelet key,"
+                    + " Kubeadm.kubelet value, Nginx.image, OperatingSystem.repository, Pki.clusterCa, Pki.etcdCa, Pki.frontProxyCa, Vip.on]";
 
     /** Settings that take no text of these, hostile or harmless, or whose text goes into no file and no command, and why. */
     private static final Map<String, String> NOWHERE = Map.of(
             "Builder.leaving name",
             "only commands on a running cluster have it, and it is an RFC 1123 label: HostileTextTest",
-            "Binaries.dnsImage", "only a manifest of kha-k8s has it, and it is checked as the name of an image", "Binaries.flanneld", "three numbers, for a cluster with Docker and flannel: BinariesTest", "Images.mirror",
+            "Binaries.dnsImage",
+            "only a manifest of kha-k8s has it, and it is checked as the name of an image",
+            "Binaries.flanneld",
+            "three numbers, for a cluster with Docker and flannel: BinariesTest",
+            "Images.mirror",
             "a registry and an address, which one text is not: InvalidClusterTest",
             "Kubeadm.kubectlUsers",
             "the name of a user whom the host is asked for: KubectlUsersTest",

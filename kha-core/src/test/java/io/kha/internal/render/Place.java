@@ -93,7 +93,9 @@ record Place(String name, Part part, Method method, UnaryOperator<Object> argume
                 new Part("programs", apt.getClass(), apt, (c, v) -> c.programs((Programs) v)),
                 new Part("images", Images.class, Images.pulled(), (c, v) -> c.images((Images) v)),
                 new Part("kubeadm", Kubeadm.class, Kubeadm.defaults(), (c, v) -> c.kubeadm((Kubeadm) v)),
-                new Part("binaries", Binaries.class, Binaries.units(), (c, v) -> c.binaries((Binaries) v).programs(Programs.present())), new Part("pki", Pki.class, Pki.generated(), (c, v) -> c.pki((Pki) v)),
+                new Part("binaries", Binaries.class, Binaries.units(), (c, v) -> c.binaries((Binaries) v)
+                        .programs(Programs.present())),
+                new Part("pki", Pki.class, Pki.generated(), (c, v) -> c.pki((Pki) v)),
                 new Part(
                         "system",
                         OperatingSystem.class,
@@ -176,4 +178,3 @@ record Place(String name, Part part, Method method, UnaryOperator<Object> argume
         throw new IllegalStateException("how is a setting of this type given hostile text? " + type);
     }
 }
-

@@ -17,6 +17,13 @@ within() {
 # replace FILE: writes the input into a file that only root reads. No crash leaves half of it.
 replace() { (umask 077 && cat >"$1.new") && sync "$1.new" && mv "$1.new" "$1" && sync "${1%/*}"; }
 
+# room BYTES FOLDER: fails unless so much fits, with 512 MiB to spare: a full disk would stop etcd.
+room() {
+  local needed=$(($1 / 1048576 + 512)) free
+  free=$(df -Pk "$2" | awk 'NR == 2 { printf "%d", $4 / 1024 }')
+  [ "$free" -ge $needed ] || fail "$2 has $free MiB free, and $needed MiB are needed: make room there"
+}
+
 # A kubelet may cordon its own node and evict its own pods, so no administrator's key comes to a worker.
 as_node() { kubectl --kubeconfig /etc/kubernetes/kubelet.conf --server "https://$endpoint" --request-timeout 15s "$@"; }
 as_admin() { kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout 15s "$@"; }

@@ -1,0 +1,130 @@
+package io.kha.internal.engine;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kha.Backup;
+import io.kha.Secret;
+import io.kha.internal.recipe.BackupContents;
+import io.kha.transport.Read;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.zip.Deflater;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
+import org.bouncycastle.util.io.TeeInputStream;
+
+/**
+ * A backup's file as it was read: a ZIP archive of {@code backup.json}, the keys under their paths, and {@code snapshot.db.gz}.
+ *
+ * @param bytes the size of the snapshot without compression
+ */
+record BackupFile(BackupContents contents, long bytes) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String ABOUT = "backup.json";
+    private static final String SNAPSHOT = "snapshot.db.gz";
+    private static final int DIGEST = 32;
+
+    /** Writes all but the snapshot, which goes into the returned stream. */
+    static OutputStream begin(OutputStream out, BackupContents contents) throws IOException {
+        var zip = new ZipOutputStream(new BufferedOutputStream(out, 1 << 16));
+        zip.setLevel(Deflater.NO_COMPRESSION);
+        zip.putNextEntry(new ZipEntry(ABOUT));
+        zip.write(JSON.writeValueAsBytes(new TreeMap<>(Map.of(
+                "format",
+                1,
+                "taken",
+                contents.taken().toString(),
+                "settings",
+                contents.settings(),
+                "endpoint",
+                contents.endpoint(),
+                "nodes",
+                contents.nodes()))));
+        for (var key : contents.keys().entrySet()) {
+            zip.putNextEntry(new ZipEntry(key.getKey().substring(1)));
+            zip.write(key.getValue().reveal());
+        }
+        zip.putNextEntry(new ZipEntry(SNAPSHOT));
+        return zip;
+    }
+
+    /** Reads and checks all of a file, and copies the compressed snapshot. */
+    static BackupFile read(Path file, Backup backup, OutputStream snapshot) throws IOException {
+        try (var raw = new BufferedInputStream(Files.newInputStream(file));
+                var plain = BackupCipher.around(raw, backup);
+                var zip = new ZipInputStream(plain)) {
+            JsonNode about = JSON.missingNode();
+            var keys = new TreeMap<String, Secret>();
+            long bytes = 0;
+            for (var entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                if (entry.getName().equals(SNAPSHOT)) {
+                    var copied = new TeeInputStream(zip, snapshot);
+                    bytes = check(new GZIPInputStream(copied, 1 << 16));
+                    copied.transferTo(OutputStream.nullOutputStream());
+                } else if (entry.getName().equals(ABOUT)) {
+                    about = JSON.readTree(zip.readNBytes(16 << 20));
+                } else if (BackupContents.PATHS.contains("/" + entry.getName())) {
+                    keys.put("/" + entry.getName(), Secret.of(zip.readNBytes(Read.File.LIMIT)));
+                }
+            }
+            plain.transferTo(OutputStream.nullOutputStream());
+            if (about.path("format").asInt() != 1 || bytes == 0 || keys.isEmpty()) {
+                throw new IOException("the file is no whole backup of format 1");
+            }
+            var settings = new TreeMap<String, String>();
+            about.path("settings")
+                    .properties()
+                    .forEach(each -> settings.put(each.getKey(), each.getValue().asText()));
+            var nodes = new ArrayList<String>();
+            about.path("nodes").forEach(name -> nodes.add(name.asText()));
+            return new BackupFile(
+                    new BackupContents(
+                            Instant.parse(about.path("taken").asText()),
+                            settings,
+                            about.path("endpoint").asText(),
+                            nodes,
+                            keys),
+                    bytes);
+        } catch (DateTimeParseException | IllegalArgumentException e) {
+            throw new IOException("the file is damaged", e);
+        }
+    }
+
+    /** etcd ends a snapshot with the SHA-256 of all before. Returns the size. */
+    private static long check(InputStream in) throws IOException {
+        var digest = sha256();
+        var buffer = new byte[1 << 16];
+        long bytes = in.readNBytes(buffer, 0, DIGEST);
+        for (int read; (read = in.readNBytes(buffer, DIGEST, buffer.length - DIGEST)) > 0; bytes += read) {
+            digest.update(buffer, 0, read);
+            System.arraycopy(buffer, read, buffer, 0, DIGEST);
+        }
+        if (!Arrays.equals(digest.digest(), Arrays.copyOf(buffer, DIGEST))) {
+            throw new IOException("the snapshot does not match etcd's checksum");
+        }
+        return bytes;
+    }
+
+    static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java platform has SHA-256", e);
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package io.kha.internal.recipe;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.KhaException;
+import io.kha.Secret;
+import io.kha.internal.render.PkiFiles;
+import io.kha.step.Fleet;
+import io.kha.transport.Read;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * What a backup has beside the snapshot of etcd.
+ *
+ * @param settings what a definition must share with the backup's cluster
+ * @param nodes the names of the definition's nodes
+ * @param keys the authorities and the service-account keys, by their paths on masters
+ */
+public record BackupContents(
+        Instant taken, Map<String, String> settings, String endpoint, List<String> nodes, Map<String, Secret> keys) {
+    /** Keys come before their certificates, as the steps that make them have it. */
+    public static final List<String> PATHS = Stream.concat(
+                    Stream.of(PkiFiles.FOLDER + "sa.key", PkiFiles.FOLDER + "sa.pub"),
+                    Stream.of(CaFiles.values()).flatMap(ca -> Stream.of(ca.key(), ca.certificate())))
+            .toList();
+
+    static List<String> paths(Cluster cluster) {
+        return PATHS.stream()
+                .filter(path -> !Signed.outside(cluster) || !path.endsWith("ca.key"))
+                .toList();
+    }
+
+    static List<Read<?>> reads(Cluster cluster) {
+        return paths(cluster).stream().<Read<?>>map(Read::secret).toList();
+    }
+
+    /** Takes the keys from a master that has all. */
+    public static BackupContents of(Fleet fleet) {
+        var cluster = fleet.cluster();
+        for (var master : fleet.answering(cluster.masters())) {
+            var keys = new TreeMap<String, Secret>();
+            paths(cluster).forEach(path -> Optional.ofNullable(
+                            fleet.seen(master).get(Read.secret(path)).secret())
+                    .ifPresent(key -> keys.put(path, key)));
+            if (keys.size() == paths(cluster).size() && Leaving.isOurs(master, fleet)) {
+                var settings = new TreeMap<>(settings(cluster));
+                ControlPlaneUpgraded.running(fleet.seen(master), cluster)
+                        .ifPresent(version -> settings.put("kubernetes", version)); // before an upgrade
+                return new BackupContents(
+                        fleet.now(),
+                        settings,
+                        cluster.endpoint().hostPort(),
+                        StandardRecipe.nodes(cluster).stream().map(Host::name).toList(),
+                        keys);
+            }
+        }
+        throw new KhaException("no master of " + cluster.name()
+                + " that answers has the cluster's keys: apply a plan first, or check the masters");
+    }
+
+    private static Map<String, String> settings(Cluster cluster) {
+        return Map.of(
+                "name",
+                cluster.name(),
+                "kubernetes",
+                cluster.kubernetes().toString(),
+                "network",
+                cluster.network().toString(),
+                "serviceSubnet",
+                cluster.serviceSubnet(),
+                "dnsDomain",
+                cluster.dnsDomain(),
+                "binaries",
+                String.valueOf(cluster.binaries().isPresent()));
+    }
+
+    /** The settings in which a definition differs, in words. */
+    List<String> differences(Cluster cluster) {
+        return new TreeMap<>(settings(cluster))
+                .entrySet().stream()
+                        .filter(now -> !now.getValue().equals(settings.get(now.getKey())))
+                        .map(now -> now.getKey() + " (" + settings.get(now.getKey()) + " -> " + now.getValue() + ")")
+                        .toList();
+    }
+}

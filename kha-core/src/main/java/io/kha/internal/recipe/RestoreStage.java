@@ -1,0 +1,157 @@
+package io.kha.internal.recipe;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.Kubeadm;
+import io.kha.internal.render.EtcdArguments;
+import io.kha.internal.render.EtcdUnit;
+import io.kha.internal.render.KubeadmDocuments;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.FileState;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** One stage of a restore on a host. Each ends on all hosts before the next begins. */
+record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
+    private static final String SENT = "/var/lib/kha/restore.db.gz";
+    private static final String ETCDUTL = EtcdProgram.path("etcdutl", true);
+
+    @Override
+    public String id() {
+        return "restore/" + stage.name().toLowerCase(Locale.ROOT);
+    }
+
+    @Override
+    public String title() {
+        return switch (stage) {
+            case PREPARED -> "the backup's data lies beside the member's";
+            case STOPPED -> "etcd, the control plane and the kubelet are stopped";
+            case SWAPPED -> "the member has the backup's data";
+            case SERVING -> "the apiserver serves the backup's objects";
+            case DONE -> "the restore has ended";
+        };
+    }
+
+    /** Clients first. flanneld too, whose lease is in etcd. */
+    private static List<String> units(Host host, Cluster cluster) {
+        var units = new ArrayList<String>();
+        HostUnit.programs(host, cluster).forEach(program -> units.add(0, program.unit()));
+        return cluster.binaries().isEmpty() && StandardRecipe.nodes(cluster).contains(host)
+                ? List.of(KubeletRuns.UNIT)
+                : units;
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<>(KubeadmRun.nodeReads());
+        reads.add(Restore.NOTE);
+        units(scope.host(), scope.cluster()).forEach(unit -> reads.add(new Read.Unit(unit)));
+        if (scope.cluster().etcdMembers().contains(scope.host())) {
+            reads.addAll(EtcdMember.of(scope).reads());
+            reads.addAll(List.of(EtcdMember.of(scope).healthRead(), Read.file(ETCDUTL), Read.text(EtcdFormed.MARK)));
+        }
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        if (stage == Restore.Stage.STOPPED
+                && restore.reached(stage, seen)
+                && !fleet.cluster().etcdMembers().stream()
+                        .allMatch(member -> restore.reached(Restore.Stage.SWAPPED, fleet.seen(member)))) {
+            return Decision.of("the programs run again, as after a reboot", stop(seen, fleet, false));
+        }
+        return restore.upTo(stage, seen, () -> switch (stage) {
+            case PREPARED -> prepare(seen, fleet);
+            case STOPPED -> stop(seen, fleet, true);
+            case SWAPPED -> swap(seen, fleet.cluster());
+            case SERVING -> serve(seen, fleet.cluster());
+            case DONE -> List.of();
+        });
+    }
+
+    private List<Op> prepare(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var ops = new ArrayList<Op>();
+        var etcdutl = fleet.inventory().programs().get("etcdutl");
+        if (etcdutl != null && !cluster.etcd().containers(cluster.runtime())) {
+            ops.addAll(NeededOps.file(seen, ETCDUTL, "0755", etcdutl));
+        }
+        ops.add(new Op.MakeDirectory(cluster.etcd().dataDir(), "0700", NeededOps.ROOT));
+        ops.add(new Op.WriteFile(SENT, "0600", NeededOps.ROOT, restore.snapshot()));
+        // A token of its own makes another etcd, with which no old member can talk.
+        ops.add(HostScript.of(
+                        "restore-prepare",
+                        cluster.etcd().dataDir(),
+                        SENT,
+                        String.valueOf(restore.bytes()),
+                        "--name=" + seen.host().name(),
+                        "--initial-advertise-peer-urls=" + EtcdMembership.peer(seen.host(), cluster),
+                        "--initial-cluster="
+                                + EtcdArguments.of(cluster, seen.host(), cluster.etcdMembers(), false)
+                                        .members(),
+                        "--initial-cluster-token=kha-" + restore.id(),
+                        "--bump-revision=" + restore.bump(),
+                        "--mark-compacted")
+                .defining("tool", Etcdctl.tools(seen, fleet))
+                .attached(Duration.ofHours(1), Map.of()));
+        return ops;
+    }
+
+    private static List<Op> stop(Seen seen, Fleet fleet, boolean first) {
+        var cluster = fleet.cluster();
+        var ops = new ArrayList<Op>();
+        if (KubeadmRun.node(seen)) {
+            units(seen.host(), cluster).stream()
+                    .filter(unit -> !List.of("inactive", "failed")
+                            .contains(seen.unit(unit).active()))
+                    .forEach(unit -> ops.add(new Op.Unit(unit, Op.Unit.Action.STOP)));
+        }
+        if (ControlPlane.INIT.marked(seen) && (first || !ops.isEmpty())) {
+            ops.add(HostScript.of("end-control-plane").attached(Duration.ofMinutes(2), ApiLists.DISTURBED));
+        }
+        if (cluster.etcdMembers().contains(seen.host())) {
+            if (cluster.etcd().containers(cluster.runtime())) {
+                ops.addAll(
+                        seen.get(EtcdContainer.READ).exists()
+                                ? NeededOps.containerRemoved(EtcdContainer.NAME)
+                                : List.of());
+            } else if (new EtcdMember(cluster, seen.host(), fleet.inventory()).runs(seen)) {
+                ops.add(new Op.Unit(EtcdUnit.NAME, Op.Unit.Action.STOP));
+            }
+        }
+        return ops;
+    }
+
+    private static List<Op> swap(Seen seen, Cluster cluster) {
+        var data = cluster.etcd().dataDir();
+        var there = new FileState(FileState.Kind.DIRECTORY, "0700", NeededOps.ROOT, 0, "", null, null);
+        var ops = new ArrayList<>(NeededOps.text(seen, EtcdFormed.MARK, ""));
+        ops.add(HostScript.of("restore-swap", data)
+                .attached(Duration.ofMinutes(10), Map.of(Read.file(data + "/member"), there)));
+        return ops;
+    }
+
+    /** The restored kubeadm-config may name members that are gone, and the next upgrade would use them (kubernetes#93161). */
+    private static List<Op> serve(Seen seen, Cluster cluster) {
+        var servers = cluster.kubeadm()
+                .extraArgs(Kubeadm.Component.APISERVER)
+                .getOrDefault("etcd-servers", String.join(",", KubeadmDocuments.etcdEndpoints(cluster)));
+        var ready = Apiservers.awaitReady(seen.host(), cluster);
+        return ControlPlane.INIT.marked(seen)
+                ? List.of(
+                        ready,
+                        HostScript.of("etcd-servers", servers).detached(Duration.ofMinutes(10), ApiLists.DISTURBED),
+                        ready)
+                : List.of();
+    }
+}

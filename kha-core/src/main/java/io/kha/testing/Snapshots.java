@@ -1,0 +1,98 @@
+package io.kha.testing;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.transport.Digests;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+
+/** kha's scripts for backups. A simulated snapshot is JSON, with etcd's checksum at its end. Called with the fleet's lock held. */
+final class Snapshots {
+    private Snapshots() {}
+
+    /** {@code snapshot take|remove FOLDER ..}. */
+    static void take(SimulatedHost host, List<String> arguments) {
+        var folder = arguments.get(1);
+        host.delete(folder);
+        if (arguments.get(0).equals("remove")) {
+            return;
+        }
+        var cluster = host.fleet()
+                .world()
+                .etcd
+                .at(Flags.value(arguments, "--endpoints"), host)
+                .orElseThrow(() -> new OpFailure(1, "context deadline exceeded"))
+                .cluster();
+        var all = Json.object();
+        all.putObject("objects").setAll(cluster.objects.all());
+        cluster.keys.forEach(all.putObject("keys")::put);
+        var data = all.toString().getBytes(StandardCharsets.UTF_8);
+        var packed = new ByteArrayOutputStream();
+        try (var out = new GZIPOutputStream(packed)) {
+            out.write(data);
+            out.write(HexFormat.of().parseHex(Digests.sha256(data)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        var bytes = packed.toByteArray();
+        int count = 0;
+        for (int at = 0; at < bytes.length; at += 1000) {
+            host.write(
+                    folder + String.format(Locale.ROOT, "/%06d", count++),
+                    "0600",
+                    "root:root",
+                    Arrays.copyOfRange(bytes, at, Math.min(bytes.length, at + 1000)));
+        }
+        host.write(folder + "/count", count + "\n");
+    }
+
+    /** {@code restore-prepare DATA FILE BYTES FLAG..}. */
+    static void prepare(SimulatedHost host, List<String> arguments) {
+        try (var in = new GZIPInputStream(new ByteArrayInputStream(
+                Objects.requireNonNull(host.parts().files.node(arguments.get(1)))
+                        .bytes()))) {
+            var data = in.readAllBytes();
+            host.write(
+                    arguments.get(0) + "/restored/member",
+                    String.join(" ", arguments) + "\n" + new String(data, 0, data.length - 32, StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new OpFailure(1, "gzip: " + e.getMessage());
+        }
+        host.delete(arguments.get(1));
+    }
+
+    /** {@code restore-swap DATA}. */
+    static void swap(SimulatedHost host, String data) {
+        var prepared = host.text(data + "/restored/member").split("\n", 2);
+        if (prepared.length < 2) {
+            return;
+        }
+        if (Processes.runs(host, "etcd")) {
+            throw new IllegalStateException("the data of a running member is replaced on " + host);
+        }
+        host.delete(data + "/member");
+        var argv = List.of((prepared[0] + " --data-dir=" + data).split(" "));
+        var cluster = host.fleet()
+                .world()
+                .etcd
+                .restored(host, EtcdSettings.of(new Launch("etcdutl", argv, Map.of(), Map.of(), false)));
+        var all = Json.read(prepared[1]);
+        all.path("objects")
+                .properties()
+                .forEach(each -> cluster.objects.restore(each.getKey(), (ObjectNode) each.getValue()));
+        all.path("keys")
+                .properties()
+                .forEach(each -> cluster.keys.put(each.getKey(), each.getValue().asText()));
+        host.delete(data + "/restored/member");
+    }
+}

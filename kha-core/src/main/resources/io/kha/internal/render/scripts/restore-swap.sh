@@ -1,0 +1,11 @@
+# plan: put the restored data in the place of $1/member, which becomes $1/before-restore
+cd "$1"
+if [ -d restored/member ]; then
+  if [ -e member ]; then
+    rm -rf before-restore
+    mv member before-restore
+  fi
+  mv restored/member member
+fi
+[ -d restored ] || fail "$1/restored is gone: remove /var/lib/kha/restore on all members, and restore again"
+sync -f .
