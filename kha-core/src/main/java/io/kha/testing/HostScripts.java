@@ -34,7 +34,7 @@ final class HostScripts implements Program {
             case "snapshot" -> Snapshots.take(host, arguments);
             case "restore-prepare" -> Snapshots.prepare(host, arguments);
             case "restore-swap" -> Snapshots.swap(host, arguments.get(0));
-            case "end-control-plane" -> {} // simulated static pods end with their kubelet
+            case "end-control-plane" -> host.stop("kubelet.service"); // simulated static pods end with their kubelet
             case "reboot-if-needed" -> reboot(host);
             case "reset" -> reset(host, arguments.get(0));
             case "etcd-member" -> {

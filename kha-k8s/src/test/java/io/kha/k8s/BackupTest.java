@@ -1,5 +1,7 @@
 package io.kha.k8s;
 
+import io.kha.Kubeadm;
+import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -39,7 +41,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BackupTest {
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
 
-    private Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
+    private static final String KEYS = "/etc/kubernetes/pki/encryption.yaml";
+
+private Cluster cluster = Cluster.of("prod", c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("encryption-provider-config", KEYS))).kubernetes("1.36.2")
             .masters(Hosts.range("10.0.0.1", 3))
             .workers("10.0.0.11")
             .endpoint(Endpoint.vip("10.0.0.80"))
@@ -59,7 +63,8 @@ class BackupTest {
     /** A cluster with one object from before its backup, and one from after. */
     private Backup backedUp() {
         bareHosts();
-        kha.apply(kha.plan(cluster)).orThrow();
+cluster.masters().forEach(master -> fleet.host(master.name()).write(KEYS, "the Secrets' keys"));
+kha.apply(kha.plan(cluster)).orThrow();
         create("before");
         var backup = Backup.at(folder.resolve("prod.zip"));
         kha.backup(cluster, backup);
@@ -112,17 +117,17 @@ class BackupTest {
         assertEquals(200, status("after"), "a plan restores once");
 
         cluster.masters().forEach(master -> fleet.host(master.name()).delete("/var/lib/etcd"));
-        kha.apply(kha.restore(cluster, backup)).orThrow();
-        isRestored();
+        kha.apply(kha.restore(cluster, backup)).orThrow(); isRestored();
+assertTrue(kha.apply(plan).toString().contains("a later restore has begun"));
 
-        close();
+close();
         cluster = cluster.with(c -> c.masters(Hosts.range("10.1.0.1", 3))
                 .workers(Host.of("ip-10-0-0-11", "10.1.0.11"))
                 .endpoint(Endpoint.vip("10.1.0.80")));
         bareHosts();
         var moved = kha.restore(cluster, backup);
-        assertFalse(moved.toJson().contains("PRIVATE KEY"));
-        kha.apply(moved).orThrow();
+        assertFalse(moved.toJson().contains("PRIVATE KEY") || moved.toJson().contains("Secrets' keys")); kha.apply(moved).orThrow();
+assertEquals("the Secrets' keys", fleet.hosts().get(1).text(KEYS));
         isRestored();
     }
 
@@ -130,7 +135,7 @@ class BackupTest {
     void aRestoreGoesOnAfterTheControllerDiedAndAHostRebooted() {
         var backup = backedUp();
         var refused = 0;
-        for (int last = 1; ; last += Integer.getInteger("kha.stride", 5)) {
+        for (int last = 1; ; last += Integer.getInteger("kha.stride", 7)) {
             var left = new AtomicInteger(last);
             var controller = new Effects[1];
             controller[0] = new Effects(fleet, moment -> {

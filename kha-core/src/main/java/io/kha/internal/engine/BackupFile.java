@@ -38,6 +38,7 @@ record BackupFile(BackupContents contents, long bytes) {
     private static final String ABOUT = "backup.json";
     private static final String SNAPSHOT = "snapshot.db.gz";
     private static final int DIGEST = 32;
+private static final int MOST_KEYS = 32;
 
     /** Writes all but the snapshot, which goes into the returned stream. */
     static OutputStream begin(OutputStream out, BackupContents contents) throws IOException {
@@ -78,7 +79,7 @@ record BackupFile(BackupContents contents, long bytes) {
                     copied.transferTo(OutputStream.nullOutputStream());
                 } else if (entry.getName().equals(ABOUT)) {
                     about = JSON.readTree(zip.readNBytes(16 << 20));
-                } else if (BackupContents.PATHS.contains("/" + entry.getName())) {
+                } else if (keys.size() < MOST_KEYS) {
                     keys.put("/" + entry.getName(), Secret.of(zip.readNBytes(Read.File.LIMIT)));
                 }
             }

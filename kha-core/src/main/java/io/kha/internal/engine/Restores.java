@@ -44,7 +44,7 @@ public final class Restores implements AutoCloseable {
                     read.contents(),
                     snapshot,
                     read.bytes(),
-                    engine.read(cluster, cluster.etcdMembers(), host -> List.of(Restore.NOTE))));
+                    engine.read(cluster, cluster.etcdMembers(), host -> Restore.reads(cluster))));
         } catch (IOException e) {
             throw new KhaException(
                     backup.file() + " cannot be restored (" + e.getMessage() + "): "

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import io.kha.Kubeadm;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.KhaException;
@@ -24,16 +25,15 @@ import java.util.stream.Stream;
 public record BackupContents(
         Instant taken, Map<String, String> settings, String endpoint, List<String> nodes, Map<String, Secret> keys) {
     /** Keys come before their certificates, as the steps that make them have it. */
-    public static final List<String> PATHS = Stream.concat(
+    static final List<String> PATHS = Stream.concat(
                     Stream.of(PkiFiles.FOLDER + "sa.key", PkiFiles.FOLDER + "sa.pub"),
                     Stream.of(CaFiles.values()).flatMap(ca -> Stream.of(ca.key(), ca.certificate())))
             .toList();
 
-    static List<String> paths(Cluster cluster) {
-        return PATHS.stream()
-                .filter(path -> !Signed.outside(cluster) || !path.endsWith("ca.key"))
-                .toList();
-    }
+    /** With the file of the keys that encrypt Secrets, without which a snapshot is worthless. */
+static List<String> paths(Cluster cluster) {
+var encryption = cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER).entrySet().stream().filter(flag -> flag.getKey().endsWith("encryption-provider-config") && flag.getValue().startsWith("/")).map(Map.Entry::getValue);
+return Stream.concat(PATHS.stream().filter(path -> !Signed.outside(cluster) || !path.endsWith("ca.key")), encryption).toList(); }
 
     static List<Read<?>> reads(Cluster cluster) {
         return paths(cluster).stream().<Read<?>>map(Read::secret).toList();
@@ -42,6 +42,7 @@ public record BackupContents(
     /** Takes the keys from a master that has all. */
     public static BackupContents of(Fleet fleet) {
         var cluster = fleet.cluster();
+
         for (var master : fleet.answering(cluster.masters())) {
             var keys = new TreeMap<String, Secret>();
             paths(cluster).forEach(path -> Optional.ofNullable(
@@ -60,7 +61,7 @@ public record BackupContents(
             }
         }
         throw new KhaException("no master of " + cluster.name()
-                + " that answers has the cluster's keys: apply a plan first, or check the masters");
+                + " that answers has all of " + paths(cluster) + ": apply a plan first, or check the masters");
     }
 
     private static Map<String, String> settings(Cluster cluster) {

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import io.kha.Cluster;
 import io.kha.Plan;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.step.Decision;
@@ -55,8 +56,24 @@ public record Restore(String id, BackupContents contents, Content.Local snapshot
                 .flatMap(note -> ID.matcher(note).results())
                 .map(MatchResult::group)
                 .max(Comparator.naturalOrder());
-        return new Restore(begun.orElse(prefix + fleet.now().getEpochSecond()), contents, snapshot, bytes);
-    }
+        // Later than every other, whatever the controllers' clocks say.
+long second = fleet.answering(cluster.etcdMembers()).stream().mapToLong(host -> second(fleet.seen(host).text(NOTE.path())) + 1).reduce(fleet.now().getEpochSecond(), Math::max);
+return begun.map(id -> new Restore(id, contents, snapshot, bytes)).filter(restore -> !restore.isVoid(fleet)).orElseGet(() -> new Restore(prefix + second, contents, snapshot, bytes)); }
+
+/** What {@link #of} needs of members. */
+public static List<Read<?>> reads(Cluster cluster) { return List.of(NOTE, data(cluster)); }
+
+private static Read.File data(Cluster cluster) { return Read.file(cluster.etcd().dataDir() + "/member"); }
+
+/** Whether a later restore has begun, or a member has lost its part while others may have gone on from the snapshot. */
+boolean isVoid(Fleet fleet) {
+ var members = fleet.answering(fleet.cluster().etcdMembers()).stream().map(fleet::seen).toList();
+ return members.stream().anyMatch(seen -> second(seen.text(NOTE.path())) > second(id)) || members.stream().anyMatch(seen -> reached(Stage.SWAPPED, seen)) && members.stream().anyMatch(seen -> !reached(Stage.STOPPED, seen) || reached(Stage.SWAPPED, seen) && !seen.get(data(fleet.cluster())).exists());
+}
+
+
+
+private static long second(String note) { return ID.matcher(note).results().mapToLong(found -> Long.parseLong(found.group(2))).findFirst().orElse(0); }
 
     /** This restore under the id that a plan has; empty if the plan is for another backup. */
     public Optional<Restore> asIn(Plan plan) {
@@ -74,7 +91,7 @@ public record Restore(String id, BackupContents contents, Content.Local snapshot
                 + 100_000
                         * Math.max(
                                 0,
-                                Long.parseLong(id.substring(id.indexOf('-') + 1))
+                                second(id)
                                         - contents.taken().getEpochSecond());
     }
 

@@ -10,6 +10,9 @@ import java.util.stream.Stream;
 
 /** Refuses other plans while a restore is under way: they would start members with data of two different times. */
 final class RestoreFinished implements MaintenanceStep {
+/** On members from the first stop to the end of a restore, whichever ends. */
+static final Read.File BEGUN = Read.text("/var/lib/kha/unfinished-restore");
+
     @Override
     public String id() {
         return "etcd/whole";
@@ -22,13 +25,12 @@ final class RestoreFinished implements MaintenanceStep {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return List.of(Restore.NOTE);
+        return List.of(BEGUN);
     }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        return Stream.of(Restore.Stage.STOPPED, Restore.Stage.SWAPPED, Restore.Stage.SERVING)
-                        .anyMatch(stage -> seen.text(Restore.NOTE.path()).contains(stage.name()))
+        return seen.get(BEGUN).exists()
                 ? Decision.refused(
                         "etcd",
                         "a restore was begun and has not ended",

@@ -66,13 +66,12 @@ public final class RestoreRecipe {
                                             .after("kubeadm/init", BinariesRecipe.NODE),
                                     placement.after("restore/nodes"));
                         case "kubeadm/join" ->
-                            List.of(
-                                    placement.after("restore/nodes"),
-                                    Placement.on(Cluster::etcdMembers, new RestoreStage(restore, Stage.DONE))
-                                            .after("restore/nodes"));
+                            List.of(placement.after("restore/nodes"));
                         default -> List.of(placement);
                     });
         }
-        return Recipe.of(all);
+        // Last of all: after any failure, the next restore has to go on instead of beginning anew.
+all.add(Placement.on(Cluster::etcdMembers, new RestoreStage(restore, Stage.DONE)).after(all.stream().map(p -> p.step().id()).toArray(String[]::new)));
+return Recipe.of(all);
     }
 }

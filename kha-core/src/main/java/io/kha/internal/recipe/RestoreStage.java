@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import java.util.HashMap;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
@@ -53,7 +54,7 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<>(KubeadmRun.nodeReads());
-        reads.add(Restore.NOTE);
+        reads.addAll(List.of(Restore.NOTE, RestoreFinished.BEGUN));
         units(scope.host(), scope.cluster()).forEach(unit -> reads.add(new Read.Unit(unit)));
         if (scope.cluster().etcdMembers().contains(scope.host())) {
             reads.addAll(EtcdMember.of(scope).reads());
@@ -64,6 +65,7 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
+if (stage == Restore.Stage.PREPARED && restore.isVoid(fleet)) { return Decision.refused("restore", "the plan is out of date: a later restore has begun, or a member has lost its data", "make a new plan by kha.restore(cluster, backup)"); }
         if (stage == Restore.Stage.STOPPED
                 && restore.reached(stage, seen)
                 && !fleet.cluster().etcdMembers().stream()
@@ -75,14 +77,16 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
             case STOPPED -> stop(seen, fleet, true);
             case SWAPPED -> swap(seen, fleet.cluster());
             case SERVING -> serve(seen, fleet.cluster());
-            case DONE -> List.of();
+            case DONE -> seen.get(RestoreFinished.BEGUN).exists() ? List.of(new Op.Remove(RestoreFinished.BEGUN.path())) : List.of();
         });
     }
 
     private List<Op> prepare(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var ops = new ArrayList<Op>();
-        var etcdutl = fleet.inventory().programs().get("etcdutl");
+        if (seen.get(Restore.NOTE).exists()) { ops.add(new Op.Remove(Restore.NOTE.path())); // the data that another restore has prepared is about to go
+}
+var etcdutl = fleet.inventory().programs().get("etcdutl");
         if (etcdutl != null && !cluster.etcd().containers(cluster.runtime())) {
             ops.addAll(NeededOps.file(seen, ETCDUTL, "0755", etcdutl));
         }
@@ -110,15 +114,10 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
     private static List<Op> stop(Seen seen, Fleet fleet, boolean first) {
         var cluster = fleet.cluster();
         var ops = new ArrayList<Op>();
-        if (KubeadmRun.node(seen)) {
-            units(seen.host(), cluster).stream()
-                    .filter(unit -> !List.of("inactive", "failed")
-                            .contains(seen.unit(unit).active()))
-                    .forEach(unit -> ops.add(new Op.Unit(unit, Op.Unit.Action.STOP)));
-        }
-        if (ControlPlane.INIT.marked(seen) && (first || !ops.isEmpty())) {
-            ops.add(HostScript.of("end-control-plane").attached(Duration.ofMinutes(2), ApiLists.DISTURBED));
-        }
+        if (cluster.etcdMembers().contains(seen.host())) { ops.addAll(NeededOps.text(seen, RestoreFinished.BEGUN.path(), "")); }
+var running = units(seen.host(), cluster).stream().filter(unit -> KubeadmRun.node(seen) && !List.of("inactive", "failed").contains(seen.unit(unit).active())).toList();
+if (ControlPlane.INIT.marked(seen) && cluster.binaries().isEmpty() && (first || !running.isEmpty())) { ops.add(HostScript.of("end-control-plane").detached(Duration.ofMinutes(2), ApiLists.DISTURBED)); }
+running.forEach(unit -> ops.add(new Op.Unit(unit, Op.Unit.Action.STOP)));
         if (cluster.etcdMembers().contains(seen.host())) {
             if (cluster.etcd().containers(cluster.runtime())) {
                 ops.addAll(
@@ -135,9 +134,11 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
     private static List<Op> swap(Seen seen, Cluster cluster) {
         var data = cluster.etcd().dataDir();
         var there = new FileState(FileState.Kind.DIRECTORY, "0700", NeededOps.ROOT, 0, "", null, null);
-        var ops = new ArrayList<>(NeededOps.text(seen, EtcdFormed.MARK, ""));
+        var makes = new HashMap<>(ApiLists.DISTURBED);
+makes.put(Read.file(data + "/member"), there);
+var ops = new ArrayList<>(NeededOps.text(seen, EtcdFormed.MARK, ""));
         ops.add(HostScript.of("restore-swap", data)
-                .attached(Duration.ofMinutes(10), Map.of(Read.file(data + "/member"), there)));
+                .attached(Duration.ofMinutes(10), makes));
         return ops;
     }
 
@@ -148,9 +149,7 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
                 .getOrDefault("etcd-servers", String.join(",", KubeadmDocuments.etcdEndpoints(cluster)));
         var ready = Apiservers.awaitReady(seen.host(), cluster);
         return ControlPlane.INIT.marked(seen)
-                ? List.of(
-                        ready,
-                        HostScript.of("etcd-servers", servers).detached(Duration.ofMinutes(10), ApiLists.DISTURBED),
+                ? List.of(HostScript.of("etcd-servers", servers, "down").detached(Duration.ofMinutes(10), ApiLists.DISTURBED),
                         ready)
                 : List.of();
     }

@@ -27,7 +27,7 @@ record RestoredKeys(Restore restore) implements Step {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return Stream.<Read<?>>concat(BackupContents.PATHS.stream().map(Read::file), Stream.of(Restore.NOTE))
+        return Stream.<Read<?>>concat(BackupContents.paths(scope.cluster()).stream().map(Read::file), Stream.of(Restore.NOTE))
                 .toList();
     }
 
@@ -48,7 +48,9 @@ record RestoredKeys(Restore restore) implements Step {
                     "the definition differs from the backup's cluster: " + String.join(", ", differences),
                     "define what the backup has; hosts with another version or endpoint need resetCluster first");
         }
-        if (!cluster.leaving().isEmpty()) {
+        var later = fleet.answering(StandardRecipe.nodes(cluster)).stream().filter(host -> !restore.contents().nodes().contains(host.name()) && KubeadmRun.node(fleet.seen(host)) && !restore.reached(Restore.Stage.STOPPED, fleet.seen(host))).toList();
+if (!later.isEmpty()) { return Decision.refused("backup", "these nodes have joined after the backup, and would come back without their roles and subnets: " + later, "make these hosts bare first, by resetHosts or resetCluster; or leave them out of the definition, and switch them off"); }
+if (!cluster.leaving().isEmpty()) {
             return Decision.refused(
                     "leaving",
                     "a restore does not take hosts out",
@@ -61,10 +63,10 @@ record RestoredKeys(Restore restore) implements Step {
                 return Decision.refused(
                         "backup",
                         "the file lacks " + path,
-                        "take another backup's file; or define the outside authorities that the cluster had");
+                        "take another backup's file; or define the authorities and the encryption that the cluster had");
             }
             if (!seen.file(path).exists()) {
-                var secret = path.endsWith(PkiFiles.KEY);
+                var secret = path.endsWith(PkiFiles.KEY) || !BackupContents.PATHS.contains(path);
                 ops.add(new Op.WriteFile(
                         path,
                         secret ? "0600" : "0644",
@@ -73,8 +75,7 @@ record RestoredKeys(Restore restore) implements Step {
             } else if (!seen.file(path).sha256().equals(Content.of(key).sha256())) {
                 return Decision.refused(
                         seen.host().name(),
-                        path + " differs from the backup's, so the backup is of another cluster",
-                        "take this cluster's backup; or destroy this cluster by resetCluster, and restore onto the bare hosts");
+                        path + " differs from the backup's, so " + (BackupContents.PATHS.contains(path) ? "the backup is of another cluster" : "Secrets may be unreadable"), BackupContents.PATHS.contains(path) ? "take this cluster's backup; or destroy this cluster by resetCluster, and restore onto the bare hosts" : "move the file aside and keep it; the restore brings the backup's");
             }
         }
         return Decision.of("the keys are missing", ops);

@@ -1,6 +1,6 @@
 # plan: write $1 into kubeadm-config and the manifest; the apiserver restarts
 # Gives this master's apiserver another list of etcd members.
-servers=$1
+servers=$1 api=${2:-up}
 manifest=/etc/kubernetes/manifests/kube-apiserver.yaml
 
 # kubeadm writes manifests from this ConfigMap at each join and upgrade, so the ConfigMap comes first.
@@ -13,7 +13,7 @@ tell_kubeadm() {
     listed { sub(/endpoints:/, ""); count = split(servers, urls, ","); for (i = 1; i <= count; i++) print $0 "- " urls[i] }
   ' <<<"$old" | as_admin replace --validate=false -f -
 }
-within 120 'the ConfigMap kubeadm-config cannot be changed' tell_kubeadm
+[ "$api" != up ] || within 120 'the ConfigMap kubeadm-config cannot be changed' tell_kubeadm
 
 umask 077
 sed "s|--etcd-servers=.*|--etcd-servers=$servers|" $manifest >/etc/kubernetes/kha-apiserver.new
@@ -21,3 +21,5 @@ sync /etc/kubernetes/kha-apiserver.new
 mv /etc/kubernetes/kha-apiserver.new $manifest
 restarted() { grep -qzxF -e "--etcd-servers=$servers" "/proc/$(process kube-apiserver)/cmdline"; }
 within 360 'the kubelet has not started the apiserver with the new list' restarted
+# After a restore the old list may have no member that lives, so the API comes only now.
+[ "$api" = up ] || within 240 'the ConfigMap kubeadm-config cannot be changed' tell_kubeadm
