@@ -127,7 +127,7 @@ final class ClusterPrograms {
         if (argv.get(2).startsWith("[ ! -e \"$0\" ] || exit 0")) {
             return Program.ok(""); // no firewall
         }
-        if (argv.indexOf("kubectl") == 4) { // the wait for a leader, and the first line of metrics
+        if (argv.indexOf("kubectl") == 4 || argv.indexOf("flags") == 3) { // a script that only passes on an answer
             return fleet.runProgram(host, argv.subList(4, argv.size()), new byte[0]);
         }
         if (argv.get(2).contains("nsenter --net=")) { // the look-up of a name in the cluster's DNS

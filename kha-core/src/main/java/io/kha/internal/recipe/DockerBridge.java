@@ -89,16 +89,16 @@ return Decision.change("the bridge lacks " + lease.group(1) + " or the MTU " + l
         return HostScript.of("docker-bridge").detached(Duration.ofMinutes(5), Map.of());
     }
 
-    /** Gives Docker its own bridge again, for a reset. */
+    /** Gives Docker its own bridge again, for a reset. Docker forgets the old subnet only by a start without a bridge. */
     static List<Op> undo(Seen seen, Cluster cluster) {
         if (!Flanneld.isUsed(cluster)) {
             return List.of();
         }
         var pods = Ip.network(cluster.network().podSubnet()).orElseThrow();
         return DockerSettings.read(seen.text(DockerSettings.PATH))
-                .filter(settings -> address(seen).filter(pods::contains).isPresent())
+                .filter(settings -> settings.has("bridge", "none") || address(seen).filter(pods::contains).isPresent())
                 .map(settings ->
-                        List.of(NeededOps.rewritten(seen, DockerSettings.PATH, settings.withoutBridge()), restart()))
+                        List.of(NeededOps.rewritten(seen, DockerSettings.PATH, settings.bridgeOff()), restart(), NeededOps.rewritten(seen, DockerSettings.PATH, settings.withoutBridge()), restart()))
                 .orElse(List.of());
     }
 }

@@ -45,7 +45,7 @@ record FlagsKnown(UnitProgram program) implements Step {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<Read<?>>(List.of(Read.text(program.unitPath()), Read.text(UnitFiles.flagFile(program, scope.cluster()))));
-if (scope.cluster().programs() instanceof Programs.Present) { reads.add(Read.passing(ProgramsPlaced.path(program, scope.cluster(), scope.inventory()), "--version")); }
+if (scope.cluster().programs() instanceof Programs.Present) { reads.add(read(ProgramsPlaced.path(program, scope.cluster(), scope.inventory()), List.of())); }
 return reads; }
 
     @Override
@@ -61,7 +61,7 @@ return reads; }
         var taken = seen.text(program.unitPath()).contains(path) && HostUnit.otherVersion(program, seen, cluster).isEmpty() && flags.stream().allMatch(flag -> UnitFiles.has(written, flag, cluster));
 if (taken && !(cluster.programs() instanceof Programs.Present)) { // somebody may have replaced the hosts' own
 return Decision.satisfied(); }
-var question = Read.passing(question(path, taken ? List.of() : flags).toArray(String[]::new));
+var question = read(path, taken ? List.of() : flags);
 var answer = seen.get(question);
         if (answer.exit() == CommandAnswer.NO_PROGRAM) {
             return Decision.satisfied(); // not sent yet
@@ -92,7 +92,10 @@ var answer = seen.get(question);
                         "give programs of the definition's version");
     }
 
-    /** Programs read all flags before they tell their version. */
+    /** Old releases print their long usage after the complaint, and only the end of the error output would arrive. */
+private static Read.Command read(String path, List<String> flags) { return Read.passing(Stream.concat(Stream.of("bash", "-c", "\"$@\" 2>&1", "flags"), question(path, flags).stream()).toArray(String[]::new)); }
+
+/** Programs read all flags before they tell their version. */
     private static List<String> question(String path, List<String> flags) {
         return Stream.of(List.of(path), flags, List.of("--version"))
                 .flatMap(List::stream)

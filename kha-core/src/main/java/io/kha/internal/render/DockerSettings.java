@@ -90,9 +90,12 @@ public final class DockerSettings {
         return text(fields.deepCopy().put("bip", address).put("mtu", mtu).put("ip-masq", false));
     }
 
-    /** Returns the file's text without these settings. */
+    /** Returns the file's text for a Docker that has no bridge at all. */
+public String bridgeOff() { return text(fields.deepCopy().remove(List.of("bip")).put("bridge", "none")); }
+
+/** Returns the file's text without these settings. */
     public String withoutBridge() {
-        return text(fields.deepCopy().remove(List.of("bip", "mtu", "ip-masq")));
+        return text(fields.deepCopy().remove(List.of("bridge", "bip", "mtu", "ip-masq")));
     }
 
     private static String text(ObjectNode fields) {
