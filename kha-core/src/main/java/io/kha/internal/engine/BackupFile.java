@@ -38,7 +38,7 @@ record BackupFile(BackupContents contents, long bytes) {
     private static final String ABOUT = "backup.json";
     private static final String SNAPSHOT = "snapshot.db.gz";
     private static final int DIGEST = 32;
-private static final int MOST_KEYS = 32;
+    private static final int MOST_KEYS = 32;
 
     /** Writes all but the snapshot, which goes into the returned stream. */
     static OutputStream begin(OutputStream out, BackupContents contents) throws IOException {

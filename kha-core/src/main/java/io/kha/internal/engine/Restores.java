@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.security.DigestOutputStream;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

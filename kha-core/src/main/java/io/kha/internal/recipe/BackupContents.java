@@ -1,9 +1,9 @@
 package io.kha.internal.recipe;
 
-import io.kha.Kubeadm;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.KhaException;
+import io.kha.Kubeadm;
 import io.kha.Secret;
 import io.kha.internal.render.PkiFiles;
 import io.kha.step.Fleet;
@@ -31,9 +31,15 @@ public record BackupContents(
             .toList();
 
     /** With the file of the keys that encrypt Secrets, without which a snapshot is worthless. */
-static List<String> paths(Cluster cluster) {
-var encryption = cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER).entrySet().stream().filter(flag -> flag.getKey().endsWith("encryption-provider-config") && flag.getValue().startsWith("/")).map(Map.Entry::getValue);
-return Stream.concat(PATHS.stream().filter(path -> !Signed.outside(cluster) || !path.endsWith("ca.key")), encryption).toList(); }
+    static List<String> paths(Cluster cluster) {
+        var encryption = cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER).entrySet().stream()
+                .filter(flag -> flag.getKey().endsWith("encryption-provider-config")
+                        && flag.getValue().startsWith("/"))
+                .map(Map.Entry::getValue);
+        return Stream.concat(
+                        PATHS.stream().filter(path -> !Signed.outside(cluster) || !path.endsWith("ca.key")), encryption)
+                .toList();
+    }
 
     static List<Read<?>> reads(Cluster cluster) {
         return paths(cluster).stream().<Read<?>>map(Read::secret).toList();
@@ -60,8 +66,8 @@ return Stream.concat(PATHS.stream().filter(path -> !Signed.outside(cluster) || !
                         keys);
             }
         }
-        throw new KhaException("no master of " + cluster.name()
-                + " that answers has all of " + paths(cluster) + ": apply a plan first, or check the masters");
+        throw new KhaException("no master of " + cluster.name() + " that answers has all of " + paths(cluster)
+                + ": apply a plan first, or check the masters");
     }
 
     private static Map<String, String> settings(Cluster cluster) {

@@ -57,23 +57,44 @@ public record Restore(String id, BackupContents contents, Content.Local snapshot
                 .map(MatchResult::group)
                 .max(Comparator.naturalOrder());
         // Later than every other, whatever the controllers' clocks say.
-long second = fleet.answering(cluster.etcdMembers()).stream().mapToLong(host -> second(fleet.seen(host).text(NOTE.path())) + 1).reduce(fleet.now().getEpochSecond(), Math::max);
-return begun.map(id -> new Restore(id, contents, snapshot, bytes)).filter(restore -> !restore.isVoid(fleet)).orElseGet(() -> new Restore(prefix + second, contents, snapshot, bytes)); }
+        long second = fleet.answering(cluster.etcdMembers()).stream()
+                .mapToLong(host -> second(fleet.seen(host).text(NOTE.path())) + 1)
+                .reduce(fleet.now().getEpochSecond(), Math::max);
+        return begun.map(id -> new Restore(id, contents, snapshot, bytes))
+                .filter(restore -> !restore.isVoid(fleet))
+                .orElseGet(() -> new Restore(prefix + second, contents, snapshot, bytes));
+    }
 
-/** What {@link #of} needs of members. */
-public static List<Read<?>> reads(Cluster cluster) { return List.of(NOTE, data(cluster)); }
+    /** What {@link #of} needs of members. */
+    public static List<Read<?>> reads(Cluster cluster) {
+        return List.of(NOTE, data(cluster));
+    }
 
-private static Read.File data(Cluster cluster) { return Read.file(cluster.etcd().dataDir() + "/member"); }
+    private static Read.File data(Cluster cluster) {
+        return Read.file(cluster.etcd().dataDir() + "/member");
+    }
 
-/** Whether a later restore has begun, or a member has lost its part while others may have gone on from the snapshot. */
-boolean isVoid(Fleet fleet) {
- var members = fleet.answering(fleet.cluster().etcdMembers()).stream().map(fleet::seen).toList();
- return members.stream().anyMatch(seen -> second(seen.text(NOTE.path())) > second(id)) || members.stream().anyMatch(seen -> reached(Stage.SWAPPED, seen)) && members.stream().anyMatch(seen -> !reached(Stage.STOPPED, seen) || reached(Stage.SWAPPED, seen) && !seen.get(data(fleet.cluster())).exists());
-}
+    /** Whether a later restore has begun, or a member has lost its part while others may have gone on from the snapshot. */
+    boolean isVoid(Fleet fleet) {
+        var members = fleet.answering(fleet.cluster().etcdMembers()).stream()
+                .map(fleet::seen)
+                .toList();
+        return members.stream().anyMatch(seen -> second(seen.text(NOTE.path())) > second(id))
+                || members.stream().anyMatch(seen -> reached(Stage.SWAPPED, seen))
+                        && members.stream()
+                                .anyMatch(seen -> !reached(Stage.STOPPED, seen)
+                                        || reached(Stage.SWAPPED, seen)
+                                                && !seen.get(data(fleet.cluster()))
+                                                        .exists());
+    }
 
-
-
-private static long second(String note) { return ID.matcher(note).results().mapToLong(found -> Long.parseLong(found.group(2))).findFirst().orElse(0); }
+    private static long second(String note) {
+        return ID.matcher(note)
+                .results()
+                .mapToLong(found -> Long.parseLong(found.group(2)))
+                .findFirst()
+                .orElse(0);
+    }
 
     /** This restore under the id that a plan has; empty if the plan is for another backup. */
     public Optional<Restore> asIn(Plan plan) {
@@ -88,11 +109,7 @@ private static long second(String note) { return ID.matcher(note).results().mapT
     /** More revisions than a cluster can have used since the backup, earlier restores included. */
     long bump() {
         return 1_000_000_000L
-                + 100_000
-                        * Math.max(
-                                0,
-                                second(id)
-                                        - contents.taken().getEpochSecond());
+                + 100_000 * Math.max(0, second(id) - contents.taken().getEpochSecond());
     }
 
     private String note(Stage stage) {

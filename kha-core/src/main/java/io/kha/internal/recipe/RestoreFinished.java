@@ -6,12 +6,11 @@ import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Refuses other plans while a restore is under way: they would start members with data of two different times. */
 final class RestoreFinished implements MaintenanceStep {
-/** On members from the first stop to the end of a restore, whichever ends. */
-static final Read.File BEGUN = Read.text("/var/lib/kha/unfinished-restore");
+    /** On members from the first stop to the end of a restore, whichever ends. */
+    static final Read.File BEGUN = Read.text("/var/lib/kha/unfinished-restore");
 
     @Override
     public String id() {
