@@ -1,5 +1,6 @@
 package io.kha.examples.simulation;
 
+import java.util.ArrayList;
 import static io.kha.examples.simulation.Testbed.require;
 
 import io.kha.Plan;
@@ -21,7 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** Builds all simulated clusters while workers are killed, measures that, and checks what the hosts have seen. */
 final class BuildScenario {
     /** How many clusters are between their definition and health: enough to keep the workers busy while some wait for a timeout. */
-    private static final int UNDER_WAY = 50;
+    private static final int UNDER_WAY = 20;
 
     private static final int REPORT_SECONDS = 10;
 
@@ -30,6 +31,9 @@ final class BuildScenario {
     private final List<String> names;
     private final Map<String, Plan> approved = new ConcurrentHashMap<>();
     private final AtomicInteger healthy = new AtomicInteger();
+
+/** The workers' CPU time whenever another cluster has become healthy. */
+private final List<Duration> cpuAtHealthy = new ArrayList<>();
 
     BuildScenario(Testbed testbed, List<String> names) {
         this.testbed = testbed;
@@ -53,14 +57,20 @@ final class BuildScenario {
                 names.size() * 60_000.0 / took.toMillis() / WorkerPool.SIZE);
         System.out.printf(
                 Locale.ROOT,
-                "workers: %d ms of CPU for each cluster, restarts included; largest live heap %.1f MiB%n",
-                cpu.toMillis() / names.size(),
+                "workers: %d ms of CPU for each cluster, %d ms in the steady state; largest live heap %.1f MiB%n", cpu.toMillis() / names.size(), steadyCpu().toMillis(),
                 workers.largestLiveHeap() / 1048576.0);
         checkHistories();
         checkHosts();
     }
 
-    private void buildAll(int killEvery, Instant began) throws InterruptedException, ExecutionException, IOException {
+    /** Leaves out the first fifth of the clusters, in which all JVMs are new, and the last, in which workers run out of work. */
+private Duration steadyCpu() {
+ int from = names.size() / 5;
+ int to = names.size() - from;
+ return cpuAtHealthy.get(to).minus(cpuAtHealthy.get(from)).dividedBy(to - from);
+}
+
+private void buildAll(int killEvery, Instant began) throws InterruptedException, ExecutionException, IOException {
         var operators = Executors.newFixedThreadPool(UNDER_WAY);
         try {
             var builds = new ExecutorCompletionService<Integer>(operators);
@@ -101,7 +111,10 @@ final class BuildScenario {
         require(testbed.journal(name).entries().isEmpty(), name + " was changed before the approval");
         approved.put(name, workflows.approve(name));
         workflows.await(name, Phase.HEALTHY);
-        return healthy.incrementAndGet();
+        synchronized (cpuAtHealthy) {
+cpuAtHealthy.add(testbed.workers().cpu());
+}
+return healthy.incrementAndGet();
     }
 
     private void checkHistories() {

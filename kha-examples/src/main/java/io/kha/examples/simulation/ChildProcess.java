@@ -1,5 +1,6 @@
 package io.kha.examples.simulation;
 
+import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -14,6 +15,7 @@ import java.util.stream.IntStream;
 final class ChildProcess implements AutoCloseable {
     private final Process process;
     private final Path log;
+private @Nullable Long greeting;
 
     ChildProcess(Path log, List<String> options, Class<?> main, int... arguments) throws IOException {
         var command = new ArrayList<>(List.of(
@@ -54,8 +56,13 @@ final class ChildProcess implements AutoCloseable {
         System.exit(0);
     }
 
-    /** Waits for the next number that the child prints. */
-    long read() throws IOException {
+    /** Waits until the child is ready. */
+long greeting() throws IOException {
+ if (greeting == null) { greeting = read(); }
+ return greeting;
+}
+
+private long read() throws IOException {
         var line = process.inputReader().readLine();
         if (line == null) {
             throw new IOException("process " + pid() + " has ended: see " + log);
@@ -65,6 +72,7 @@ final class ChildProcess implements AutoCloseable {
 
     /** The bytes in use after a full collection. */
     long liveHeap() throws IOException {
+greeting();
         process.getOutputStream().write('\n');
         process.getOutputStream().flush();
         return read();

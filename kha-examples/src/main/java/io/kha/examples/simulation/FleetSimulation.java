@@ -19,10 +19,12 @@ public final class FleetSimulation {
         System.out.println(
                 "== Temporal's test server, a process of hosts, " + WorkerPool.SIZE + " workers; their log is " + log);
         try (var temporal = new LocalTemporal();
-                var hosts = new ChildProcess(log, List.of(), HostServer.class)) {
-            var hostsPort = (int) hosts.read();
+                var hosts = new ChildProcess(log, List.of("-XX:TieredStopAtLevel=4"), HostServer.class)) {
+            var hostsPort = (int) hosts.greeting();
             try (var workers = new WorkerPool(log, temporal.port(), hostsPort)) {
-                var testbed = new Testbed(new Workflows(temporal.client(), Duration.ofMinutes(15)), workers, hostsPort);
+                // The test server's queues are not fair: the first cluster can be the last to end.
+var patience = Duration.ofMinutes(15).plusSeconds(5L * names.size());
+var testbed = new Testbed(new Workflows(temporal.client(), patience), workers, hostsPort);
                 System.out.println("\n== " + names.size() + " clusters: plan, approval, apply, verify");
                 var lab = Boolean.parseBoolean(args[4]) ? background.submit(() -> LabScenario.run(testbed)) : null;
                 new BuildScenario(testbed, names).run(Integer.parseInt(args[2]));

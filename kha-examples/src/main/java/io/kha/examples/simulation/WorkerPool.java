@@ -23,15 +23,12 @@ final class WorkerPool implements AutoCloseable {
     WorkerPool(Path log, int temporalPort, int hostsPort) throws IOException {
         this.log = log;
         this.ports = new int[] {temporalPort, hostsPort};
-        while (workers.size() < SIZE) {
-            start();
-        }
+        while (workers.size() < SIZE) { start(); }
+for (var worker : workers) { worker.greeting(); }
     }
 
     private void start() throws IOException {
-        var worker = new ChildProcess(log, JVM, WorkerProcess.class, ports);
-        workers.add(worker);
-        worker.read();
+workers.add(new ChildProcess(log, JVM, WorkerProcess.class, ports));
     }
 
     synchronized void killOldest() throws IOException {

@@ -54,7 +54,7 @@ class JournalTest {
     void hostsInAnotherProcessRecordAnApply(@TempDir Path folder) throws IOException {
         try (var server =
                         new ChildProcess(folder.resolve("log"), List.of("-XX:TieredStopAtLevel=1"), HostServer.class);
-                var hosts = new RemoteHosts((int) server.read(), "one");
+                var hosts = new RemoteHosts((int) server.greeting(), "one");
                 var kha = Kha.over(hosts)) {
             var whole = kha.plan(Definitions.cluster("one"));
             kha.apply(whole).orThrow();
