@@ -149,8 +149,9 @@ abstract class OnTheLab {
 
     Command kubectl(String[] arguments, String input) {
         var argv = new ArrayList<>(List.of(lab.get("LAB_PROGRAMS") + "/kubectl", "--kubeconfig", kubeconfig()));
-        argv.add("--cache-dir="
+        if (lab.version().atLeast(1, 8)) { argv.add("--cache-dir="
                 + Path.of(lab.get("LAB_STATE"), "kubectl")); // earlier labs had other APIs at this address
+}
         argv.addAll(List.of(arguments));
         return Command.run(argv, input);
     }
@@ -236,4 +237,20 @@ abstract class OnTheLab {
         }
         return "";
     }
+
+    /** Checks that nothing of a cluster is on a host, in other ways than the reset's own scan. */
+    void isBare(String host) {
+        assertEquals(
+                "",
+                script.ssh(
+                                host,
+                                "find /etc/kubernetes /etc/kha /var/lib/etcd /var/lib/kubelet /etc/cni -type f 2>/dev/null;"
+                                        + " grep -rlF -e 192.168.60.80 -e " + (host.equals("master-1") ? "master-2" : "master-1") + " /etc /var/lib/kha /usr/local/sbin; ps -eo comm | grep -E 'kube|etcd|nginx|keepalived|pause|coredns|flannel';"
+                                        + " ip route | grep 10.24; nft list ruleset 2>/dev/null | grep -iE 'kube|10.24'; ip -o link | grep -E 'cni|veth'; true")
+                        .strip(),
+                host);
+    }
+
+/** A real CoreDNS does not start on a host without a name server. The lab's gateway refuses each question. */
+void giveNameServers() { cluster.hosts().forEach(host -> script.ssh(host.name(), "echo nameserver 192.168.60.1 >/etc/resolv.conf")); }
 }

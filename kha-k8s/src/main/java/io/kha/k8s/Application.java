@@ -1,5 +1,6 @@
 package io.kha.k8s;
 
+import java.util.HashMap;
 import io.kha.KhaException;
 import io.kha.transport.Content;
 import io.kubernetes.client.openapi.ApiClient;
@@ -58,19 +59,24 @@ public final class Application {
         var deployed = Deployed.of(api, manifest);
         Rollout.await(api, deployed.workloads());
         var deployments = deployed.workloads().stream()
-                .filter(workload -> workload.kind().equals("Deployment"))
+                .filter(workload -> Workload.ROLLING.contains(workload.kind()))
                 .toList();
         var notes = new ArrayList<>(deployed.notes());
         notes.addAll(deployed.unserved(api));
         return new Application(api, deployments, notes);
     }
 
-    /** Returns the application of a Deployment that is in the cluster already, or of one among several in a manifest. */
+    /** Returns the application of a Deployment or ReplicationController that is in the cluster already, or of one among several in a manifest. */
     public static Application named(ApiClient client, String namespace, String deployment) {
         var api = new Api(client);
         var path = "/apis/" + Revisions.group(api.version(), "Deployment") + "/namespaces/" + namespace
                 + "/deployments/" + deployment;
         if (api.object(path).isEmpty()) {
+            var controller = "/api/v1/namespaces/" + namespace + "/replicationcontrollers/" + deployment;
+            if (api.object(controller).isPresent()) {
+                return new Application(
+                        api, List.of(new Workload(Workload.CONTROLLER, namespace, deployment, controller)), List.of());
+            }
             throw new KhaException("the cluster has no Deployment " + namespace + "/" + deployment);
         }
         return new Application(api, List.of(new Workload("Deployment", namespace, deployment, path)), List.of());
@@ -124,7 +130,9 @@ public final class Application {
             throw new IllegalArgumentException("the number of pods is negative: " + replicas);
         }
         var deployment = deployment();
-        var body = Doc.of(Map.of("spec", Map.of("replicas", replicas)));
+        var fields = new HashMap<String, Object>(Map.of("spec", Map.of("replicas", replicas)));
+if (deployment.kind().equals(Workload.CONTROLLER)) { fields.put("metadata", Map.of("annotations", Map.of(ControllerRoll.REPLICAS, ""))); }
+var body = Doc.of(fields);
         api.carryOut(ObjectOps.merge(
                 "scale " + deployment + " to " + replicas, deployment.path(), Content.of(body.toString())));
         return awaited(List.of());
@@ -136,6 +144,9 @@ public final class Application {
      */
     public Application roll(String image) {
         var deployment = deployment();
+        if (deployment.kind().equals(Workload.CONTROLLER)) {
+            return awaited(new ControllerRoll(api, deployment).to(image));
+        }
         var rolled = Rolled.to(image, now(deployment), api.version());
         api.carryOut(ObjectOps.strategic(
                 "roll " + deployment + " to " + image,
@@ -147,6 +158,9 @@ public final class Application {
     /** Replaces the pods by such as there were before the last rollout, also before one that failed. */
     public Application rollBack() {
         var deployment = deployment();
+        if (deployment.kind().equals(Workload.CONTROLLER)) {
+            return roll(new ControllerRoll(api, deployment).before());
+        }
         api.carryOut(Revisions.back(api, deployment, now(deployment)));
         return awaited(List.of());
     }
@@ -166,7 +180,7 @@ public final class Application {
         }
         throw new KhaException(
                 deployments.isEmpty()
-                        ? "the manifest has no Deployment: only Deployments can be exposed, scaled and rolled"
+                        ? "the manifest has no Deployment: only Deployments and ReplicationControllers can be exposed, scaled and rolled"
                         : "the manifest has several Deployments: name one of them, as in Application.named(client, \""
                                 + deployments.get(0).namespace() + "\", \""
                                 + deployments.get(0).name() + "\")");

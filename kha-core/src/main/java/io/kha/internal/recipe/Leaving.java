@@ -3,12 +3,16 @@ package io.kha.internal.recipe;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.step.Fleet;
+import io.kha.transport.Read;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** What is known of hosts that leave a cluster. */
 public final class Leaving {
+    /** The read for {@link #isOurs}. */
+    public static final Read.File CLAIM = Read.text(HostClaim.MARK);
+
     private Leaving() {}
 
     /** The hosts of a cluster and those that leave it. */
@@ -23,7 +27,7 @@ public final class Leaving {
     }
 
     /** Whether a host answers and still belongs to the cluster. A host that was reset may belong to another by now. */
-    static boolean isOurs(Host host, Fleet fleet) {
+    public static boolean isOurs(Host host, Fleet fleet) {
         return fleet.answers(host)
                 && fleet.seen(host).text(HostClaim.MARK).equals(fleet.cluster().name() + "\n");
     }

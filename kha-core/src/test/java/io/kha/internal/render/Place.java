@@ -1,5 +1,6 @@
 package io.kha.internal.render;
 
+import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.ContainerRuntime;
@@ -92,7 +93,7 @@ record Place(String name, Part part, Method method, UnaryOperator<Object> argume
                 new Part("programs", apt.getClass(), apt, (c, v) -> c.programs((Programs) v)),
                 new Part("images", Images.class, Images.pulled(), (c, v) -> c.images((Images) v)),
                 new Part("kubeadm", Kubeadm.class, Kubeadm.defaults(), (c, v) -> c.kubeadm((Kubeadm) v)),
-                new Part("pki", Pki.class, Pki.generated(), (c, v) -> c.pki((Pki) v)),
+                new Part("binaries", Binaries.class, Binaries.units(), (c, v) -> c.binaries((Binaries) v).programs(Programs.present())), new Part("pki", Pki.class, Pki.generated(), (c, v) -> c.pki((Pki) v)),
                 new Part(
                         "system",
                         OperatingSystem.class,
@@ -175,3 +176,4 @@ record Place(String name, Part part, Method method, UnaryOperator<Object> argume
         throw new IllegalStateException("how is a setting of this type given hostile text? " + type);
     }
 }
+
