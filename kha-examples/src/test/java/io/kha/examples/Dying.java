@@ -35,7 +35,6 @@ final class Dying {
         var definition = Files.writeString(Path.of("target", "dying.yaml"), Definition.toYaml(cluster));
         var said = Command.run(List.of(
                         System.getProperty("java.home") + "/bin/java",
-                        "-XX:TieredStopAtLevel=1",
                         "-cp",
                         System.getProperty("java.class.path"),
                         Dying.class.getName(),

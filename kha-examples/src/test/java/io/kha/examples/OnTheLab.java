@@ -149,9 +149,10 @@ abstract class OnTheLab {
 
     Command kubectl(String[] arguments, String input) {
         var argv = new ArrayList<>(List.of(lab.get("LAB_PROGRAMS") + "/kubectl", "--kubeconfig", kubeconfig()));
-        if (lab.version().atLeast(1, 8)) { argv.add("--cache-dir="
-                + Path.of(lab.get("LAB_STATE"), "kubectl")); // earlier labs had other APIs at this address
-}
+        if (lab.version().atLeast(1, 8)) {
+            argv.add("--cache-dir="
+                    + Path.of(lab.get("LAB_STATE"), "kubectl")); // earlier labs had other APIs at this address
+        }
         argv.addAll(List.of(arguments));
         return Command.run(argv, input);
     }

@@ -1,7 +1,5 @@
 package io.kha.k8s;
 
-import io.kha.Kubeadm;
-import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -17,6 +15,7 @@ import io.kha.Host;
 import io.kha.Hosts;
 import io.kha.Kha;
 import io.kha.KhaException;
+import io.kha.Kubeadm;
 import io.kha.Plan;
 import io.kha.Programs;
 import io.kha.Secret;
@@ -28,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -43,7 +43,9 @@ class BackupTest {
 
     private static final String KEYS = "/etc/kubernetes/pki/encryption.yaml";
 
-private Cluster cluster = Cluster.of("prod", c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("encryption-provider-config", KEYS))).kubernetes("1.36.2")
+    private Cluster cluster = Cluster.of("prod", c -> c.kubeadm(
+                    k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("encryption-provider-config", KEYS)))
+            .kubernetes("1.36.2")
             .masters(Hosts.range("10.0.0.1", 3))
             .workers("10.0.0.11")
             .endpoint(Endpoint.vip("10.0.0.80"))
@@ -63,8 +65,8 @@ private Cluster cluster = Cluster.of("prod", c -> c.kubeadm(k -> k.extraArgs(Kub
     /** A cluster with one object from before its backup, and one from after. */
     private Backup backedUp() {
         bareHosts();
-cluster.masters().forEach(master -> fleet.host(master.name()).write(KEYS, "the Secrets' keys"));
-kha.apply(kha.plan(cluster)).orThrow();
+        cluster.masters().forEach(master -> fleet.host(master.name()).write(KEYS, "the Secrets' keys"));
+        kha.apply(kha.plan(cluster)).orThrow();
         create("before");
         var backup = Backup.at(folder.resolve("prod.zip"));
         kha.backup(cluster, backup);
@@ -117,17 +119,19 @@ kha.apply(kha.plan(cluster)).orThrow();
         assertEquals(200, status("after"), "a plan restores once");
 
         cluster.masters().forEach(master -> fleet.host(master.name()).delete("/var/lib/etcd"));
-        kha.apply(kha.restore(cluster, backup)).orThrow(); isRestored();
-assertTrue(kha.apply(plan).toString().contains("a later restore has begun"));
+        kha.apply(kha.restore(cluster, backup)).orThrow();
+        isRestored();
+        assertTrue(kha.apply(plan).toString().contains("a later restore has begun"));
 
-close();
+        close();
         cluster = cluster.with(c -> c.masters(Hosts.range("10.1.0.1", 3))
                 .workers(Host.of("ip-10-0-0-11", "10.1.0.11"))
                 .endpoint(Endpoint.vip("10.1.0.80")));
         bareHosts();
         var moved = kha.restore(cluster, backup);
-        assertFalse(moved.toJson().contains("PRIVATE KEY") || moved.toJson().contains("Secrets' keys")); kha.apply(moved).orThrow();
-assertEquals("the Secrets' keys", fleet.hosts().get(1).text(KEYS));
+        assertFalse(moved.toJson().contains("PRIVATE KEY") || moved.toJson().contains("Secrets' keys"));
+        kha.apply(moved).orThrow();
+        assertEquals("the Secrets' keys", fleet.hosts().get(1).text(KEYS));
         isRestored();
     }
 

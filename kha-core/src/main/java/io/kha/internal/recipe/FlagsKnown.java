@@ -1,7 +1,7 @@
 package io.kha.internal.recipe;
 
-import io.kha.Programs;
 import io.kha.Cluster;
+import io.kha.Programs;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.render.NodeFlags;
 import io.kha.internal.render.UnitFiles;
@@ -44,9 +44,13 @@ record FlagsKnown(UnitProgram program) implements Step {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var reads = new ArrayList<Read<?>>(List.of(Read.text(program.unitPath()), Read.text(UnitFiles.flagFile(program, scope.cluster()))));
-if (scope.cluster().programs() instanceof Programs.Present) { reads.add(read(ProgramsPlaced.path(program, scope.cluster(), scope.inventory()), List.of())); }
-return reads; }
+        var reads = new ArrayList<Read<?>>(
+                List.of(Read.text(program.unitPath()), Read.text(UnitFiles.flagFile(program, scope.cluster()))));
+        if (scope.cluster().programs() instanceof Programs.Present) {
+            reads.add(read(ProgramsPlaced.path(program, scope.cluster(), scope.inventory()), List.of()));
+        }
+        return reads;
+    }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
@@ -58,11 +62,14 @@ return reads; }
                 .map(flag -> "--" + flag)
                 .toList();
         var written = seen.text(UnitFiles.flagFile(program, cluster));
-        var taken = seen.text(program.unitPath()).contains(path) && HostUnit.otherVersion(program, seen, cluster).isEmpty() && flags.stream().allMatch(flag -> UnitFiles.has(written, flag, cluster));
-if (taken && !(cluster.programs() instanceof Programs.Present)) { // somebody may have replaced the hosts' own
-return Decision.satisfied(); }
-var question = read(path, taken ? List.of() : flags);
-var answer = seen.get(question);
+        var taken = seen.text(program.unitPath()).contains(path)
+                && HostUnit.otherVersion(program, seen, cluster).isEmpty()
+                && flags.stream().allMatch(flag -> UnitFiles.has(written, flag, cluster));
+        if (taken && !(cluster.programs() instanceof Programs.Present)) { // somebody may have replaced the hosts' own
+            return Decision.satisfied();
+        }
+        var question = read(path, taken ? List.of() : flags);
+        var answer = seen.get(question);
         if (answer.exit() == CommandAnswer.NO_PROGRAM) {
             return Decision.satisfied(); // not sent yet
         }
@@ -93,9 +100,13 @@ var answer = seen.get(question);
     }
 
     /** Old releases print their long usage after the complaint, and only the end of the error output would arrive. */
-private static Read.Command read(String path, List<String> flags) { return Read.passing(Stream.concat(Stream.of("bash", "-c", "\"$@\" 2>&1", "flags"), question(path, flags).stream()).toArray(String[]::new)); }
+    private static Read.Command read(String path, List<String> flags) {
+        return Read.passing(
+                Stream.concat(Stream.of("bash", "-c", "\"$@\" 2>&1", "flags"), question(path, flags).stream())
+                        .toArray(String[]::new));
+    }
 
-/** Programs read all flags before they tell their version. */
+    /** Programs read all flags before they tell their version. */
     private static List<String> question(String path, List<String> flags) {
         return Stream.of(List.of(path), flags, List.of("--version"))
                 .flatMap(List::stream)
