@@ -1,6 +1,5 @@
 package io.kha.examples.simulation;
 
-import java.util.ArrayList;
 import static io.kha.examples.simulation.Testbed.require;
 
 import io.kha.Plan;
@@ -8,6 +7,7 @@ import io.kha.examples.temporal.ClusterState.Phase;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -32,8 +32,8 @@ final class BuildScenario {
     private final Map<String, Plan> approved = new ConcurrentHashMap<>();
     private final AtomicInteger healthy = new AtomicInteger();
 
-/** The workers' CPU time whenever another cluster has become healthy. */
-private final List<Duration> cpuAtHealthy = new ArrayList<>();
+    /** The workers' CPU time whenever another cluster has become healthy. */
+    private final List<Duration> cpuAtHealthy = new ArrayList<>();
 
     BuildScenario(Testbed testbed, List<String> names) {
         this.testbed = testbed;
@@ -57,20 +57,22 @@ private final List<Duration> cpuAtHealthy = new ArrayList<>();
                 names.size() * 60_000.0 / took.toMillis() / WorkerPool.SIZE);
         System.out.printf(
                 Locale.ROOT,
-                "workers: %d ms of CPU for each cluster, %d ms in the steady state; largest live heap %.1f MiB%n", cpu.toMillis() / names.size(), steadyCpu().toMillis(),
+                "workers: %d ms of CPU for each cluster, %d ms in the steady state; largest live heap %.1f MiB%n",
+                cpu.toMillis() / names.size(),
+                steadyCpu().toMillis(),
                 workers.largestLiveHeap() / 1048576.0);
         checkHistories();
         checkHosts();
     }
 
     /** Leaves out the first fifth of the clusters, in which all JVMs are new, and the last, in which workers run out of work. */
-private Duration steadyCpu() {
- int from = names.size() / 5;
- int to = names.size() - from;
- return cpuAtHealthy.get(to).minus(cpuAtHealthy.get(from)).dividedBy(to - from);
-}
+    private Duration steadyCpu() {
+        int from = names.size() / 5;
+        int to = names.size() - from;
+        return cpuAtHealthy.get(to).minus(cpuAtHealthy.get(from)).dividedBy(to - from);
+    }
 
-private void buildAll(int killEvery, Instant began) throws InterruptedException, ExecutionException, IOException {
+    private void buildAll(int killEvery, Instant began) throws InterruptedException, ExecutionException, IOException {
         var operators = Executors.newFixedThreadPool(UNDER_WAY);
         try {
             var builds = new ExecutorCompletionService<Integer>(operators);
@@ -112,9 +114,9 @@ private void buildAll(int killEvery, Instant began) throws InterruptedException,
         approved.put(name, workflows.approve(name));
         workflows.await(name, Phase.HEALTHY);
         synchronized (cpuAtHealthy) {
-cpuAtHealthy.add(testbed.workers().cpu());
-}
-return healthy.incrementAndGet();
+            cpuAtHealthy.add(testbed.workers().cpu());
+        }
+        return healthy.incrementAndGet();
     }
 
     private void checkHistories() {

@@ -1,6 +1,5 @@
 package io.kha.examples.simulation;
 
-import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -10,12 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** A JVM with this class path and these -XX options, which ends when its parent ends. */
 final class ChildProcess implements AutoCloseable {
     private final Process process;
     private final Path log;
-private @Nullable Long greeting;
+    private @Nullable Long greeting;
 
     ChildProcess(Path log, List<String> options, Class<?> main, int... arguments) throws IOException {
         var command = new ArrayList<>(List.of(
@@ -57,12 +57,14 @@ private @Nullable Long greeting;
     }
 
     /** Waits until the child is ready. */
-long greeting() throws IOException {
- if (greeting == null) { greeting = read(); }
- return greeting;
-}
+    long greeting() throws IOException {
+        if (greeting == null) {
+            greeting = read();
+        }
+        return greeting;
+    }
 
-private long read() throws IOException {
+    private long read() throws IOException {
         var line = process.inputReader().readLine();
         if (line == null) {
             throw new IOException("process " + pid() + " has ended: see " + log);
@@ -72,7 +74,7 @@ private long read() throws IOException {
 
     /** The bytes in use after a full collection. */
     long liveHeap() throws IOException {
-greeting();
+        greeting();
         process.getOutputStream().write('\n');
         process.getOutputStream().flush();
         return read();

@@ -23,8 +23,8 @@ public final class FleetSimulation {
             var hostsPort = (int) hosts.greeting();
             try (var workers = new WorkerPool(log, temporal.port(), hostsPort)) {
                 // The test server's queues are not fair: the first cluster can be the last to end.
-var patience = Duration.ofMinutes(15).plusSeconds(5L * names.size());
-var testbed = new Testbed(new Workflows(temporal.client(), patience), workers, hostsPort);
+                var patience = Duration.ofMinutes(15).plusSeconds(5L * names.size());
+                var testbed = new Testbed(new Workflows(temporal.client(), patience), workers, hostsPort);
                 System.out.println("\n== " + names.size() + " clusters: plan, approval, apply, verify");
                 var lab = Boolean.parseBoolean(args[4]) ? background.submit(() -> LabScenario.run(testbed)) : null;
                 new BuildScenario(testbed, names).run(Integer.parseInt(args[2]));

@@ -23,12 +23,16 @@ final class WorkerPool implements AutoCloseable {
     WorkerPool(Path log, int temporalPort, int hostsPort) throws IOException {
         this.log = log;
         this.ports = new int[] {temporalPort, hostsPort};
-        while (workers.size() < SIZE) { start(); }
-for (var worker : workers) { worker.greeting(); }
+        while (workers.size() < SIZE) {
+            start();
+        }
+        for (var worker : workers) {
+            worker.greeting();
+        }
     }
 
     private void start() throws IOException {
-workers.add(new ChildProcess(log, JVM, WorkerProcess.class, ports));
+        workers.add(new ChildProcess(log, JVM, WorkerProcess.class, ports));
     }
 
     synchronized void killOldest() throws IOException {
