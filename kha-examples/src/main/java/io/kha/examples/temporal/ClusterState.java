@@ -31,8 +31,8 @@ public final class ClusterState {
     /** Whether the hosts have matched this definition before. */
     public boolean converged;
 
-    /** Whether the definition comes from an upgrade that is not fully applied yet. */
-    public boolean upgrading;
+    /** The change of an upgrade that is not fully applied yet; empty if there is none. */
+public String upgrading = "";
 
     /** The last report of {@code verify}. */
     public String report = "";

@@ -27,16 +27,16 @@ public interface ClusterWorkflow {
     @SignalMethod
     void approve(String planId);
 
-    /** Ends the running activity at its next safe point, and withdraws the approval. */
+    /** Ends the running activity at its next safe point, and withdraws approvals, drills and upgrades that wait. */
     @SignalMethod
     void stop();
 
     @SignalMethod
     void drill();
 
-    /** Applies the change of an {@link Upgrade} without a further approval, and reports to that upgrade's workflow. */
+    /** Applies the change of an {@link Upgrade} without a further approval, and reports to that upgrade's workflow. Begins nothing after the deadline. */
     @SignalMethod
-    void upgrade(String change, String upgradeId);
+    void upgrade(String change, String upgradeId, long deadline);
 
     @QueryMethod
     ClusterState state();

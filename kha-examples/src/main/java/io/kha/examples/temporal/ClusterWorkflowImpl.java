@@ -31,6 +31,7 @@ public final class ClusterWorkflowImpl implements ClusterWorkflow {
     private final ClusterState state;
     private final Queue<Runnable> requests = new ArrayDeque<>();
     private @Nullable CancellationScope running;
+private int stops;
 
     @WorkflowInit
     public ClusterWorkflowImpl(ClusterState state) {
@@ -65,8 +66,8 @@ public final class ClusterWorkflowImpl implements ClusterWorkflow {
         }
         attempt(this::plan);
         if (state.phase == Phase.FAILED && state.proposal != null && state.proposal.kind() == Proposal.Kind.RENEWAL) {
-            attempt(this::plan); // a renewal that was cut off can leave etcd without a certificate, which needs a
-            // new plan
+            // A renewal that was cut off can leave etcd without a certificate, which needs a new plan.
+attempt(this::plan);
         }
     }
 
@@ -94,7 +95,7 @@ public final class ClusterWorkflowImpl implements ClusterWorkflow {
         state.proposal = null;
         state.resume = false;
         state.converged = true;
-        state.upgrading = false;
+        state.upgrading = "";
         var health = activities().verify(state.spec);
         state.report = health.text();
         state.problem = health.healthy() ? "" : health.text();
@@ -105,22 +106,20 @@ public final class ClusterWorkflowImpl implements ClusterWorkflow {
     public void define(ClusterSpec spec) {
         requests.add(() -> {
             replace(spec);
-            state.resume = false;
             nightly();
         });
     }
 
     private void replace(ClusterSpec spec) {
         if (!spec.definition().equals(state.spec.definition())) {
-            state.converged = false;
-            state.upgrading = false;
+            state.converged = false; state.resume = false;
+            state.upgrading = "";
         }
         state.spec = spec;
     }
 
     @Override
-    public void approve(String planId) {
-        requests.add(() -> {
+    public void approve(String planId) { unlessStopped(() -> {
             if (state.proposal == null || !state.proposal.id().equals(planId)) {
                 state.problem = "plan " + planId + " does not wait for an approval: review the current proposal";
                 return;
@@ -131,7 +130,7 @@ public final class ClusterWorkflowImpl implements ClusterWorkflow {
     }
 
     @Override
-    public void stop() {
+    public void stop() { stops++;
         state.resume = false;
         if (running != null) {
             running.cancel();
@@ -141,26 +140,19 @@ public final class ClusterWorkflowImpl implements ClusterWorkflow {
     @Override
     public void drill() {
         // One attempt: a drill that begins again by itself would surprise who chose its time.
-        requests.add(() -> stoppable(() -> state.drill = activities(1).drill(state.spec))
+        unlessStopped(() -> stoppable(() -> state.drill = activities(1).drill(state.spec))
                 .ifPresent(failure -> state.drill = "the drill did not end: " + reason(failure)));
     }
 
     @Override
-    public void upgrade(String change, String upgradeId) {
-        requests.add(() -> {
-            attempt(() -> {
-                enter(Phase.PLANNING);
-                var planned = activities().planUpgrade(state.spec, change, state.upgrading);
-                replace(planned.spec());
-                state.upgrading = true;
-                state.proposal = planned.proposal();
-                state.resume = true;
-                applyAndVerify();
-            });
+    public void upgrade(String change, String upgradeId, long deadline) {
+int before = stops;
+requests.add(() -> {
+var problem = stops == before && Workflow.currentTimeMillis() < deadline ? upgraded(change) : "the upgrade was stopped or out of time before it began here";
             var upgrade = Workflow.newExternalWorkflowStub(UpgradeWorkflow.class, upgradeId);
             try {
                 Workflow.newDetachedCancellationScope(
-                                () -> upgrade.finished(Workflow.getInfo().getWorkflowId(), state.problem))
+                                () -> upgrade.finished(Workflow.getInfo().getWorkflowId(), deadline, problem))
                         .run();
             } catch (SignalExternalWorkflowException | ApplicationFailure e) {
                 Workflow.getLogger(ClusterWorkflow.class)
@@ -169,12 +161,20 @@ public final class ClusterWorkflowImpl implements ClusterWorkflow {
         });
     }
 
-    @Override
+    /** Returns the problem. No night goes on with a failed upgrade, because the failure may have stopped the fleet. */
+private String upgraded(String change) {
+attempt(() -> { enter(Phase.PLANNING); var planned = activities().planUpgrade(state.spec, change, change.equals(state.upgrading)); replace(planned.spec()); state.upgrading = change; state.proposal = planned.proposal(); state.resume = false; applyAndVerify(); });
+return state.problem; }
+
+@Override
     public ClusterState state() {
         return state;
     }
 
-    private void attempt(Runnable work) {
+    /** Queues a request that a stop before its turn withdraws. */
+private void unlessStopped(Runnable request) { int before = stops; requests.add(() -> { if (stops == before) { request.run(); } }); }
+
+private void attempt(Runnable work) {
         stoppable(work).ifPresent(failure -> {
             state.problem = reason(failure);
             enter(failure instanceof CanceledFailure ? Phase.STOPPED : Phase.FAILED);

@@ -1,5 +1,6 @@
 package io.kha.examples.temporal;
 
+import java.util.regex.Pattern;
 import io.kha.KhaException;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -21,10 +22,13 @@ import org.yaml.snakeyaml.resolver.Resolver;
 final class DefinitionChange {
     private static final List<String> KEYS = List.of("kubernetes", "programs", "images", "maintenance");
 
-    private DefinitionChange() {}
+    private static final Pattern LOGIN = Pattern.compile("://[^/\\s]*@");
+
+private DefinitionChange() {}
 
     /** Refuses keys that differ from cluster to cluster, or that can hold secrets. */
     static void check(String change) {
+if (LOGIN.matcher(change).find()) { throw new KhaException("the change has a URL with a login, which Temporal would store: use a URL without one"); }
         for (var entry : mapping(change).getValue()) {
             if (!KEYS.contains(key(entry))) {
                 throw new KhaException("an upgrade cannot set \"" + key(entry) + "\": the keys are " + KEYS);

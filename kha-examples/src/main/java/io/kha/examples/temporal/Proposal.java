@@ -1,5 +1,6 @@
 package io.kha.examples.temporal;
 
+import java.util.regex.Pattern;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.step.Fleet;
@@ -22,7 +23,10 @@ import java.util.zip.GZIPOutputStream;
  */
 public record Proposal(String id, Kind kind, String summary, String document) {
     private static final Set<String> RENEWALS =
-            Set.of("etcd/renewed", "pki/etcd-client", "pki/etcd-members", "kubeadm/renewed");
+            Set.of("etcd/renewed", "pki/etcd-client", "pki/etcd-members", "kubeadm/renewed", "binaries/certificates");
+
+/** What follows new certificates in a cluster from binaries. */
+private static final Pattern RESTARTS = Pattern.compile("binaries/(kubeconfigs|.*-set)");
 
     /** What a plan does: nothing, only renew certificates, or more. */
     public enum Kind {
@@ -54,7 +58,8 @@ public record Proposal(String id, Kind kind, String summary, String document) {
                 .filter(step -> !(step.open() && step.host().equals(Fleet.API.name())) && !onlyWaits(step))
                 .map(PlannedStep::id)
                 .toList();
-        return !certain.isEmpty() && RENEWALS.containsAll(certain) ? Kind.RENEWAL : Kind.CHANGE;
+        var units = certain.contains("binaries/certificates");
+return !certain.isEmpty() && certain.stream().allMatch(id -> RENEWALS.contains(id) || (units && RESTARTS.matcher(id).matches())) ? Kind.RENEWAL : Kind.CHANGE;
     }
 
     private static boolean onlyWaits(PlannedStep step) {

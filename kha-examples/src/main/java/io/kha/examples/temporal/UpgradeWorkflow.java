@@ -11,9 +11,9 @@ public interface UpgradeWorkflow {
     @WorkflowMethod
     UpgradeState run(Upgrade upgrade, UpgradeState state);
 
-    /** The result of a cluster's workflow. The problem is empty if the cluster is upgraded and healthy. */
+    /** The result of a cluster's workflow. The problem is empty if the cluster is upgraded and healthy. The deadline tells the request. */
     @SignalMethod
-    void finished(String workflowId, String problem);
+    void finished(String workflowId, long deadline, String problem);
 
     @QueryMethod
     UpgradeState state();

@@ -48,11 +48,11 @@ public final class UpgradeWorkflowImpl implements UpgradeWorkflow {
     private void begin() {
         state.wave = upgrade.wave(state.begun);
         var cluster = upgrade.clusters().get(state.begun++);
-        state.running.put(
-                cluster, Workflow.currentTimeMillis() + upgrade.timeout().toMillis());
+        var deadline = Workflow.currentTimeMillis() + upgrade.timeout().toMillis();
+state.running.put(cluster, deadline);
         try {
             Workflow.newExternalWorkflowStub(ClusterWorkflow.class, ClusterWorkflow.id(cluster))
-                    .upgrade(upgrade.change(), Workflow.getInfo().getWorkflowId());
+                    .upgrade(upgrade.change(), Workflow.getInfo().getWorkflowId(), deadline);
         } catch (SignalExternalWorkflowException | ApplicationFailure e) {
             end(cluster, "the cluster has no running workflow: define the cluster first");
         }
@@ -71,9 +71,9 @@ public final class UpgradeWorkflowImpl implements UpgradeWorkflow {
     }
 
     @Override
-    public void finished(String workflowId, String problem) {
+    public void finished(String workflowId, long deadline, String problem) {
         state.running.keySet().stream()
-                .filter(cluster -> ClusterWorkflow.id(cluster).equals(workflowId))
+                .filter(cluster -> ClusterWorkflow.id(cluster).equals(workflowId) && state.running.getOrDefault(cluster, 0L) == deadline)
                 .findFirst()
                 .ifPresent(cluster -> end(cluster, problem));
     }

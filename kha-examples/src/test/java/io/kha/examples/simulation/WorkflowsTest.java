@@ -1,5 +1,6 @@
 package io.kha.examples.simulation;
 
+import io.kha.KhaException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -159,7 +160,8 @@ class WorkflowsTest {
     @Test
     void aStopEndsTheApply() throws InterruptedException {
         slowlyApplying("stopped");
-        fleet.cluster("stopped").stop();
+        workflows.approve("stopped"); // waits for its turn, and is withdrawn too
+fleet.cluster("stopped").stop();
         workflows.await("stopped", Phase.STOPPED);
         var machines = hosts.get("stopped");
         assertEquals("", machines.hosts().get(0).holder());
@@ -250,7 +252,8 @@ class WorkflowsTest {
         assertThrows(
                 InvalidClusterException.class,
                 () -> fleet.define(spec.withDefinition(spec.definition() + "pki: {clusterCa: {key: the key itself}}")));
-        assertThrows(WorkflowNotFoundException.class, () -> workflows.phase("unknown"));
+        assertThrows(KhaException.class, () -> fleet.upgrade("login", new Upgrade(List.of("a"), "programs: {apt: {uri: 'https://u:p@example.org'}}", 1, 0, Duration.ofHours(1))));
+assertThrows(WorkflowNotFoundException.class, () -> workflows.phase("unknown"));
         fleet.define(spec).drill();
         workflows.await(
                 "the drill's failure", () -> workflows.state("unknown").drill.contains("no login"));
