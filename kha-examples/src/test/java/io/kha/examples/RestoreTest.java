@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A backup of {@code KHA_LAB_MIB} MiB (1,024 by default), restored in place and onto other hosts. On a lab of four masters and two workers. */
+/** A backup of {@code KHA_LAB_MIB} MiB (1,024 by default), restored in place and onto other hosts. On a lab of three masters and three workers. */
 @Tag("proof")
 @Tag("kept")
 class RestoreTest extends OnTheLab {
@@ -65,8 +65,7 @@ class RestoreTest extends OnTheLab {
 
     @Test
     void everyObjectComesBack() throws Exception {
-        var first = cluster.with(c -> c.masters(cluster.masters().subList(0, 3))
-                .workers(cluster.workers().get(0)));
+        var first = cluster.with(c -> c.workers(cluster.workers().get(0)));
         become(first);
         // A quarter is random, so the snapshot is about as hard to compress as a real one.
         script.ssh(
@@ -84,7 +83,7 @@ class RestoreTest extends OnTheLab {
         isRestored(first, before);
 
         first.hosts().forEach(host -> script.crash(host.name()));
-        var moved = lab.offline(cluster.with(c -> c.masters(cluster.masters().get(3))
+        var moved = lab.offline(cluster.with(c -> c.masters(cluster.workers().get(2))
                 .workers(cluster.workers().get(1))
                 .endpoint(Endpoint.vip("192.168.60.90"))));
         controller("restore", moved);

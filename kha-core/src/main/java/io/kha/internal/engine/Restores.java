@@ -16,6 +16,7 @@ import java.security.DigestOutputStream;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
+import org.bouncycastle.crypto.io.InvalidCipherTextIOException;
 import org.jspecify.annotations.Nullable;
 
 /** Plans restores, and keeps the snapshot of the last one in a temporary folder. Not thread-safe. */
@@ -46,8 +47,12 @@ public final class Restores implements AutoCloseable {
                     engine.read(cluster, cluster.etcdMembers(), host -> Restore.reads(cluster))));
         } catch (IOException e) {
             throw new KhaException(
-                    backup.file() + " cannot be restored (" + e.getMessage() + "): "
-                            + (backup.key().isPresent() ? "check the key, or " : "") + "take another backup's file",
+                    backup.file() + " cannot be restored ("
+                            + (e instanceof InvalidCipherTextIOException
+                                    ? "the key is wrong, or the file is damaged"
+                                    : e.getMessage())
+                            + "): " + (backup.key().isPresent() ? "check the key, or " : "")
+                            + "take another backup's file",
                     e);
         }
         return engine.plan(cluster, RestoreRecipe.of(recipe, last.get()), inventory, Set.of());

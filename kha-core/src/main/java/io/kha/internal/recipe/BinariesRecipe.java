@@ -71,8 +71,8 @@ public final class BinariesRecipe {
                 Placement.on(when(Flanneld::isUsed, Cluster::etcdMembers), new FlannelNetworkStored())
                         .after("etcd/healthy"),
                 Placement.on(hosts, new UnitsStarted(FLANNELD, "flanneld runs", flanneld))
-                        .after("binaries/flannel-network").rolling(""), // 0.18 misses leases that are made at the same moment
-
+                        .after("binaries/flannel-network")
+                        .rolling(""), // 0.18 misses leases that are made at the same moment
                 Placement.on(hosts, new UnitsRestarted(FLANNELD_SET, "flanneld has its settings", flanneld))
                         .after(FLANNELD)
                         .rolling(""),

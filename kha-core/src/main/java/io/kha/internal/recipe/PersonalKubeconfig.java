@@ -41,6 +41,10 @@ public final class PersonalKubeconfig {
 
     public static Secret of(LeafRequest request, Fleet fleet, Source source) {
         var cluster = fleet.cluster();
+        if (Signed.outside(cluster)) {
+            throw new KhaException("an outside authority signs for " + cluster.name()
+                    + ": ask that authority for the person's certificate");
+        }
         for (var master : fleet.answering(cluster.masters())) {
             var key = fleet.seen(master).get(KEY).secret();
             if (key != null) {
@@ -54,9 +58,7 @@ public final class PersonalKubeconfig {
                         leaf);
             }
         }
-        throw new KhaException("no master of " + cluster.name() + " that answers has " + KEY.path() + ": "
-                + (Signed.outside(cluster)
-                        ? "ask the outside authority for the person's certificate"
-                        : "apply a plan first, or check the masters"));
+        throw new KhaException("no master of " + cluster.name() + " that answers has " + KEY.path()
+                + ": apply a plan first, or check the masters");
     }
 }

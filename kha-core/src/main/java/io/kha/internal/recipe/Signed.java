@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /** Certificates that somebody else signs: where they are on the controller, and whether they fit. */
 final class Signed {
     static final String REMEDY =
-            "call kha.requests(cluster), have the requests signed with their extensions, and read the definition anew";
+            "call kha.requests(cluster), have the requests signed with their extensions (openssl: -copy_extensions copy), and read the definition anew";
 
     private Signed() {}
 

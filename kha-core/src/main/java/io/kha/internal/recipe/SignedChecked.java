@@ -6,8 +6,12 @@ import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.Step;
 import io.kha.transport.Read;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 
 /** Refuses certificates of outside authorities that are missing or would not work. */
 final class SignedChecked implements Step {
@@ -30,13 +34,26 @@ final class SignedChecked implements Step {
     public Decision decide(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var leaves = Identities.all(seen.host(), cluster);
-        if (leaves.stream().allMatch(leaf -> Signed.isMissing(leaf, seen, cluster))) {
-            return Decision.refused(seen.host().name(), "the host has no signed certificates yet", Signed.REMEDY);
+        if (Identities.authorities(seen.host(), cluster).stream()
+                .anyMatch(ca -> seen.file(ca.certificate()).exists()
+                        && !Signed.authority(ca, cluster).equals(Optional.of(seen.text(ca.certificate()))))) {
+            return Decision.satisfied(); // binaries/trust refuses another authority
         }
-        var troubles = leaves.stream()
-                .flatMap(leaf -> Signed.trouble(leaf, seen, fleet, Duration.ZERO)
-                        .map(what -> Signed.file(leaf, seen.host(), cluster, ".crt") + ": " + what)
-                        .stream())
+        if (leaves.stream()
+                .allMatch(leaf -> Signed.isMissing(leaf, seen, cluster)
+                        || !seen.file(leaf.key()).exists())) {
+            return Decision.refused(
+                    seen.host().name(), "the host has no keys with signed certificates yet", Signed.REMEDY);
+        }
+        var files = new LinkedHashMap<String, List<Path>>();
+        leaves.forEach(leaf -> Signed.trouble(leaf, seen, fleet, Duration.ZERO)
+                .ifPresent(what -> files.computeIfAbsent(what, same -> new ArrayList<>())
+                        .add(Signed.file(leaf, seen.host(), cluster, ".crt"))));
+        var troubles = files.entrySet().stream()
+                .map(same -> same.getValue().get(0)
+                        + (same.getValue().size() > 1
+                                ? " and " + (same.getValue().size() - 1) + " more"
+                                : "") + ": " + same.getKey())
                 .toList();
         return troubles.isEmpty()
                 ? Decision.satisfied()

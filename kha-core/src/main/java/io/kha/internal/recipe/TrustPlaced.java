@@ -53,7 +53,9 @@ final class TrustPlaced implements Step {
                         seen.host().name(),
                         ca.certificate() + " is another authority than "
                                 + (outside.isPresent() ? "the one in the definition's folder" : "the masters have"),
-                        "find out which authority the cluster uses, and remove the other file; kha never overwrites an authority");
+                        outside.isPresent()
+                                ? "define the authorities that the cluster was made with; kha does not change them"
+                                : "find out which authority the cluster uses, and remove the other file; kha never overwrites an authority");
             }
         }
         return Decision.of("certificates are missing", ops);

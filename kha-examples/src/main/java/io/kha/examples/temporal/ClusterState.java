@@ -32,7 +32,7 @@ public final class ClusterState {
     public boolean converged;
 
     /** The change of an upgrade that is not fully applied yet; empty if there is none. */
-public String upgrading = "";
+    public String upgrading = "";
 
     /** The last report of {@code verify}. */
     public String report = "";

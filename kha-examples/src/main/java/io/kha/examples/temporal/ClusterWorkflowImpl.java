@@ -31,7 +31,7 @@ public final class ClusterWorkflowImpl implements ClusterWorkflow {
     private final ClusterState state;
     private final Queue<Runnable> requests = new ArrayDeque<>();
     private @Nullable CancellationScope running;
-private int stops;
+    private int stops;
 
     @WorkflowInit
     public ClusterWorkflowImpl(ClusterState state) {
@@ -67,7 +67,7 @@ private int stops;
         attempt(this::plan);
         if (state.phase == Phase.FAILED && state.proposal != null && state.proposal.kind() == Proposal.Kind.RENEWAL) {
             // A renewal that was cut off can leave etcd without a certificate, which needs a new plan.
-attempt(this::plan);
+            attempt(this::plan);
         }
     }
 
@@ -106,20 +106,23 @@ attempt(this::plan);
     public void define(ClusterSpec spec) {
         requests.add(() -> {
             replace(spec);
+            state.problem = "";
             nightly();
         });
     }
 
     private void replace(ClusterSpec spec) {
         if (!spec.definition().equals(state.spec.definition())) {
-            state.converged = false; state.resume = false;
+            state.converged = false;
+            state.resume = false;
             state.upgrading = "";
         }
         state.spec = spec;
     }
 
     @Override
-    public void approve(String planId) { unlessStopped(() -> {
+    public void approve(String planId) {
+        unlessStopped(() -> {
             if (state.proposal == null || !state.proposal.id().equals(planId)) {
                 state.problem = "plan " + planId + " does not wait for an approval: review the current proposal";
                 return;
@@ -130,7 +133,8 @@ attempt(this::plan);
     }
 
     @Override
-    public void stop() { stops++;
+    public void stop() {
+        stops++;
         state.resume = false;
         if (running != null) {
             running.cancel();
@@ -146,9 +150,11 @@ attempt(this::plan);
 
     @Override
     public void upgrade(String change, String upgradeId, long deadline) {
-int before = stops;
-requests.add(() -> {
-var problem = stops == before && Workflow.currentTimeMillis() < deadline ? upgraded(change) : "the upgrade was stopped or out of time before it began here";
+        int before = stops;
+        requests.add(() -> {
+            var problem = stops == before && Workflow.currentTimeMillis() < deadline
+                    ? upgraded(change)
+                    : "the upgrade was stopped or out of time before it began here";
             var upgrade = Workflow.newExternalWorkflowStub(UpgradeWorkflow.class, upgradeId);
             try {
                 Workflow.newDetachedCancellationScope(
@@ -162,19 +168,35 @@ var problem = stops == before && Workflow.currentTimeMillis() < deadline ? upgra
     }
 
     /** Returns the problem. No night goes on with a failed upgrade, because the failure may have stopped the fleet. */
-private String upgraded(String change) {
-attempt(() -> { enter(Phase.PLANNING); var planned = activities().planUpgrade(state.spec, change, change.equals(state.upgrading)); replace(planned.spec()); state.upgrading = change; state.proposal = planned.proposal(); state.resume = false; applyAndVerify(); });
-return state.problem; }
+    private String upgraded(String change) {
+        attempt(() -> {
+            enter(Phase.PLANNING);
+            var planned = activities().planUpgrade(state.spec, change, change.equals(state.upgrading));
+            replace(planned.spec());
+            state.upgrading = change;
+            state.proposal = planned.proposal();
+            state.resume = false;
+            applyAndVerify();
+        });
+        return state.problem;
+    }
 
-@Override
+    @Override
     public ClusterState state() {
         return state;
     }
 
     /** Queues a request that a stop before its turn withdraws. */
-private void unlessStopped(Runnable request) { int before = stops; requests.add(() -> { if (stops == before) { request.run(); } }); }
+    private void unlessStopped(Runnable request) {
+        int before = stops;
+        requests.add(() -> {
+            if (stops == before) {
+                request.run();
+            }
+        });
+    }
 
-private void attempt(Runnable work) {
+    private void attempt(Runnable work) {
         stoppable(work).ifPresent(failure -> {
             state.problem = reason(failure);
             enter(failure instanceof CanceledFailure ? Phase.STOPPED : Phase.FAILED);

@@ -1,11 +1,11 @@
 package io.kha.examples.temporal;
 
-import java.util.regex.Pattern;
 import io.kha.KhaException;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -24,11 +24,14 @@ final class DefinitionChange {
 
     private static final Pattern LOGIN = Pattern.compile("://[^/\\s]*@");
 
-private DefinitionChange() {}
+    private DefinitionChange() {}
 
     /** Refuses keys that differ from cluster to cluster, or that can hold secrets. */
     static void check(String change) {
-if (LOGIN.matcher(change).find()) { throw new KhaException("the change has a URL with a login, which Temporal would store: use a URL without one"); }
+        if (LOGIN.matcher(change).find()) {
+            throw new KhaException(
+                    "the change has a URL with a login, which Temporal would store: use a URL without one");
+        }
         for (var entry : mapping(change).getValue()) {
             if (!KEYS.contains(key(entry))) {
                 throw new KhaException("an upgrade cannot set \"" + key(entry) + "\": the keys are " + KEYS);

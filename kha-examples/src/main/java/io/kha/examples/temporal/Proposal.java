@@ -1,6 +1,5 @@
 package io.kha.examples.temporal;
 
-import java.util.regex.Pattern;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.step.Fleet;
@@ -12,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
@@ -25,8 +25,8 @@ public record Proposal(String id, Kind kind, String summary, String document) {
     private static final Set<String> RENEWALS =
             Set.of("etcd/renewed", "pki/etcd-client", "pki/etcd-members", "kubeadm/renewed", "binaries/certificates");
 
-/** What follows new certificates in a cluster from binaries. */
-private static final Pattern RESTARTS = Pattern.compile("binaries/(kubeconfigs|.*-set)");
+    /** What follows new certificates in a cluster from binaries. */
+    private static final Pattern RESTARTS = Pattern.compile("binaries/(kubeconfigs|.*-set)");
 
     /** What a plan does: nothing, only renew certificates, or more. */
     public enum Kind {
@@ -59,7 +59,12 @@ private static final Pattern RESTARTS = Pattern.compile("binaries/(kubeconfigs|.
                 .map(PlannedStep::id)
                 .toList();
         var units = certain.contains("binaries/certificates");
-return !certain.isEmpty() && certain.stream().allMatch(id -> RENEWALS.contains(id) || (units && RESTARTS.matcher(id).matches())) ? Kind.RENEWAL : Kind.CHANGE;
+        return !certain.isEmpty()
+                        && certain.stream()
+                                .allMatch(id -> RENEWALS.contains(id)
+                                        || (units && RESTARTS.matcher(id).matches()))
+                ? Kind.RENEWAL
+                : Kind.CHANGE;
     }
 
     private static boolean onlyWaits(PlannedStep step) {

@@ -49,7 +49,7 @@ public final class UpgradeWorkflowImpl implements UpgradeWorkflow {
         state.wave = upgrade.wave(state.begun);
         var cluster = upgrade.clusters().get(state.begun++);
         var deadline = Workflow.currentTimeMillis() + upgrade.timeout().toMillis();
-state.running.put(cluster, deadline);
+        state.running.put(cluster, deadline);
         try {
             Workflow.newExternalWorkflowStub(ClusterWorkflow.class, ClusterWorkflow.id(cluster))
                     .upgrade(upgrade.change(), Workflow.getInfo().getWorkflowId(), deadline);
@@ -73,7 +73,8 @@ state.running.put(cluster, deadline);
     @Override
     public void finished(String workflowId, long deadline, String problem) {
         state.running.keySet().stream()
-                .filter(cluster -> ClusterWorkflow.id(cluster).equals(workflowId) && state.running.getOrDefault(cluster, 0L) == deadline)
+                .filter(cluster -> ClusterWorkflow.id(cluster).equals(workflowId)
+                        && state.running.getOrDefault(cluster, 0L) == deadline)
                 .findFirst()
                 .ifPresent(cluster -> end(cluster, problem));
     }

@@ -1,6 +1,5 @@
 package io.kha.examples.simulation;
 
-import io.kha.KhaException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -11,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kha.Definition;
 import io.kha.Host;
 import io.kha.InvalidClusterException;
+import io.kha.KhaException;
 import io.kha.Plan;
 import io.kha.examples.temporal.ClusterSpec;
 import io.kha.examples.temporal.ClusterState;
@@ -161,7 +161,7 @@ class WorkflowsTest {
     void aStopEndsTheApply() throws InterruptedException {
         slowlyApplying("stopped");
         workflows.approve("stopped"); // waits for its turn, and is withdrawn too
-fleet.cluster("stopped").stop();
+        fleet.cluster("stopped").stop();
         workflows.await("stopped", Phase.STOPPED);
         var machines = hosts.get("stopped");
         assertEquals("", machines.hosts().get(0).holder());
@@ -252,8 +252,17 @@ fleet.cluster("stopped").stop();
         assertThrows(
                 InvalidClusterException.class,
                 () -> fleet.define(spec.withDefinition(spec.definition() + "pki: {clusterCa: {key: the key itself}}")));
-        assertThrows(KhaException.class, () -> fleet.upgrade("login", new Upgrade(List.of("a"), "programs: {apt: {uri: 'https://u:p@example.org'}}", 1, 0, Duration.ofHours(1))));
-assertThrows(WorkflowNotFoundException.class, () -> workflows.phase("unknown"));
+        assertThrows(
+                KhaException.class,
+                () -> fleet.upgrade(
+                        "login",
+                        new Upgrade(
+                                List.of("a"),
+                                "programs: {apt: {uri: 'https://u:p@example.org'}}",
+                                1,
+                                0,
+                                Duration.ofHours(1))));
+        assertThrows(WorkflowNotFoundException.class, () -> workflows.phase("unknown"));
         fleet.define(spec).drill();
         workflows.await(
                 "the drill's failure", () -> workflows.state("unknown").drill.contains("no login"));
