@@ -5,6 +5,7 @@ import io.kha.Secret;
 import io.kha.transport.Transport;
 import io.temporal.client.WorkflowClient;
 import io.temporal.worker.WorkerFactory;
+import io.temporal.worker.WorkerFactoryOptions;
 import io.temporal.worker.WorkerOptions;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -33,11 +34,13 @@ public final class FleetWorker implements AutoCloseable {
                 .setMaxConcurrentActivityExecutionSize(atOnce)
                 .setMaxConcurrentWorkflowTaskExecutionSize(Math.max(2, atOnce))
                 .setMaxHeartbeatThrottleInterval(Heartbeat.INTERVAL)
-                // No cache of workflows: they sleep most of the time, and each would hold a thread.
+                // Any worker takes a workflow's next task, so no task waits for a dead worker.
                 .setStickyQueueScheduleToStartTimeout(Duration.ZERO)
                 // A new JVM on a busy machine needs more than the default second to load classes.
                 .setDefaultDeadlockDetectionTimeout(10_000);
-        factory = WorkerFactory.newInstance(temporal);
+        // By default 600 sleeping workflows stay in memory, each with a thread.
+        var cache = WorkerFactoryOptions.newBuilder().setWorkflowCacheSize(atOnce);
+        factory = WorkerFactory.newInstance(temporal, cache.build());
         var worker = factory.newWorker(QUEUE, options.build());
         worker.registerWorkflowImplementationTypes(ClusterWorkflowImpl.class, UpgradeWorkflowImpl.class);
         worker.registerActivitiesImplementations(new KhaActivities(logins, secrets, files));
