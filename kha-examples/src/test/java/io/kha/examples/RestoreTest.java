@@ -7,6 +7,7 @@ import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Definition;
 import io.kha.Endpoint;
+import io.kha.Finding;
 import io.kha.Kha;
 import io.kha.Progress;
 import io.kha.Secret;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -104,8 +106,14 @@ class RestoreTest extends OnTheLab {
         assertEquals(before, objects(master));
         // New DNS pods answer only if controllers, scheduler, kubelets and every kube-proxy see changes.
         script.ssh(master, KUBECTL + "-n kube-system delete pods -l k8s-app=kube-dns --timeout=200s");
-        clean(defined, "healthy", Duration.ofMinutes(4));
+        eventually("healthy", Duration.ofMinutes(4), () -> kha.verify(defined).findings().stream()
+                .map(Finding::toString)
+                .filter(finding -> !finding.contains("all DNS pods are on this node")) // the scheduler's choice
+                .collect(Collectors.joining("\n")));
         var again = kha.plan(defined);
-        assertTrue(again.isEmpty() && again.errors().isEmpty(), again::diff);
+        assertTrue(
+                again.steps().stream().allMatch(step -> step.id().equals("dns/spread"))
+                        && again.errors().isEmpty(),
+                again::diff);
     }
 }
