@@ -32,6 +32,7 @@ final class EtcdContainerLeft implements MaintenanceStep {
     /** Docker is asked last: most hosts have none. */
     static boolean isDue(Seen seen, Cluster cluster, Inventory inventory) {
         return !cluster.etcd().containers(cluster.runtime())
+                && cluster.binaries().isEmpty()
                 && seen.text(EtcdUnit.PATH).isEmpty()
                 && (cluster.runtime().engine() == Engine.DOCKER
                         || seen.file(new EtcdMember(cluster, seen.host(), inventory).data())
