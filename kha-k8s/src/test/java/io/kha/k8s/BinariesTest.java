@@ -79,16 +79,7 @@ class BinariesTest {
 
     private Plan become(Cluster wanted) {
         fleet.forget();
-        var plan = kha.plan(wanted);
-        kha.apply(Plan.read(wanted, plan.toJson())).orThrow();
-        isDone(wanted);
-        return plan;
-    }
-
-    private void isDone(Cluster wanted) {
-        var again = kha.plan(wanted);
-        assertTrue(again.isEmpty() && again.errors().isEmpty(), again::diff);
-        assertEquals(List.of(), kha.verify(wanted).findings());
+        return Converged.to(kha, wanted);
     }
 
     private void refuses(Cluster wanted, String words) {
@@ -280,7 +271,7 @@ class BinariesTest {
                         var cutOff = work.equals("renewal") && fresh.diff().contains("pki/etcd-members");
                         kha.apply(cutOff ? fresh : Plan.read(wanted, plan.toJson()))
                                 .orThrow();
-                        isDone(wanted);
+                        Converged.check(kha, wanted);
                     },
                     "after effect " + last);
         }

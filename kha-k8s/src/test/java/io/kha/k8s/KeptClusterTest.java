@@ -53,12 +53,7 @@ class KeptClusterTest {
     /** Applies a definition by a saved plan; then nothing is left to do or to find. Returns the plan. */
     private Plan become(Cluster wanted) {
         fleet.forget();
-        var plan = kha.plan(wanted);
-        kha.apply(Plan.read(wanted, plan.toJson())).orThrow();
-        var again = kha.plan(wanted);
-        assertTrue(again.isEmpty() && again.errors().isEmpty(), again::diff);
-        assertEquals(List.of(), kha.verify(wanted).findings());
-        return plan;
+        return Converged.to(kha, wanted);
     }
 
     private static void refuses(Plan plan, String words) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Backup;
 import io.kha.Secret;
 import io.kha.internal.recipe.BackupContents;
+import io.kha.internal.shell.Sha256;
 import io.kha.transport.Read;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -13,8 +14,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -108,7 +107,7 @@ record BackupFile(BackupContents contents, long bytes) {
 
     /** etcd ends a snapshot with the SHA-256 of all before. Returns the size. */
     private static long check(InputStream in) throws IOException {
-        var digest = sha256();
+        var digest = Sha256.start();
         var buffer = new byte[1 << 16];
         long bytes = in.readNBytes(buffer, 0, DIGEST);
         for (int read; (read = in.readNBytes(buffer, DIGEST, buffer.length - DIGEST)) > 0; bytes += read) {
@@ -119,13 +118,5 @@ record BackupFile(BackupContents contents, long bytes) {
             throw new IOException("the snapshot does not match etcd's checksum");
         }
         return bytes;
-    }
-
-    static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
     }
 }

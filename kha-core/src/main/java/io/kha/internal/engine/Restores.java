@@ -6,6 +6,7 @@ import io.kha.KhaException;
 import io.kha.Plan;
 import io.kha.internal.recipe.Restore;
 import io.kha.internal.recipe.RestoreRecipe;
+import io.kha.internal.shell.Sha256;
 import io.kha.step.Inventory;
 import io.kha.step.Recipe;
 import io.kha.transport.Content;
@@ -33,7 +34,7 @@ public final class Restores implements AutoCloseable {
         try {
             folder = TemporaryFolder.make();
             var path = folder.folder().resolve("snapshot.db.gz");
-            var digest = BackupFile.sha256();
+            var digest = Sha256.start();
             BackupFile read;
             try (var out = new DigestOutputStream(new BufferedOutputStream(Files.newOutputStream(path)), digest)) {
                 read = BackupFile.read(backup.file(), backup, out);

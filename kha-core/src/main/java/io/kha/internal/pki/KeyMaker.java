@@ -14,26 +14,22 @@ public interface KeyMaker {
 
     /** Makes RSA keys of 2048 bits. Every Kubernetes release reads them, and old releases need RSA for service-account keys. */
     static KeyMaker rsa(SecureRandom random) {
-        return () -> {
-            try {
-                var generator = KeyPairGenerator.getInstance("RSA");
-                generator.initialize(2048, random);
-                return generator.generateKeyPair();
-            } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException("this Java platform has no RSA", e);
-            }
-        };
+        return of("RSA", 2048, random);
     }
 
     /** Makes ECDSA keys on the curve P-256. */
     static KeyMaker ecdsa(SecureRandom random) {
+        return of("EC", 256, random);
+    }
+
+    private static KeyMaker of(String algorithm, int bits, SecureRandom random) {
         return () -> {
             try {
-                var generator = KeyPairGenerator.getInstance("EC");
-                generator.initialize(256, random);
+                var generator = KeyPairGenerator.getInstance(algorithm);
+                generator.initialize(bits, random);
                 return generator.generateKeyPair();
             } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException("this Java platform has no ECDSA", e);
+                throw new IllegalStateException("this Java platform has no " + algorithm, e);
             }
         };
     }

@@ -55,13 +55,10 @@ final class Apiservers {
     static Op awaitReady(Host master, Cluster cluster) {
         return new Op.Await(
                 "the apiserver of " + master + " is ready",
-                List.of(
-                        "kubectl",
-                        "--kubeconfig=" + Kubeconfig.ADMIN,
-                        "--server=" + url(master, cluster),
-                        "--request-timeout=5s",
-                        "get",
-                        "--raw=" + Release.of(cluster).previous().readiness()),
+                UnitHealth.get(
+                        Kubeconfig.ADMIN,
+                        url(master, cluster),
+                        Release.of(cluster).previous().readiness()),
                 Duration.ofMinutes(6),
                 Duration.ofSeconds(1));
     }

@@ -26,7 +26,7 @@ public record BackupContents(
         Instant taken, Map<String, String> settings, String endpoint, List<String> nodes, Map<String, Secret> keys) {
     /** Keys come before their certificates, as the steps that make them have it. */
     static final List<String> PATHS = Stream.concat(
-                    Stream.of(PkiFiles.FOLDER + "sa.key", PkiFiles.FOLDER + "sa.pub"),
+                    Stream.of(PkiFiles.TOKEN_KEY, PkiFiles.TOKEN_PUBLIC_KEY),
                     Stream.of(CaFiles.values()).flatMap(ca -> Stream.of(ca.key(), ca.certificate())))
             .toList();
 

@@ -14,9 +14,7 @@ import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -51,7 +49,7 @@ final class EtcdCertificates implements Step {
         return reads;
     }
 
-    /** The reads for {@link #renewal}. */
+    /** The reads for the renewal of a member's certificates. */
     static List<Read<?>> reads(Host host) {
         var reads = new ArrayList<Read<?>>();
         reads.add(Read.text(CaFiles.ETCD.certificate()));
@@ -74,7 +72,8 @@ final class EtcdCertificates implements Step {
             reasons.add("the CA's certificate is missing");
         }
         var renewal = new ArrayList<Op>();
-        var reason = renewal(seen, fleet, fleet.cluster().pki().renewBefore(), renewal);
+        var reason = LeafFiles.renewal(
+                leaves(seen.host()), seen, fleet, fleet.cluster().pki().renewBefore(), renewal);
         if (!renewal.isEmpty() && !new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory()).serves(seen)) {
             reasons.add(reason);
             ops.addAll(renewal);
@@ -92,23 +91,7 @@ final class EtcdCertificates implements Step {
         }
         return new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory()).serves(seen)
                 ? Decision.satisfied()
-                : Decision.change(
-                        LeafFiles.UNSETTLED,
-                        leaves.stream()
-                                .flatMap(leaf -> leaf.ops(seen, fleet).stream())
-                                .toList());
-    }
-
-    /** Adds the operations that renew certificates which are wrong or expire soon, and returns the reasons. */
-    static String renewal(Seen seen, Fleet fleet, Duration renewBefore, List<Op> ops) {
-        var reasons = new LinkedHashSet<String>();
-        for (var leaf : leaves(seen.host())) {
-            leaf.reason(seen, fleet, renewBefore).ifPresent(reason -> {
-                reasons.add(reason);
-                ops.addAll(leaf.ops(seen, fleet));
-            });
-        }
-        return String.join(", ", reasons);
+                : LeafFiles.mayRenew(leaves, seen, fleet);
     }
 
     /** The masters whose etcd CA differs from the one on a member outside of the masters; empty if there is no difference. */

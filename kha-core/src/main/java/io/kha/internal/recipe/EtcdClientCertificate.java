@@ -45,7 +45,7 @@ final class EtcdClientCertificate implements Step {
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
         return LEAF.unsettled(unknown)
-                ? Decision.change(LeafFiles.UNSETTLED, LEAF.ops(seen, fleet))
+                ? LeafFiles.mayRenew(List.of(LEAF), seen, fleet)
                 : Step.super.bound(seen, fleet, unknown);
     }
 }

@@ -53,7 +53,7 @@ final class EtcdRenewed implements Step {
                 .toList();
         var due = fleet.cluster().pki().renewBefore();
         var before = absent.isEmpty() || due.compareTo(URGENT) < 0 ? due : URGENT;
-        var reason = EtcdCertificates.renewal(seen, fleet, before, ops);
+        var reason = LeafFiles.renewal(EtcdCertificates.leaves(seen.host()), seen, fleet, before, ops);
         if (ops.isEmpty() || !member.serves(seen)) {
             return Decision.satisfied(); // for a member that is not healthy, pki/etcd-members renews them
         }

@@ -9,7 +9,6 @@ import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 
 /** Gives the programs of a node their certificates, and renews them. Later steps restart the programs, one host at a time. */
@@ -33,15 +32,11 @@ final class IdentitiesIssued implements Step {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        var reasons = new LinkedHashSet<String>();
+        var leaves = Identities.own(seen.host(), fleet.cluster());
         var ops = new ArrayList<Op>();
-        for (var leaf : Identities.own(seen.host(), fleet.cluster())) {
-            leaf.reason(seen, fleet, fleet.cluster().pki().renewBefore()).ifPresent(reason -> {
-                reasons.add(reason);
-                ops.addAll(leaf.ops(seen, fleet));
-            });
-        }
-        return Decision.of(String.join(", ", reasons), ops);
+        var reason =
+                LeafFiles.renewal(leaves, seen, fleet, fleet.cluster().pki().renewBefore(), ops);
+        return Decision.of(reason, ops);
     }
 
     /** If an authority's certificate is restored first, the most that can follow is a renewal. */
@@ -49,11 +44,7 @@ final class IdentitiesIssued implements Step {
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
         var leaves = Identities.own(seen.host(), fleet.cluster());
         return leaves.stream().anyMatch(leaf -> leaf.unsettled(unknown))
-                ? Decision.change(
-                        LeafFiles.UNSETTLED,
-                        leaves.stream()
-                                .flatMap(leaf -> leaf.ops(seen, fleet).stream())
-                                .toList())
+                ? LeafFiles.mayRenew(leaves, seen, fleet)
                 : Step.super.bound(seen, fleet, unknown);
     }
 }

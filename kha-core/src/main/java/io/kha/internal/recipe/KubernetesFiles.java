@@ -5,6 +5,7 @@ import io.kha.Programs;
 import io.kha.internal.model.ProgramFolder;
 import io.kha.internal.model.Release;
 import io.kha.internal.render.KubeletUnit;
+import io.kha.internal.render.UnitFiles;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -24,7 +25,6 @@ import java.util.Optional;
 /** Sends kubeadm, kubelet, kubectl, the CNI plugins and the kubelet's unit from the controller if they are missing or differ. */
 final class KubernetesFiles implements Step {
     private static final String UNIT = "/etc/systemd/system/kubelet.service";
-    private static final String DROP_IN = "/etc/systemd/system/kubelet.service.d/10-kubeadm.conf";
 
     @Override
     public String id() {
@@ -70,8 +70,8 @@ final class KubernetesFiles implements Step {
         if (!sent(scope.cluster())) {
             return List.of();
         }
-        var reads =
-                new ArrayList<Read<?>>(List.of(Read.text(UNIT), Read.text(DROP_IN), new Read.Unit("kubelet.service")));
+        var reads = new ArrayList<Read<?>>(
+                List.of(Read.text(UNIT), Read.text(UnitFiles.KUBEADM_DROP_IN), new Read.Unit("kubelet.service")));
         reads.addAll(KubeadmRun.nodeReads());
         if (wantsCrictl(scope.cluster(), scope.inventory())) {
             reads.add(CRICTL);
@@ -118,7 +118,7 @@ final class KubernetesFiles implements Step {
         var before = ops.size();
         ops.addAll(NeededOps.text(seen, UNIT, KubeletUnit.unit()));
         if (Release.of(fleet.cluster()).joins()) {
-            ops.addAll(NeededOps.text(seen, DROP_IN, KubeletUnit.dropIn()));
+            ops.addAll(NeededOps.text(seen, UnitFiles.KUBEADM_DROP_IN, KubeletUnit.dropIn()));
         }
         if (ops.size() > before || seen.unit("kubelet.service").needsReload()) {
             ops.add(new Op.Unit("kubelet.service", Op.Unit.Action.RELOAD));

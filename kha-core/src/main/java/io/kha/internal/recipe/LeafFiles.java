@@ -4,6 +4,7 @@ import io.kha.internal.pki.Leaf;
 import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.pki.LeafRequest;
 import io.kha.step.Cells.Cell;
+import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
@@ -12,6 +13,7 @@ import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,8 +22,24 @@ import java.util.Optional;
  * last. So a certificate is never next to the key of another, even after a crash.
  */
 record LeafFiles(String path, CaFiles ca, LeafRequest request) {
-    /** The reason for a renewal that cannot be decided yet, in words. */
-    static final String UNSETTLED = "only if another CA signed the certificate";
+    /** Adds the operations that renew certificates which are wrong or expire soon, and returns the reasons. */
+    static String renewal(List<LeafFiles> leaves, Seen seen, Fleet fleet, Duration renewBefore, List<Op> ops) {
+        var reasons = new LinkedHashSet<String>();
+        for (var leaf : leaves) {
+            leaf.reason(seen, fleet, renewBefore).ifPresent(reason -> {
+                reasons.add(reason);
+                ops.addAll(leaf.ops(seen, fleet));
+            });
+        }
+        return String.join(", ", reasons);
+    }
+
+    /** The most that can follow while a certificate is {@link #unsettled}. */
+    static Decision mayRenew(List<LeafFiles> leaves, Seen seen, Fleet fleet) {
+        return Decision.change(
+                "only if another CA signed the certificate",
+                leaves.stream().flatMap(leaf -> leaf.ops(seen, fleet).stream()).toList());
+    }
 
     String certificate() {
         return path + ".crt";

@@ -17,8 +17,8 @@ import java.util.Optional;
 
 /** Puts the key pair for service-account tokens on every master. The public key is written last and shows that both files exist. */
 final class ServiceAccountKeysPlaced implements Step {
-    private static final String KEY = PkiFiles.FOLDER + "sa.key";
-    private static final String PUBLIC = PkiFiles.FOLDER + "sa.pub";
+    private static final String KEY = PkiFiles.TOKEN_KEY;
+    private static final String PUBLIC = PkiFiles.TOKEN_PUBLIC_KEY;
 
     @Override
     public String id() {

@@ -10,7 +10,6 @@ import java.util.Map;
 /** The flags of apiserver, controller-manager and scheduler as units. */
 final class ControlPlaneFlags {
     private static final String CA = PkiFiles.CLUSTER_CA + PkiFiles.CERTIFICATE;
-    private static final String TOKEN_KEY = PkiFiles.FOLDER + "sa.key";
 
     private static final String ADMISSION =
             "NamespaceLifecycle,LimitRanger,ServiceAccount,DefaultStorageClass,DefaultTolerationSeconds,NodeRestriction,";
@@ -26,7 +25,7 @@ final class ControlPlaneFlags {
                 .set("allow-privileged", true)
                 .set("authorization-mode", "Node,RBAC")
                 .set("service-cluster-ip-range", cluster.serviceSubnet())
-                .set("service-account-key-file", PkiFiles.FOLDER + "sa.pub")
+                .set("service-account-key-file", PkiFiles.TOKEN_PUBLIC_KEY)
                 .pair("kubelet-client-certificate", "kubelet-client-key", PkiFiles.KUBELET_CLIENT)
                 .set("kubelet-certificate-authority", CA)
                 .set("kubelet-preferred-address-types", "InternalIP,Hostname")
@@ -45,7 +44,7 @@ final class ControlPlaneFlags {
                 .since(16, "shutdown-delay-duration", "5s") // load balancers see /readyz fail first
                 .before(20, "insecure-port", 0)
                 .since(20, "service-account-issuer", "https://kubernetes.default.svc." + cluster.dnsDomain())
-                .since(20, "service-account-signing-key-file", TOKEN_KEY);
+                .since(20, "service-account-signing-key-file", PkiFiles.TOKEN_KEY);
         if (!cluster.kubeadm()
                 .extraArgs(Component.APISERVER)
                 .containsKey("admission-control")) { // the apiserver refuses both
@@ -61,7 +60,7 @@ final class ControlPlaneFlags {
         var flags = elected(UnitProgram.CONTROLLER_MANAGER, cluster, master)
                 .set("cluster-name", cluster.name())
                 .set("root-ca-file", CA)
-                .set("service-account-private-key-file", TOKEN_KEY)
+                .set("service-account-private-key-file", PkiFiles.TOKEN_KEY)
                 .set("use-service-account-credentials", true)
                 .set("service-cluster-ip-range", cluster.serviceSubnet());
         if (cluster.binaries().flatMap(Binaries::signedIn).isEmpty()) {

@@ -29,6 +29,12 @@ public final class PkiFiles {
     /** The apiservers' client certificate for extension servers. */
     public static final String FRONT_PROXY_CLIENT = FOLDER + "front-proxy-client";
 
+    /** The key that signs the tokens of service accounts. */
+    public static final String TOKEN_KEY = FOLDER + "sa.key";
+
+    /** The public key that checks those tokens. */
+    public static final String TOKEN_PUBLIC_KEY = FOLDER + "sa.pub";
+
     /** The folder of the files that etcd's members need. */
     public static final String ETCD_FOLDER = FOLDER + "etcd";
 

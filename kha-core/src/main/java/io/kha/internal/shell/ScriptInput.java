@@ -6,7 +6,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -59,7 +58,7 @@ final class ScriptInput {
     }
 
     private void stream(Content.Local local, OutputStream out) throws IOException {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.start();
         try (InputStream in = open(local)) {
             for (long left = local.size(); left > 0; ) {
                 byte[] chunk = read(local, in, (int) Math.min(CHUNK, left));
@@ -90,14 +89,6 @@ final class ScriptInput {
             return in.readNBytes(most);
         } catch (IOException e) {
             throw new ChangedException(local, "it cannot be read: " + e);
-        }
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
         }
     }
 
