@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kha.Cluster;
 import io.kha.Kubeadm;
 import io.kha.Leader;
+import io.kha.Programs;
 import io.kha.Progress;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,10 +26,16 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class FromBinariesTest extends OnTheLab {
     private final Cluster units = lab.fromBinaries();
+    private final Cluster limited =
+            units.with(c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.KUBELET, Map.of("max-pods", "50"))));
 
     @Test
     @Order(1)
     void aControllerThatIsKilledThreeTimesLosesNothing() throws IOException {
+        assertEquals(
+                lab.get("LAB_RUNTIME").equals("docker"),
+                units.binaries().orElseThrow().flanneld().isPresent(),
+                "the lab has no flanneld: put the program into kubernetes/extras of the lab's cache");
         giveNameServers();
         Dying.in(units, "master-2", "pki/scheduler.crt", 0);
         Dying.in(units, "master-1", "restart kube-apiserver", 2);
@@ -75,7 +82,7 @@ class FromBinariesTest extends OnTheLab {
             assertEquals(before.changes().orElseThrow() + 1, leader().changes().orElseThrow());
         }
         System.out.println(kha.status(units));
-        become(units.with(c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.KUBELET, Map.of("max-pods", "50")))));
+        become(limited);
     }
 
     private Leader leader() {
@@ -101,8 +108,61 @@ class FromBinariesTest extends OnTheLab {
 
     @Test
     @Order(5)
+    void rightsThatAreTooWideAreFound() {
+        persistently(
+                "create",
+                "clusterrolebinding",
+                "wide",
+                "--clusterrole=cluster-admin",
+                "--user=system:kube-controller-manager",
+                "--user=system:kube-proxy");
+        try {
+            eventually("verify finds the rights", Duration.ofMinutes(1), () -> {
+                var found = kha.verify(limited).findings().toString();
+                return found.contains("itself may create pods")
+                                && (!lab.version().atLeast(1, 14)
+                                        || found.contains("does not refuse a client without rights"))
+                        ? ""
+                        : found;
+            });
+        } finally {
+            persistently("delete", "clusterrolebinding", "wide");
+        }
+    }
+
+    @Test
+    @Order(6)
+    void theDrillPasses() {
+        var report = kha.run(kha.drill(limited));
+        System.out.println(report);
+        assertTrue(report.passed(), report::toString);
+    }
+
+    @Test
+    @Order(7)
+    void aProgramThatDoesNotStartIsRefused(@TempDir Path folder) throws IOException {
+        try (var programs = Files.list(Path.of(lab.get("LAB_PROGRAMS")))) {
+            for (var program :
+                    programs.filter(path -> !path.endsWith("kube-scheduler")).toList()) {
+                Files.createSymbolicLink(folder.resolve(program.getFileName()), program);
+            }
+        }
+        Files.writeString(folder.resolve("kube-scheduler"), "#!/no/such/loader\n");
+        var running = "systemctl show -p MainPID kube-scheduler";
+        var before = script.ssh("master-1", running);
+        var result = kha.apply(kha.plan(limited.with(c -> c.programs(Programs.folder(folder)))))
+                .toString();
+        assertTrue(result.contains("the program does not start"), result);
+        assertEquals(before, script.ssh("master-1", running));
+    }
+
+    @Test
+    @Order(8)
     void afterAResetAnOutsideAuthoritySigns(@TempDir Path folder) {
+        var own = "/etc/systemd/system/kubelet.service.d/60-site.conf";
+        script.ssh("master-3", "echo '[Service]' >" + own);
         kha.apply(kha.resetCluster(units), Progress.console()).orThrow();
+        assertEquals(own, script.ssh("master-3", "find /etc/systemd/system -type f -path '*/kube*'"));
         units.hosts().forEach(host -> isBare(host.name()));
         var outside = OutsideAuthority.in(folder);
         var text = "a 'b' \"c\" \\ $HOME ${d} `e` %n #";

@@ -29,6 +29,12 @@ import java.util.stream.Stream;
  * already. Otherwise the apply does, when it has sent the programs and before it changes settings.
  */
 record FlagsKnown(UnitProgram program) implements Step {
+    /** The shell's status for a file that cannot be run. */
+    private static final int NO_START = 126;
+
+    /** A program that lacks a library ends with the status of a missing program. */
+    private static final String ASK = "[ -e \"$1\" ] || exit 127; \"$@\" 2>&1 || exit $(($? == 127 ? 126 : $?))";
+
     private static final Pattern COMPLAINT =
             Pattern.compile("(?im)(unknown flag|flag provided but|invalid (argument|value)|unrecognized).*");
 
@@ -79,6 +85,12 @@ record FlagsKnown(UnitProgram program) implements Step {
         var said = (answer.err() + answer.out()).strip();
         var last = said.substring(said.lastIndexOf('\n') + 1);
         var version = program.version(cluster);
+        if (answer.exit() == NO_START) {
+            return Decision.refused(
+                    program.toString(),
+                    "the program does not start: " + last,
+                    "give programs for the host's processor, and install the libraries that they need");
+        }
         if (!answer.ok()) {
             return Decision.refused(
                     program.toString(),
@@ -101,9 +113,8 @@ record FlagsKnown(UnitProgram program) implements Step {
 
     /** Old releases print their long usage after the complaint, and only the end of the error output would arrive. */
     private static Read.Command read(String path, List<String> flags) {
-        return Read.passing(
-                Stream.concat(Stream.of("bash", "-c", "\"$@\" 2>&1", "flags"), question(path, flags).stream())
-                        .toArray(String[]::new));
+        return Read.passing(Stream.concat(Stream.of("bash", "-c", ASK, "flags"), question(path, flags).stream())
+                .toArray(String[]::new));
     }
 
     /** Programs read all flags before they tell their version. */

@@ -7,6 +7,7 @@ have() { command -v "$1" >/dev/null; }
 
 # The first release ran the packages' own nginx and keepalived.
 units=(/etc/systemd/system/kha-{keepalived,apiservers,nginx,etcd,pod-routes,drill-*}.servic[e])
+folders=("${units[@]/%/.d}") # the folders of other units may hold users' drop-ins
 # Packages have files of the same names as a cluster from binaries.
 from_binaries() { grep -lsx '# Written by kha for a cluster from binaries.' "$@" /dev/null || true; }
 mapfile -t -O ${#units[@]} units < <(from_binaries /etc/systemd/system/{kube*,flanneld}.service)
@@ -68,7 +69,7 @@ done
 
 files=(${data:+"$data/member" "$data/restored" "$data/restored.db" "$data/before-restore"} /etc/kubernetes/* /etc/kha /var/lib/kubelet/* /var/lib/cni /var/lib/dockershim /run/flannel
   /var/log/pods /var/log/containers /etc/cni/net.d/*{kha,flannel,calico,cilium}* /etc/keepalived/kha-check /usr/local/sbin/kha-{apiservers,pod-routes,drill}
-  "${settings[@]}" "${units[@]/%/.d}" "${units[@]}" /etc/systemd/system/{kubelet,nginx,keepalived}.service.d/*kha*.conf
+  "${settings[@]}" "${folders[@]}" "${units[@]}" /etc/systemd/system/{kube*,flanneld,nginx,keepalived}.service.d/*kha*.conf
   /etc/sysctl.d/*-kha.conf /etc/modules-load.d/kha.conf /etc/NetworkManager/{conf.d/kha.conf,dispatcher.d/50-kha-vip}
   /var/lib/kha/{runs/*,before-kubeadm*,unfinished-*,ca.crt,control-plane,node,etcd-formed,network-manager,restore*,snapshot-*,flannel.env,dropped,updated,rebooted})
 rm -rf --one-file-system "${files[@]}"
