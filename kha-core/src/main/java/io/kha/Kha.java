@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.recipe.RotationRecipe;
 import io.kha.internal.drill.DrillRun;
 import io.kha.internal.engine.BackupRun;
 import io.kha.internal.engine.Credentials;
@@ -155,8 +156,7 @@ public final class Kha implements AutoCloseable {
     public synchronized Plan plan(Cluster cluster, String... absent) {
         Objects.requireNonNull(cluster, "cluster");
         var names = HostNames.of(cluster, absent);
-        var plan = calls.run(() -> engine.plan(cluster, recipe, inventories.read(cluster), names));
-        return incomplete ? MissingApi.addTo(plan) : plan;
+        return planned(() -> engine.plan(cluster, recipe, inventories.read(cluster), names));
     }
 
     /** Applies a plan without reporting progress. */
@@ -197,12 +197,11 @@ public final class Kha implements AutoCloseable {
             return new Outcome.Applied(0, 0);
         }
         Runnable idle = listener instanceof Screen screen ? screen::redraw : () -> {};
-        var reset = ResetRecipe.of(plan);
+        var reset = ResetRecipe.of(plan); var rotation = RotationRecipe.of(plan);
         Supplier<Outcome> run = () -> calls.run(() -> engine.apply(
                 plan,
-                reset.orElseGet(() -> resources.restores().recipe(plan, recipe)),
-                reset.isPresent() ? Inventory.EMPTY : inventories.read(plan.cluster()),
-                accepted,
+                reset.or(() -> rotation).orElseGet(() -> resources.restores().recipe(plan, recipe)),
+                reset.isPresent() ? Inventory.EMPTY : inventories.read(plan.cluster()), rotation.isPresent() ? Set.of() : accepted,
                 this.listener.andThen(event -> listener.accept(event.event())),
                 idle,
                 cancellation));
@@ -355,8 +354,7 @@ public final class Kha implements AutoCloseable {
      */
     public synchronized Plan resetHosts(Cluster cluster, String... names) {
         var reset = ResetRecipe.ofHosts(Stream.of(names).map(cluster::host).toList());
-        var plan = calls.run(() -> engine.plan(cluster, reset, Inventory.EMPTY, Set.of()));
-        return incomplete ? MissingApi.addTo(plan) : plan;
+        return planned(() -> engine.plan(cluster, reset, Inventory.EMPTY, Set.of()));
     }
 
     /**
@@ -373,12 +371,20 @@ public final class Kha implements AutoCloseable {
      * this {@code Kha} applies the plan. After an interruption, call this again: the new plan goes on from there.
      */
     public synchronized Plan restore(Cluster cluster, Backup backup) {
-        var plan =
-                calls.run(() -> resources.restores().plan(engine, cluster, recipe, inventories.read(cluster), backup));
-        return incomplete ? MissingApi.addTo(plan) : plan;
+        return planned(() -> resources.restores().plan(engine, cluster, recipe, inventories.read(cluster), backup));
     }
 
     /**
+ * Returns the plan for a stage of a rotation, which needs all hosts. After an interruption, call this again with the same stage.
+ *
+ * @param keys what to replace; only the first stage needs them. An authority becomes the definition's, or else a new one
+ */
+public synchronized Plan rotate(Cluster cluster, Rotation stage, Rotation.Key... keys) {
+return planned(() -> engine.plan(cluster, RotationRecipe.of(stage, keys), inventories.read(cluster), Set.of())); }
+
+private Plan planned(Calls.Blocking<Plan> planning) { return incomplete ? MissingApi.addTo(calls.run(planning)) : calls.run(planning); }
+
+/**
      * Closes the connections and ends kha's threads. Continues if a part fails to close, and throws the first exception at the end. Further
      * calls have no effect.
      */

@@ -1,5 +1,8 @@
 package io.kha;
 
+import java.util.stream.Stream;
+import io.kha.internal.model.GivenText;
+import java.util.function.Consumer;
 import io.kha.internal.model.Given;
 import java.util.Arrays;
 import java.util.Collections;
@@ -23,34 +26,25 @@ public final class Kubeadm {
         KUBELET
     }
 
-    private final List<String> ignorePreflight;
-    private final List<String> certSans;
-    private final int bindPort;
-    private final Map<Component, Map<String, String>> extraArgs;
-    private final Map<String, Object> kubelet;
-    private final Map<String, Object> kubeProxy;
-    private final List<String> kubectlUsers;
+/**
+ * A file or folder of the masters that a static pod sees.
+ *
+ * @param hostPath the path on the masters
+ * @param mountPath the path in the pod
+ */
+public record Volume(String hostPath, String mountPath, boolean readOnly) {
+public Volume { Objects.requireNonNull(hostPath, "hostPath"); Objects.requireNonNull(mountPath, "mountPath"); }
+}
 
-    private Kubeadm(
-            List<String> ignorePreflight,
-            List<String> certSans,
-            int bindPort,
-            Map<Component, Map<String, String>> extraArgs,
-            Map<String, Object> kubelet,
-            Map<String, Object> kubeProxy,
-            List<String> kubectlUsers) {
-        this.ignorePreflight = ignorePreflight;
-        this.certSans = certSans;
-        this.bindPort = bindPort;
-        this.extraArgs = extraArgs;
-        this.kubelet = kubelet;
-        this.kubeProxy = kubeProxy;
-        this.kubectlUsers = kubectlUsers;
-    }
+private final KubeadmValues values;
+
+private Kubeadm(KubeadmValues values) { this.values = values; }
+
+private Kubeadm with(Consumer<KubeadmValues> change) { var next = values.copy(); change.accept(next); return new Kubeadm(next); }
 
     /** Returns kha's default settings. */
     public static Kubeadm defaults() {
-        return new Kubeadm(List.of(), List.of(), 6443, Map.of(), Map.of(), Map.of(), List.of());
+        return new Kubeadm(new KubeadmValues());
     }
 
     /** Returns kha's default settings with changes. */
@@ -61,14 +55,7 @@ public final class Kubeadm {
     /** Ignores the errors of these preflight checks of kubeadm, for example {@code Swap}. */
     public Kubeadm ignorePreflight(String... checks) {
         Objects.requireNonNull(checks, "ignorePreflight");
-        return new Kubeadm(
-                Given.list("ignorePreflight", Arrays.asList(checks)),
-                certSans,
-                bindPort,
-                extraArgs,
-                kubelet,
-                kubeProxy,
-                kubectlUsers);
+        return with(v -> v.ignorePreflight = Given.list("ignorePreflight", Arrays.asList(checks)));
     }
 
     /**
@@ -77,48 +64,32 @@ public final class Kubeadm {
      */
     public Kubeadm certSans(String... sans) {
         Objects.requireNonNull(sans, "certSans");
-        return new Kubeadm(
-                ignorePreflight,
-                Given.names("certSans", Arrays.asList(sans)),
-                bindPort,
-                extraArgs,
-                kubelet,
-                kubeProxy,
-                kubectlUsers);
+        return with(v -> v.certSans = Given.names("certSans", Arrays.asList(sans)));
     }
 
     /** Sets the port on which the apiserver listens on every master. */
     public Kubeadm bindPort(int port) {
-        return new Kubeadm(ignorePreflight, certSans, port, extraArgs, kubelet, kubeProxy, kubectlUsers);
+        return with(v -> v.bindPort = port);
     }
 
     /** Sets further flags of a program, with names without dashes. Replaces all flags that were set for this program before. */
     public Kubeadm extraArgs(Component component, Map<String, String> args) {
         Objects.requireNonNull(component, "component");
         var all = new EnumMap<Component, Map<String, String>>(Component.class);
-        all.putAll(extraArgs);
+        all.putAll(values.extraArgs);
         all.put(component, Collections.unmodifiableMap(new TreeMap<>(Given.strings("extraArgs", args))));
         all.values().removeIf(Map::isEmpty);
-        return new Kubeadm(
-                ignorePreflight,
-                certSans,
-                bindPort,
-                Collections.unmodifiableMap(all),
-                kubelet,
-                kubeProxy,
-                kubectlUsers);
+        return with(v -> v.extraArgs = Collections.unmodifiableMap(all));
     }
 
     /** Sets fields of the KubeletConfiguration, which override kha's own. Values are maps, lists, strings, numbers and booleans. */
     public Kubeadm kubelet(Map<String, ?> fields) {
-        return new Kubeadm(
-                ignorePreflight, certSans, bindPort, extraArgs, Given.tree("kubelet", fields), kubeProxy, kubectlUsers);
+        return with(v -> v.kubelet = Given.tree("kubelet", fields));
     }
 
     /** Sets fields of the KubeProxyConfiguration, which override kha's own. Values are maps, lists, strings, numbers and booleans. */
     public Kubeadm kubeProxy(Map<String, ?> fields) {
-        return new Kubeadm(
-                ignorePreflight, certSans, bindPort, extraArgs, kubelet, Given.tree("kubeProxy", fields), kubectlUsers);
+        return with(v -> v.kubeProxy = Given.tree("kubeProxy", fields));
     }
 
     /**
@@ -128,66 +99,87 @@ public final class Kubeadm {
      */
     public Kubeadm kubectlUsers(String... users) {
         Objects.requireNonNull(users, "kubectlUsers");
-        return new Kubeadm(
-                ignorePreflight,
-                certSans,
-                bindPort,
-                extraArgs,
-                kubelet,
-                kubeProxy,
-                Given.list("kubectlUsers", Arrays.asList(users)));
+        return with(v -> v.kubectlUsers = Given.list("kubectlUsers", Arrays.asList(users)));
     }
 
-    /** The preflight checks of kubeadm whose errors are ignored. The default is none. */
+    /** Shows a program of the control plane further files or folders of its master, for flags that name them. Replaces the program's earlier volumes. */
+public Kubeadm extraVolumes(Component component, List<Volume> volumes) {
+var all = new EnumMap<Component, List<Volume>>(Component.class);
+all.putAll(values.extraVolumes);
+all.put(Objects.requireNonNull(component, "component"), List.copyOf(volumes));
+all.values().removeIf(List::isEmpty);
+return with(v -> v.extraVolumes = Collections.unmodifiableMap(all)); }
+
+/**
+ * Has the apiservers write {@code /var/log/kubernetes/audit/audit.log}, at most ten files of 100 MB. The flags {@code audit-log-*} change that.
+ *
+ * @param policy a {@code Policy} of {@code audit.k8s.io} as YAML or JSON; empty for no audit log
+ */
+public Kubeadm auditPolicy(String policy) {
+var text = GivenText.unmarked(Objects.requireNonNull(policy, "auditPolicy")).replace("\r\n", "\n").stripTrailing();
+return with(v -> v.auditPolicy = text.isEmpty() ? "" : text + "\n"); }
+
+/**
+ * Encrypts Secrets in etcd with the first key. The other keys only decrypt. To rotate, apply {@code (next, old)}, and later {@code (next)}.
+ *
+ * @param keys 32 random bytes each, in base64: {@code head -c 32 /dev/urandom | base64}
+ */
+public Kubeadm encryptionKeys(Secret... keys) {
+var plain = Stream.of(keys).map(key -> Secret.of(GivenText.of(key.reveal()).strip())).toList();
+return with(v -> v.encryptionKeys = plain); }
+
+/** Further files and folders that a program of the control plane sees. The default is none. */
+public List<Volume> extraVolumes(Component component) { return values.extraVolumes.getOrDefault(component, List.of()); }
+
+/** The audit policy. The default is an empty text: no audit log. */
+public String auditPolicy() { return values.auditPolicy; }
+
+/** The keys for Secrets in etcd. The default is none: Secrets are stored as they are. */
+public List<Secret> encryptionKeys() { return values.encryptionKeys; }
+
+/** The preflight checks of kubeadm whose errors are ignored. The default is none. */
     public List<String> ignorePreflight() {
-        return ignorePreflight;
+        return values.ignorePreflight;
     }
 
     /** Further addresses and DNS names in the apiservers' certificates. The default is none. */
     public List<String> certSans() {
-        return certSans;
+        return values.certSans;
     }
 
     /** The port on which the apiserver listens on every master. The default is 6443. */
     public int bindPort() {
-        return bindPort;
+        return values.bindPort;
     }
 
     /** Further flags of a program. The default is none. */
     public Map<String, String> extraArgs(Component component) {
-        return extraArgs.getOrDefault(component, Map.of());
+        return values.extraArgs.getOrDefault(component, Map.of());
     }
 
     /** Fields of the KubeletConfiguration that override kha's own. */
     public Map<String, Object> kubelet() {
-        return kubelet;
+        return values.kubelet;
     }
 
     /** Fields of the KubeProxyConfiguration that override kha's own. */
     public Map<String, Object> kubeProxy() {
-        return kubeProxy;
+        return values.kubeProxy;
     }
 
     /** The users of the masters that have an administrator's kubeconfig. The default is none. */
     public List<String> kubectlUsers() {
-        return kubectlUsers;
+        return values.kubectlUsers;
     }
 
     @Override
     public boolean equals(Object o) {
-        return o instanceof Kubeadm k
-                && ignorePreflight.equals(k.ignorePreflight)
-                && certSans.equals(k.certSans)
-                && bindPort == k.bindPort
-                && extraArgs.equals(k.extraArgs)
-                && kubelet.equals(k.kubelet)
-                && kubeProxy.equals(k.kubeProxy)
-                && kubectlUsers.equals(k.kubectlUsers);
+        return o instanceof Kubeadm k && values.all().equals(k.values.all());
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(ignorePreflight, certSans, bindPort, extraArgs, kubelet, kubeProxy, kubectlUsers);
+        return values.all().hashCode();
     }
 
     @Override

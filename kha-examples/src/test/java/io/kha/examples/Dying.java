@@ -1,5 +1,6 @@
 package io.kha.examples;
 
+import io.kha.Rotation;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cluster;
@@ -18,7 +19,8 @@ final class Dying {
 
     public static void main(String[] point) {
         try (var kha = Kha.over(Lab.ofThisProcess().ssh())) {
-            kha.apply(kha.plan(Definition.read(Path.of(point[3]))), event -> {
+            var cluster = Definition.read(Path.of(point[3]));
+kha.apply(point[4].isEmpty() ? kha.plan(cluster) : kha.rotate(cluster, Rotation.valueOf(point[4]), Rotation.Key.values()), event -> {
                         if (event instanceof Event.Began began
                                 && began.host().equals(point[0])
                                 && began.toString().contains(point[1])) {
@@ -31,7 +33,10 @@ final class Dying {
         }
     }
 
-    static void in(Cluster cluster, String host, String operation, int seconds) throws IOException {
+    static void in(Cluster cluster, String host, String operation, int seconds) throws IOException { in(cluster, "", host, operation, seconds); }
+
+/** The same in a stage of a rotation of all keys. */
+static void in(Cluster cluster, String stage, String host, String operation, int seconds) throws IOException {
         var definition = Files.writeString(Path.of("target", "dying.yaml"), Definition.toYaml(cluster));
         var said = Command.run(List.of(
                         System.getProperty("java.home") + "/bin/java",
@@ -41,7 +46,7 @@ final class Dying {
                         host,
                         operation,
                         String.valueOf(seconds),
-                        definition.toString()))
+                        definition.toString(), stage))
                 .out();
         assertTrue(said.endsWith("killed\n"), said);
         System.out.println("    killed in " + operation + " on " + host);

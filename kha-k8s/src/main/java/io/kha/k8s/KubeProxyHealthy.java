@@ -26,7 +26,7 @@ final class KubeProxyHealthy extends ApiCheck {
     @Override
     void find(Seen api, Fleet fleet, Findings findings) {
         var cluster = fleet.cluster();
-        var config = Doc.object(api, KubeProxyEndpoint.CONFIG_MAP).map(KubeProxyConfig::new);
+        var configMap = Doc.object(api, KubeProxyEndpoint.CONFIG_MAP); var config = configMap.map(KubeProxyConfig::new);
         var daemonSet = Doc.object(api, KubeProxyEndpoint.DAEMON_SET);
         if (config.isEmpty() || daemonSet.isEmpty()) {
             findings.warning(
@@ -43,7 +43,7 @@ final class KubeProxyHealthy extends ApiCheck {
                             + String.join(", ", config.get().servers()) + ", not at " + server,
                     "apply the cluster");
         }
-        if (!DaemonSets.startedWith(daemonSet.get()).equals(config.get().digest())) {
+        if (!KubeProxyConfig.isInForce(configMap.get(), daemonSet.get())) {
             findings.warning("", "kube-proxy may run with an older configuration", "apply the cluster");
         }
         DaemonSets.everywhere(

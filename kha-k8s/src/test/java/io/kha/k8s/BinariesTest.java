@@ -1,5 +1,6 @@
 package io.kha.k8s;
 
+import io.kha.Secret;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -292,4 +293,11 @@ class BinariesTest {
             return true;
         }
     }
+
+@Test void secretsAreEncryptedAndKeysRotated() {
+become(cluster);
+cluster = cluster.with(c -> c.kubeadm(k -> k.encryptionKeys(Secret.of("A".repeat(43) + "="))));
+become(cluster);
+assertEquals(6, restarts().stream().filter(restart -> restart.endsWith("kube-apiserver")).count());
+Converged.rotated(kha, fleet, cluster); }
 }

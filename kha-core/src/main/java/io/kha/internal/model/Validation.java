@@ -34,7 +34,7 @@ public final class Validation {
                 new SystemCheck(),
                 new MaintenanceCheck(),
                 new ImageCheck(),
-                new KubeadmCheck(),
+                new KubeadmCheck(), new ApiserverCheck(),
                 new BinariesCheck(),
                 new PkiCheck(now),
                 new PortCheck());

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import java.util.Optional;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -43,19 +44,12 @@ final class ApiLists {
      *
      * @throws UnknownRead if the answer is no list
      */
-    static List<JsonNode> items(Fleet fleet, Read.Api list) {
-        var answer = fleet.seen(Fleet.API).get(list);
-        if (!answer.found()) {
-            throw new UnknownRead(Fleet.API, list, UnknownRead.Why.UNANSWERED, "HTTP " + answer.status());
-        }
-        try {
-            return StreamSupport.stream(
-                            JSON.readTree(answer.body()).path("items").spliterator(), false)
-                    .toList();
-        } catch (JsonProcessingException e) {
-            throw new UnknownRead(Fleet.API, list, UnknownRead.Why.UNANSWERED, "the answer is not JSON");
-        }
-    }
+    static List<JsonNode> items(Fleet fleet, Read.Api list) { return StreamSupport.stream(json(fleet, list).path("items").spliterator(), false).toList(); }
+
+/** An object; empty if it does not exist. */
+static Optional<JsonNode> object(Fleet fleet, Read.Api path) { return fleet.seen(Fleet.API).get(path).status() == 404 ? Optional.empty() : Optional.of(json(fleet, path)); }
+
+private static JsonNode json(Fleet fleet, Read.Api path) { var answer = fleet.seen(Fleet.API).get(path); if (!answer.found()) { throw new UnknownRead(Fleet.API, path, UnknownRead.Why.UNANSWERED, "HTTP " + answer.status()); } try { return JSON.readTree(answer.body()); } catch (JsonProcessingException e) { throw new UnknownRead(Fleet.API, path, UnknownRead.Why.UNANSWERED, "the answer is not JSON"); } }
 
     static String name(JsonNode object) {
         return object.at("/metadata/name").asText();

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import java.util.stream.Stream;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Ip;
@@ -46,9 +47,9 @@ final class Apiservers {
      *
      * @param before what has to hold first; left out after an interruption, when the apiserver may be down and its kubeconfig empty
      */
-    static List<Op> restart(Seen seen, Fleet fleet, Unfinished work, List<Op> before, Op restart) {
+    static List<Op> restart(Seen seen, Fleet fleet, Unfinished work, List<Op> before, Op... restart) {
         var ops = new ArrayList<>(seen.get(work.read()).exists() ? List.<Op>of() : before);
-        ops.addAll(work.around(List.of(restart, awaitReady(seen.host(), fleet.cluster()))));
+        ops.addAll(work.around(Stream.concat(Stream.of(restart), Stream.of(awaitReady(seen.host(), fleet.cluster()))).toList()));
         return ops;
     }
 

@@ -37,7 +37,7 @@ final class AuthoritiesPlaced implements Step {
             reads.add(Read.file(ca.certificate()));
             reads.add(Read.file(ca.key()));
         }
-        return reads;
+        reads.add(RotationNote.READ); return reads;
     }
 
     @Override
@@ -50,12 +50,12 @@ final class AuthoritiesPlaced implements Step {
                 present.remove(Content.of(g.certificate()).sha256()); // an operator may have copied the given text
                 present.putIfAbsent(Content.of(CaFiles.read(g).certificate()).sha256(), seen.host());
             });
-            if (present.size() > 1) {
+            if (present.size() > 1 && RotationNote.of(fleet).isEmpty()) {
                 return Decision.refused(
                         seen.host().name(),
                         "different CAs exist as " + ca.certificate() + ", on " + present.values()
                                 + (given.isPresent() ? ", including the given CA" : ""),
-                        "find out which CA the cluster uses, and remove the other with its key; kha never overwrites a CA");
+                        "find out which CA the cluster uses, and remove the other with its key; kha never overwrites a CA" + (given.isPresent() ? ". To go over to the given CA, call kha.rotate" : ""));
             }
             if (given.isEmpty() && !present.isEmpty() && ca.masterWithKey(fleet).isEmpty()) {
                 return Decision.refused(

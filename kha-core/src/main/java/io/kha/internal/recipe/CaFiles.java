@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import io.kha.transport.Content;
 import io.kha.Authority;
 import io.kha.Binaries;
 import io.kha.Cluster;
@@ -115,9 +116,8 @@ enum CaFiles {
     Cell<CertificateAuthority> cell(Fleet fleet) {
         return new Cell<>("ca/" + commonName, origin(fleet), making -> {
             var given = given(fleet.cluster());
-            if (given.isPresent()) {
-                return read(given.get());
-            }
+if (given.isPresent() && RotationNote.of(fleet).isEmpty()) { // a rotation decides when the given CA begins to sign
+return read(given.get()); }
             var keeper = masterWithKey(fleet);
             if (keeper.isPresent()) {
                 var seen = fleet.seen(keeper.get());
@@ -132,8 +132,13 @@ enum CaFiles {
                     .isPresent()) { // the steps refuse before this; failing is better than making a second CA
                 throw new IllegalStateException("masters that do not answer may have " + certificate());
             }
-            return issuer(making, fleet.cluster())
-                    .authority(commonName, fleet.cluster().pki().caValidity(), making.now());
+            return next(making, fleet.cluster());
         });
     }
+
+/** The given CA, else a new one. */
+CertificateAuthority next(Source source, Cluster cluster) { return given(cluster).map(CaFiles::read).orElseGet(() -> issuer(source, cluster).authority(commonName, cluster.pki().caValidity(), source.now())); }
+
+/** What a host without the key has to trust: the CA, or both CAs of a rotation. */
+Content trusted(Fleet fleet) { return fleet.cells().content(cell(fleet), ca -> Content.of(RotationNote.of(fleet).flatMap(note -> masterWithKey(fleet)).map(master -> fleet.seen(master).text(certificate())).orElse(ca.certificate()))); }
 }

@@ -139,8 +139,7 @@ final class CertificatesCheck implements Check {
 
     private static String remedy(Host host, String path, Cluster cluster) {
         if (AUTHORITIES.contains(path)) {
-            return "replace this CA before that day, with Kubernetes' guide to the manual rotation of CA certificates;"
-                    + " every certificate that the CA signed ends with it, and kha does not replace a CA";
+            return "replace this CA before that day, by the three stages of kha.rotate; every certificate that the CA signed ends with it";
         }
         if (Signed.outside(cluster)) {
             return Signed.REMEDY + "; then apply a plan";

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import io.kha.step.Decision;
 import io.kha.Host;
 import io.kha.step.Fleet;
 import java.util.Optional;
@@ -44,4 +45,7 @@ final class ControlPlane {
                 .findFirst()
                 .or(() -> answering.stream().findFirst());
     }
+
+/** The refusal of work that would leave a master behind. */
+static Decision needsAll(String work) { return Decision.refused("control plane", work + " needs all masters, and some do not answer", "make these masters reachable, or name dead ones in .leaving(..)"); }
 }

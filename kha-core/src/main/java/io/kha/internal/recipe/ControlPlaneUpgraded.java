@@ -24,10 +24,7 @@ import java.util.stream.Stream;
 final class ControlPlaneUpgraded implements MaintenanceStep {
     static final Unfinished UNFINISHED = new Unfinished("control-plane");
 
-    static final Decision NEEDS_ALL = Decision.refused(
-            "control plane",
-            "an upgrade needs all masters, and some do not answer",
-            "make these masters reachable, or name dead ones in .leaving(..)");
+    static final Decision NEEDS_ALL = ControlPlane.needsAll("an upgrade");
     private static final Map<String, Kubeadm.Component> PROGRAMS = Collections.unmodifiableMap(new TreeMap<>(Map.of(
             "kube-apiserver",
             Kubeadm.Component.APISERVER,
@@ -142,15 +139,15 @@ final class ControlPlaneUpgraded implements MaintenanceStep {
                 kubeletGates(cluster).forEach(gate -> flags.merge("feature-gates", gate, (a, b) -> a + "," + b));
             }
             if (!flags.isEmpty()) {
-                ops.add(HostScript.of("check-flags", cluster.runtime().toString(), program, "v" + cluster.kubernetes())
-                        .with(flags.entrySet().stream().map(flag -> "--" + flag).toList())
-                        .attached(Duration.ofMinutes(10), Map.of()));
+                ops.add(flagCheck(program, flags, cluster));
             }
         });
         return ops;
     }
 
-    private static Stream<String> kubeletGates(Cluster cluster) {
+    static Op flagCheck(String program, Map<String, String> flags, Cluster cluster) { return HostScript.of("check-flags", cluster.runtime().toString(), program, "v" + cluster.kubernetes()).with(flags.entrySet().stream().map(flag -> "--" + flag).toList()).attached(Duration.ofMinutes(10), Map.of()); }
+
+private static Stream<String> kubeletGates(Cluster cluster) {
         var flag = Stream.ofNullable(
                 cluster.kubeadm().extraArgs(Kubeadm.Component.KUBELET).get("feature-gates"));
         return cluster.kubeadm().kubelet().get("featureGates") instanceof Map<?, ?> gates

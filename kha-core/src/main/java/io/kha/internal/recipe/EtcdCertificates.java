@@ -60,7 +60,7 @@ final class EtcdCertificates implements Step {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var others = others(seen, fleet);
-        if (!others.isEmpty()) {
+        if (!others.isEmpty() && RotationNote.of(fleet).isEmpty()) {
             return Decision.refused(
                     seen.host().name(),
                     CaFiles.ETCD.certificate() + " differs from the file on the masters " + others,
@@ -111,7 +111,7 @@ final class EtcdCertificates implements Step {
                 || seen.get(Read.text(CaFiles.ETCD.certificate())).isFile()) {
             return List.of();
         }
-        var content = fleet.cells().content(CaFiles.ETCD.cell(fleet), ca -> Content.of(ca.certificate()));
+        var content = CaFiles.ETCD.trusted(fleet);
         return List.of(new Op.WriteFile(CaFiles.ETCD.certificate(), "0644", NeededOps.ROOT, content));
     }
 }

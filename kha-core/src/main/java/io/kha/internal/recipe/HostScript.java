@@ -1,5 +1,9 @@
 package io.kha.internal.recipe;
 
+import io.kha.Cluster;
+import java.util.TreeMap;
+import io.kha.Host;
+import io.kha.internal.model.Release;
 import io.kha.internal.render.Templates;
 import io.kha.internal.shell.Words;
 import io.kha.transport.Content;
@@ -27,9 +31,16 @@ record HostScript(String name, List<String> arguments, String functions) {
                 name, Stream.concat(arguments.stream(), more.stream()).toList(), functions);
     }
 
-    /** Gives the script a command under a short name. */
+    /** Gives the script the functions that restart a static pod or the kubelet. */
+HostScript restarting(Host node, Cluster cluster) {
+var variables = new TreeMap<>(Map.of("node", node.name(), "endpoint", cluster.endpoint().hostPort(), "apiserver", Apiservers.url(node, cluster), "readiness", Release.of(cluster).readiness()));
+var text = new StringBuilder(functions);
+variables.forEach((variable, value) -> text.append(variable + "=" + Words.quote(List.of(value)) + "\n"));
+return new HostScript(name, arguments, text + Templates.text("scripts/restarts.sh")); }
+
+/** Gives the script a command under a short name. */
     HostScript defining(String function, List<String> command) {
-        return new HostScript(name, arguments, function + "() { " + Words.quote(command) + " \"$@\"; }\n");
+        return new HostScript(name, arguments, functions + function + "() { " + Words.quote(command) + " \"$@\"; }\n");
     }
 
     /** Runs the script under the host's lock. */

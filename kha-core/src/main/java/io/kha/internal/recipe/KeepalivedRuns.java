@@ -42,12 +42,12 @@ final class KeepalivedRuns implements Step {
         return "keepalived runs";
     }
 
-    private static Service service(Cluster cluster, Host host, String device, String present) {
+    private static Service service(Cluster cluster, Host host, String device, String present, Map<Integer, String> former) {
         return new Service(
                 UNIT,
                 Map.of(
                         Keepalived.CONFIG,
-                        Keepalived.config(cluster, host, device, present),
+                        Keepalived.config(cluster, host, device, present, former),
                         Keepalived.CHECK,
                         Keepalived.check(cluster),
                         Keepalived.UNIT_PATH,
@@ -85,7 +85,7 @@ final class KeepalivedRuns implements Step {
             return List.of();
         }
         var reads = new ArrayList<>(states());
-        reads.addAll(service(scope.cluster(), scope.host(), "", "").reads());
+        reads.addAll(service(scope.cluster(), scope.host(), "", "", Map.of()).reads());
         reads.add(Read.text(Keepalived.PACKAGES_CHECK));
         if (vip.get().interfaceName().isEmpty()) {
             reads.add(HostAddresses.READ);
@@ -123,11 +123,19 @@ final class KeepalivedRuns implements Step {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
+return decide(seen, fleet, former(seen, fleet)); }
+
+/** The VIPs that a master has from before a move of the endpoint. */
+static Map<Integer, String> former(Seen seen, Fleet fleet) {
+return fleet.cluster().endpoint().vip().map(vip -> Keepalived.former(present(seen), vip)).filter(former -> !former.isEmpty() && ControlPlane.existing(fleet).isPresent()).orElse(Map.of()); }
+
+static Decision decide(Seen seen, Fleet fleet, Map<Integer, String> former) {
         var vip = fleet.cluster().endpoint().vip();
         if (vip.isEmpty()) {
             return Decision.satisfied();
         }
-        var device = device(seen, vip.get());
+        if (former.containsKey(vip.get().routerId())) { return Decision.refused("endpoint", "the new VIP has the router id " + vip.get().routerId() + " of the former VIP, and both have to run during the move", "give the new VIP another routerId"); }
+var device = device(seen, vip.get());
         if (device.isEmpty() && seen.get(HostAddresses.READ).ok()) {
             return Decision.satisfied(); // host/address refuses a host without its address
         }
@@ -154,7 +162,7 @@ final class KeepalivedRuns implements Step {
         }
         var ops = withPackages(
                 seen,
-                service(fleet.cluster(), seen.host(), device.get(), present(seen))
+                service(fleet.cluster(), seen.host(), device.get(), present(seen), former)
                         .ops(seen));
         if (runs(seen) && ops.contains(new Op.Unit(UNIT, Op.Unit.Action.RESTART))) {
             ops.add(CAN_TAKE_VIP);

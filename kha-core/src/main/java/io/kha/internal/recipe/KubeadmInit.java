@@ -1,5 +1,7 @@
 package io.kha.internal.recipe;
 
+import io.kha.internal.render.SettingGroup;
+import io.kha.Host;
 import io.kha.internal.model.Release;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.step.Decision;
@@ -108,19 +110,22 @@ final class KubeadmInit implements Step {
             return ControlPlane.INIT.otherSettings(seen, fleet.cluster());
         }
         if (!Release.of(fleet.cluster()).joins() // there it has the address of its own master
-                || fleet.answering(fleet.cluster().masters()).stream().anyMatch(m -> founded(fleet.seen(m)))) {
+                || founder(fleet).isPresent()) {
             return Optional.empty();
         }
         var admin = seen.get(KubeadmRun.ADMIN).secret();
         var server = SERVER.matcher(admin == null ? "" : admin.revealText());
         var wanted = fleet.cluster().endpoint().hostPort();
-        return server.find() && !server.group(1).equals(wanted)
+        return server.find() && !server.group(1).equals(wanted) && !SettingNotes.isNoted(SettingGroup.ENDPOINT, seen)
                 ? Optional.of(KubeadmRun.settingsRefusal(
                         seen, List.of("endpoint (" + server.group(1) + " -> " + wanted + ")"), KubeadmRun.ADMIN.path()))
                 : Optional.empty();
     }
 
-    private static boolean founded(Seen seen) {
+    /** The master that has the document with which the cluster was made. */
+static Optional<Host> founder(Fleet fleet) { return fleet.answering(fleet.cluster().masters()).stream().filter(m -> founded(fleet.seen(m))).findFirst(); }
+
+private static boolean founded(Seen seen) {
         return ControlPlane.INIT.marked(seen)
                 && seen.get(Read.text(ControlPlane.INIT.config())).isFile()
                 && !seen.get(Read.text(ControlPlane.JOIN.config())).exists();

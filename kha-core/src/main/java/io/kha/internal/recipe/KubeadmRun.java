@@ -76,17 +76,12 @@ record KubeadmRun(String verb, String mark) {
 
     /** The refusal to change settings of a node. */
     static Decision settingsRefusal(Seen seen, List<String> changed, String said) {
-        // every kubeconfig on every node has the endpoint, so there is no safe order to change it by hand
-        var endpoint = changed.stream().anyMatch(c -> c.startsWith("endpoint"));
+        
         return Decision.refused(
                 seen.host().name(),
                 "the host is already a node, and its settings in " + said + " differ from the definition: "
                         + String.join(", ", changed),
-                "keep the cluster's settings; kha does not change them on nodes"
-                        + (endpoint
-                                ? ""
-                                : "; or change them by hand on all hosts, as in Kubernetes' documentation, and then in "
-                                        + said));
+                "keep the cluster's settings; kha does not change them on nodes");
     }
 
     String id() {

@@ -1,5 +1,8 @@
 package io.kha.internal.recipe;
 
+import io.kha.Secret;
+import java.util.stream.Stream;
+import java.util.Collections;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -142,7 +145,10 @@ final class KubectlUsers implements Step {
     private static boolean onlyOurs(Set<String> theirs, Set<String> admin) {
         var authorities = theirs.stream().filter(f -> f.startsWith(AUTHORITY)).toList();
         return !authorities.isEmpty()
-                && admin.containsAll(authorities)
+                && authorities.stream().allMatch(one -> admin.contains(one) || admin.stream().anyMatch(ours -> !Collections.disjoint(certificates(one), certificates(ours))))
                 && theirs.stream().filter(f -> f.startsWith("server")).count() == 1;
     }
+
+/** The authorities in a field. Each stage of a rotation keeps one of the stage before. */
+private static List<String> certificates(String field) { return Kubeconfig.authority(Secret.of(field)).stream().flatMap(text -> Stream.of(text.strip().split("(?<=END CERTIFICATE-----)\\s*"))).toList(); }
 }

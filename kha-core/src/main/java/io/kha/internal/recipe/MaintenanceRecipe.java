@@ -10,7 +10,10 @@ import java.util.stream.Stream;
 
 /** The chapters of the standard recipe that change a running cluster. */
 final class MaintenanceRecipe {
-    private static final DrainingStep RUNTIME = new DockerLeft();
+    /** The steps that change settings. Hosts join after them, and steps on the API come after them. */
+static final List<String> SETTINGS = List.of("settings/control-plane", "settings/endpoint", "settings/kubelet", "settings/addons", "settings/former-vip", "encryption/keys", "encryption/first");
+
+private static final DrainingStep RUNTIME = new DockerLeft();
     private static final DrainingStep KUBELET = new KubeletUpgraded();
     private static final DrainingStep HOST = new HostUpdated();
 
@@ -23,7 +26,7 @@ final class MaintenanceRecipe {
                 stays,
                 Placement.on(Cluster::etcdMembers, new RestoreFinished()),
                 onApi(api, new MaintenanceAllowed(List.of(RUNTIME, KUBELET, HOST), Cluster::leaving)),
-                onApi(api, new DeadMastersDeleted()));
+                onApi(api, new DeadMastersDeleted()), Placement.on(SettingNotes.on(BinariesRecipe.when(cluster -> api, StandardRecipe::nodes)), new SettingsRecovered()));
     }
 
     private static Placement onApi(boolean api, Step step) {
@@ -34,15 +37,15 @@ final class MaintenanceRecipe {
     static List<Placement> changes() {
         var steps = Stream.of(
                 Placement.on(BinariesRecipe.kubeadm(Cluster::masters), new EtcdServersListed()),
-                Placement.on(DrainingStep::hosts, RUNTIME),
+                Placement.on(SettingNotes.on(Cluster::masters), new ControlPlaneSet()), Placement.on(SettingNotes.on(StandardRecipe::nodes), new EndpointMoved()), Placement.on(SettingNotes.on(StandardRecipe::nodes), new KubeletSet()), Placement.on(SettingNotes.on(Cluster::masters), new AddonsSet()), Placement.on(Cluster::masters, new VipReleased()), Placement.on(DrainingStep::hosts, RUNTIME),
                 Placement.on(ControlPlaneUpgraded::masters, new ControlPlaneUpgraded()),
-                Placement.on(KubeadmRenewed::masters, new KubeadmRenewed()),
+                Placement.on(KubeadmRenewed::masters, new KubeadmRenewed()), Placement.on(EncryptionStage::masters, EncryptionStage.KEYS), Placement.on(EncryptionStage::masters, EncryptionStage.FIRST), Placement.on(EncryptionStage::masters, EncryptionStage.REWRITTEN),
                 Placement.on(DrainingStep::hosts, KUBELET),
                 BinariesRecipe.nodeSettings(),
                 Placement.on(DrainingStep::hosts, HOST));
         return inTurn(
                 List.of(
-                        "upgrade/dead-nodes",
+                        "upgrade/dead-nodes", "settings/recovered", "settings/files",
                         "images/loaded",
                         "etcd/healthy",
                         "endpoint/keepalived",
@@ -78,7 +81,7 @@ final class MaintenanceRecipe {
                 steps);
     }
 
-    private static List<Placement> inTurn(List<String> first, List<Placement> placements) {
+    static List<Placement> inTurn(List<String> first, List<Placement> placements) {
         var before = new ArrayList<>(first);
         var all = new ArrayList<Placement>();
         for (var placement : placements) {

@@ -53,8 +53,8 @@ public final class PersonalKubeconfig {
                 return Kubeconfig.withClient(
                         cluster.name(),
                         "https://" + cluster.endpoint().hostPort(),
-                        ca.certificate(),
-                        request.commonName(),
+                        fleet.seen(master).text(CaFiles.CLUSTER.certificate()), // both authorities of a rotation
+request.commonName(),
                         leaf);
             }
         }

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.PkiFiles;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -49,7 +50,9 @@ record RestoredKeys(Restore restore) implements Step {
                     "the definition differs from the backup's cluster: " + String.join(", ", differences),
                     "define what the backup has; hosts with another version or endpoint need resetCluster first");
         }
-        var later = fleet.answering(StandardRecipe.nodes(cluster)).stream()
+        var missing = restore.contents().missingKeys(cluster);
+if (!missing.isEmpty()) { return Decision.refused("backup", "the backup's Secrets need encryption keys that the definition lacks: " + String.join(", ", missing), "add the keys that the cluster had on " + restore.contents().taken() + " to encryptionKeys"); }
+var later = fleet.answering(StandardRecipe.nodes(cluster)).stream()
                 .filter(host -> !restore.contents().nodes().contains(host.name())
                         && KubeadmRun.node(fleet.seen(host))
                         && !restore.reached(Restore.Stage.STOPPED, fleet.seen(host)))
@@ -88,13 +91,16 @@ record RestoredKeys(Restore restore) implements Step {
                         seen.host().name(),
                         path + " differs from the backup's, so "
                                 + (BackupContents.PATHS.contains(path)
-                                        ? "the backup is of another cluster"
+                                        ? "the backup is of another cluster, or from before a rotation"
                                         : "Secrets may be unreadable"),
                         BackupContents.PATHS.contains(path)
                                 ? "take this cluster's backup; or destroy this cluster by resetCluster, and restore onto the bare hosts"
                                 : "move the file aside and keep it; the restore brings the backup's");
             }
         }
-        return Decision.of("the keys are missing", ops);
+        // An apiserver that cannot read the restored Secrets does not become ready.
+var encrypting = cluster.kubeadm().encryptionKeys().isEmpty() ? List.<String>of() : EncryptionFile.names(seen, cluster);
+encrypting.stream().limit(1).filter(EncryptionConfig.names(cluster)::contains).forEach(first -> ops.addAll(EncryptionFile.write(first, seen, cluster)));
+return Decision.of("the keys are missing", ops);
     }
 }

@@ -32,7 +32,7 @@ final class ServiceAccountKeysPlaced implements Step {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return List.of(Read.file(KEY), Read.file(PUBLIC));
+        return List.of(Read.file(KEY), Read.file(PUBLIC), RotationNote.READ);
     }
 
     private static List<Host> keepers(Fleet fleet) {
@@ -72,7 +72,7 @@ final class ServiceAccountKeysPlaced implements Step {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var keepers = keepers(fleet);
-        if (differ(keepers, PUBLIC, fleet) || differ(keepers, KEY, fleet)) {
+        if ((differ(keepers, PUBLIC, fleet) || differ(keepers, KEY, fleet)) && RotationNote.of(fleet).isEmpty()) {
             return Decision.refused(
                     seen.host().name(),
                     "the masters have different service-account keys: " + keepers,

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import java.util.function.Supplier;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
@@ -10,9 +11,10 @@ final class Settled {
     private Settled() {}
 
     /** The answer; empty if an earlier step of the same plan changes it. */
-    static <A> Optional<A> get(Seen seen, Read<A> read) {
-        try {
-            return Optional.of(seen.get(read));
+    static <A> Optional<A> get(Seen seen, Read<A> read) { return of(() -> seen.get(read)); }
+
+/** The same for what follows from answers. */
+static <A> Optional<A> of(Supplier<A> answer) { try { return Optional.of(answer.get());
         } catch (UnknownRead u) {
             if (u.why() != UnknownRead.Why.UNSETTLED) {
                 throw u;

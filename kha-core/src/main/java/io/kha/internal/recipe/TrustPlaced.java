@@ -45,10 +45,9 @@ final class TrustPlaced implements Step {
                 return refusal.get();
             }
             if (!here.exists()) {
-                ops.add(new Op.WriteFile(ca.certificate(), "0644", NeededOps.ROOT, outside.orElseGet(() -> fleet.cells()
-                        .content(ca.cell(fleet), a -> Content.of(a.certificate())))));
+                ops.add(new Op.WriteFile(ca.certificate(), "0644", NeededOps.ROOT, outside.orElseGet(() -> ca.trusted(fleet))));
             } else if (!here.sha256().isEmpty()
-                    && !known.contains(here.sha256())) { // a file that is only planned has no digest yet
+                    && !known.contains(here.sha256()) && RotationNote.of(fleet).isEmpty()) { // a file that is only planned has no digest yet
                 return Decision.refused(
                         seen.host().name(),
                         ca.certificate() + " is another authority than "

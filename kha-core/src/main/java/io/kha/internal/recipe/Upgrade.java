@@ -60,7 +60,7 @@ final class Upgrade {
                     Decision.refused(
                             name,
                             "the kubelet " + to + " does not start with these flags: " + String.join(", ", removed),
-                            "remove them from the definition's extraArgs, and on each node from /var/lib/kubelet/kubeadm-flags.env and /etc/kubernetes/kha-*.yaml"));
+                            "remove them from the definition's extraArgs, and apply that with " + from + " first"));
         }
         return NodeRequirements.ofVersion(seen, cluster)
                 .or(() -> cluster.runtime().engine() == Engine.DOCKER

@@ -54,7 +54,7 @@ final class FlagSet {
 
     /** The flags, with those of the definition on top. */
     Map<String, String> of(Kubeadm.Component component) {
-        return set(cluster.kubeadm().extraArgs(component)).all();
+        return set(Extras.flags(cluster, component)).all();
     }
 
     Map<String, String> all() {

@@ -1,5 +1,7 @@
 package io.kha.internal.render;
 
+import java.util.TreeMap;
+import io.kha.Vip;
 import inet.ipaddr.IPAddress;
 import io.kha.Cluster;
 import io.kha.Host;
@@ -32,7 +34,9 @@ public final class Keepalived {
 
     private static final Pattern PEERS = Pattern.compile("unicast_peer\\s*\\{([^}]*)}");
 
-    private Keepalived() {}
+    private static final Pattern INSTANCE = Pattern.compile("(?s)virtual_router_id (\\d{1,3})\\s.*?virtual_ipaddress \\{\\s*([0-9a-f.:/]+)");
+
+private Keepalived() {}
 
     /**
      * The configuration for a master of a cluster whose endpoint is a {@link io.kha.Vip}.
@@ -41,8 +45,13 @@ public final class Keepalived {
      * @param present the configuration that the master has now. Its peers are kept, also those that the definition no longer has: a
      *     peer that still runs and hears nothing would take the VIP too
      */
-    public static String config(Cluster cluster, Host master, String device, String present) {
-        var vip = cluster.endpoint().vip().orElseThrow();
+    public static String config(Cluster cluster, Host master, String device, String present) { return config(cluster, master, device, present, Map.of()); }
+
+/** The same with {@link #former} VIPs, which stay until all nodes have left them. */
+public static String config(Cluster cluster, Host master, String device, String present, Map<Integer, String> former) { var vip = cluster.endpoint().vip().orElseThrow();
+// With a shorter prefix, IPv6 uses the VIP as the source address of connections.
+var own = vip.address() + "/" + (vip.address().contains(":") ? 128 : vip.prefix());
+var instances = Stream.concat(Stream.of(Map.entry(vip.routerId(), own)), former.entrySet().stream()).map(instance -> Map.of("routerId", instance.getKey(), "vip", instance.getValue())).toList();
         var peers = cluster.masters().stream()
                 .filter(m -> !m.equals(master))
                 .map(Host::address)
@@ -54,8 +63,7 @@ public final class Keepalived {
                 CHECK,
                 "interface",
                 device,
-                "routerId",
-                vip.routerId(),
+                "instances", instances,
                 "priority",
                 200 - cluster.masters().indexOf(master),
                 "address",
@@ -63,17 +71,16 @@ public final class Keepalived {
                 "peers",
                 peers,
                 "retired",
-                retired(present, cluster),
-                "vip",
-                vip.address(),
-                "prefix",
-                vip.address().contains(":")
-                        ? 128
-                        : vip.prefix())); // with a shorter prefix, IPv6 uses the VIP as the source address of
-        // connections
+                retired(present, cluster)));
     }
 
-    /** The unit's text: runs the distribution's keepalived with {@link #config}. */
+    /** The other VIPs in kha's configuration than the definition's, with their prefixes, by router id. */
+public static Map<Integer, String> former(String present, Vip vip) {
+var former = new TreeMap<Integer, String>();
+INSTANCE.matcher(ours(present) ? present : "").results().filter(found -> !has(found.group(2), vip.address())).forEach(found -> former.put(Integer.valueOf(found.group(1)), found.group(2)));
+return former; }
+
+/** The unit's text: runs the distribution's keepalived with {@link #config}. */
     public static String unit() {
         return Text.KEEPALIVED_UNIT.with(Map.of("config", CONFIG));
     }

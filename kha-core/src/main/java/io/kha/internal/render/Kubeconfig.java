@@ -16,7 +16,7 @@ public final class Kubeconfig {
     public static final String ADMIN = "/etc/kubernetes/admin.conf";
 
     private static final Pattern AUTHORITY =
-            Pattern.compile("certificate-authority-data[\"']?\\s*:\\s*[\"']?([A-Za-z0-9+/]+=*)");
+            Pattern.compile("certificate-authority-data[\"']?\\s*:\\s*[\"']?((?:[A-Za-z0-9+/]{4})++(?:[A-Za-z0-9+/]{2,3})?)");
     private static final Pattern SERVER = Pattern.compile("(?m)^( *server: )\\S+");
 
     private Kubeconfig() {}

@@ -17,11 +17,12 @@ vrrp_script kha_check {
 }
 
 # Everyone starts as BACKUP and nobody preempts: the address moves only when it must.
-vrrp_instance kha {
+<#list instances as instance>
+vrrp_instance kha<#if instance?index != 0>_former_${instance?index}</#if> {
     state BACKUP
     nopreempt
     interface ${interface}
-    virtual_router_id ${routerId}
+    virtual_router_id ${instance.routerId}
     priority ${priority}
     advert_int 0.5
     garp_master_delay 1
@@ -41,9 +42,10 @@ vrrp_instance kha {
     }
 </#if>
     virtual_ipaddress {
-        ${vip}/${prefix}
+        ${instance.vip}
     }
     track_script {
         kha_check
     }
 }
+</#list>

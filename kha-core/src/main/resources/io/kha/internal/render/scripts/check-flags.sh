@@ -1,5 +1,5 @@
 # plan: ask $2 $3 whether it takes the definition's flags
-# Asks a program of the control plane in a new version whether it takes these flags. Nothing that runs is touched.
+# Asks a program of the control plane in a version whether it takes these flags. Nothing that runs is touched.
 runtime=$1 program=$2 version=$3
 shift 3
 image=$(sed -n "s|^ *image: *\(.*\):.*|\1:$version|p" "/etc/kubernetes/manifests/$program.yaml")
@@ -14,4 +14,4 @@ fi
 "${run[@]}" --version >/dev/null # an image that does not run is not the flags' fault
 said=$("${run[@]}" "$@" --version 2>&1) ||
   fail "$program $version does not take the definition's extraArgs: $(grep -m 1 -iE '^error|unknown flag|unrecognized' <<<"$said" || echo "$said")
-Remove that from the definition, from /etc/kubernetes/kha-init.yaml, and from kubeadm's ConfigMaps in kube-system."
+Correct the definition. Before an upgrade, apply the correction with the running version."

@@ -71,7 +71,7 @@ files=(${data:+"$data/member" "$data/restored" "$data/restored.db" "$data/before
   /var/log/pods /var/log/containers /etc/cni/net.d/*{kha,flannel,calico,cilium}* /etc/keepalived/kha-check /usr/local/sbin/kha-{apiservers,pod-routes,drill}
   "${settings[@]}" "${folders[@]}" "${units[@]}" /etc/systemd/system/{kube*,flanneld,nginx,keepalived}.service.d/*kha*.conf
   /etc/sysctl.d/*-kha.conf /etc/modules-load.d/kha.conf /etc/NetworkManager/{conf.d/kha.conf,dispatcher.d/50-kha-vip}
-  /var/lib/kha/{runs/*,before-kubeadm*,unfinished-*,ca.crt,control-plane,node,etcd-formed,network-manager,restore*,snapshot-*,flannel.env,dropped,updated,rebooted})
+  /var/lib/kha/{runs/*,before-kubeadm*,unfinished-*,ca.crt,control-plane,node,etcd-formed,network-manager,settings,rotation*,restore*,snapshot-*,flannel.env,dropped,updated,rebooted})
 rm -rf --one-file-system "${files[@]}"
 systemctl daemon-reload
 sync -f /etc /var/lib ${data:+"${data%/*}/"}

@@ -1,0 +1,2 @@
+# plan: restart $1
+replace_pod "$1"

@@ -1,0 +1,92 @@
+# For scripts that change what runs on a node. They are given $node, $endpoint, and a master's own $apiserver with its $readiness path.
+as_master() { as_admin --server "$apiserver" "$@"; }
+
+# edit FILE EXPRESSION: no crash leaves half of the file. The kubelet ignores manifests whose names begin with a dot.
+edit() {
+  local new=${1%/*}/.kha-new
+  (umask 077 && sed -E "$2" "$1" >"$new")
+  chmod --reference "$1" "$new"
+  sync "$new"
+  mv "$new" "$1"
+  sync "${1%/*}"
+}
+
+# edit_cluster_info EXPRESSION: changes what hosts that join by a token are told.
+edit_cluster_info() {
+  local old
+  old=$(as_master -n kube-public get configmap cluster-info --ignore-not-found -o yaml) || return
+  [ -z "$old" ] || sed -E "$1" <<<"$old" | as_master replace --validate=false -f -
+}
+
+# trusting: prints the expression that gives a kubeconfig the authorities of this host.
+trusting() { echo "s|(certificate-authority-data: )[A-Za-z0-9+/=]+|\\1$(base64 -w0 /etc/kubernetes/pki/ca.crt)|"; }
+
+# configured COMMAND..: runs kubeadm with the definition's documents.
+configured() {
+  documents | replace /run/kha-settings.yaml
+  kubeadm "$@" --config /run/kha-settings.yaml
+}
+phase() { configured init phase "$@"; }
+
+pod_of() { grep -osm 1 'pods/[0-9a-f]\{32\}/' "/proc/$(process "$1")/mountinfo"; }
+last_words() { tail -n 3 "$(ls -t /var/log/pods/kube-system_"$1"-*/*/*.log | head -n 1)"; }
+
+# replaced PROGRAM POD: whether the program works in another pod than this. A wrong setting ends a program within seconds.
+replaced() {
+  local new pod
+  if new=$(process "$1") && pod=$(pod_of "$1") && [ "$pod" != "$2" ]; then
+    if [ "$1" = kube-apiserver ]; then as_master get --raw "$readiness"; else sleep 5 && [ -d "/proc/$new" ]; fi && return
+  fi
+  last_words "$1"
+  return 1
+}
+
+# replace_pod PROGRAM [COMMAND..]: has the kubelet start a new static pod, after a command that may change the manifest.
+# A container that is only killed would wait longer for each further restart.
+replace_pod() {
+  local manifest=/etc/kubernetes/manifests/$1.yaml old pod was
+  old=$(process "$1") || old=''
+  pod=$(pod_of "$1") || pod=''
+  was=$(grep -v '^ *#' "$manifest")
+  "${@:2}"
+  [ "$was" != "$(grep -v '^ *#' "$manifest")" ] ||
+    edit "$manifest" "/io.kha.restarted:/d; s|^( *)component: .*|&\n\1io.kha/restarted: \"$(date +%s%N)\"|"
+  # Requests under way end meanwhile. Watches would keep an apiserver for half a minute.
+  [[ -z $old || $1 != kube-apiserver ]] || timeout 12 tail --pid "$old" -f /dev/null || kill -KILL "$old" || true
+  within 240 "$1 does not work after its restart" replaced "$1" "$pod"
+}
+
+lease() { as_node -n kube-node-lease get lease "$node" -o 'jsonpath={.spec.renewTime}'; }
+
+# reports: whether one process of the kubelet renews the node's lease, and lives on.
+reports() {
+  local process was now turn
+  process=$(systemctl show -p MainPID kubelet) && was=$(lease) || return
+  for turn in {1..15}; do
+    sleep 2
+    now=$(lease) && [[ $process != *=0 && $process = "$(systemctl show -p MainPID kubelet)" ]] || break
+    [[ $turn = 1 || $now = "$was" ]] || return 0
+  done
+  journalctl -u kubelet -n 40 -o cat | grep -iE '^[EF][0-9]{4}|error' | tail -n 2
+  return 1
+}
+
+restart_kubelet() {
+  systemctl restart kubelet
+  within 90 'the kubelet does not report to the API after its restart' reports
+}
+
+# or_back COMMAND..: runs a change of kubeadm's files. After a failure the host has its earlier files again.
+or_back() {
+  trap back EXIT
+  guarded "$@"
+  trap - EXIT
+}
+back() {
+  local copy=/var/lib/kha/before-kubeadm file
+  find $copy -type f -printf '/%P\n' | while read -r file; do cmp -s "$copy$file" "$file" || cp -p "$copy$file" "$file"; done
+  sync -f /etc/kubernetes /var/lib/kubelet
+  rm -rf $copy
+  systemctl restart kubelet
+  echo 'The host has its earlier settings again.' >&2
+}

@@ -1,0 +1,17 @@
+# plan: have every Secret stored with the encrypting key
+# An apiserver stores an unchanged Secret again only if another key encrypted it. Secrets pass through a pipe, and through no file.
+apiserver=$1
+ask() { as_admin --server "$apiserver" --request-timeout 60s "$@"; }
+
+rewrite() {
+  local errors
+  errors=$({ ask -n "$1" get secrets -o json | ask replace --validate=false -f - >/dev/null; } 2>&1) && return
+  # A Secret that somebody changed or deleted meanwhile no longer has the old key.
+  [ -n "$errors" ] && ! grep -vE '^(Error from server \((Conflict|NotFound)\)|Warning:)' <<<"$errors"
+}
+namespaces() { ask get secrets --all-namespaces --no-headers | awk '{ print "in", $1 }' | uniq; }
+
+within 120 'the API does not list the Secrets' namespaces
+for namespace in $(sed -n 's/^in //p' <<<"$said"); do
+  within 120 "Secrets in $namespace cannot be stored again" rewrite "$namespace"
+done
