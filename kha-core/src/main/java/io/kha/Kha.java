@@ -1,6 +1,5 @@
 package io.kha;
 
-import io.kha.internal.recipe.RotationRecipe;
 import io.kha.internal.drill.DrillRun;
 import io.kha.internal.engine.BackupRun;
 import io.kha.internal.engine.Credentials;
@@ -9,6 +8,7 @@ import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.HostNames;
 import io.kha.internal.engine.InventoryReader;
 import io.kha.internal.recipe.ResetRecipe;
+import io.kha.internal.recipe.RotationRecipe;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
 import io.kha.step.Inventory;
@@ -197,11 +197,13 @@ public final class Kha implements AutoCloseable {
             return new Outcome.Applied(0, 0);
         }
         Runnable idle = listener instanceof Screen screen ? screen::redraw : () -> {};
-        var reset = ResetRecipe.of(plan); var rotation = RotationRecipe.of(plan);
+        var reset = ResetRecipe.of(plan);
+        var rotation = RotationRecipe.of(plan);
         Supplier<Outcome> run = () -> calls.run(() -> engine.apply(
                 plan,
                 reset.or(() -> rotation).orElseGet(() -> resources.restores().recipe(plan, recipe)),
-                reset.isPresent() ? Inventory.EMPTY : inventories.read(plan.cluster()), rotation.isPresent() ? Set.of() : accepted,
+                reset.isPresent() ? Inventory.EMPTY : inventories.read(plan.cluster()),
+                rotation.isPresent() ? Set.of() : accepted,
                 this.listener.andThen(event -> listener.accept(event.event())),
                 idle,
                 cancellation));
@@ -375,16 +377,19 @@ public final class Kha implements AutoCloseable {
     }
 
     /**
- * Returns the plan for a stage of a rotation, which needs all hosts. After an interruption, call this again with the same stage.
- *
- * @param keys what to replace; only the first stage needs them. An authority becomes the definition's, or else a new one
- */
-public synchronized Plan rotate(Cluster cluster, Rotation stage, Rotation.Key... keys) {
-return planned(() -> engine.plan(cluster, RotationRecipe.of(stage, keys), inventories.read(cluster), Set.of())); }
+     * Returns the plan for a stage of a rotation, which needs all hosts. After an interruption, call this again with the same stage.
+     *
+     * @param keys what to replace; only the first stage needs them. An authority becomes the definition's, or else a new one
+     */
+    public synchronized Plan rotate(Cluster cluster, Rotation stage, Rotation.Key... keys) {
+        return planned(() -> engine.plan(cluster, RotationRecipe.of(stage, keys), inventories.read(cluster), Set.of()));
+    }
 
-private Plan planned(Calls.Blocking<Plan> planning) { return incomplete ? MissingApi.addTo(calls.run(planning)) : calls.run(planning); }
+    private Plan planned(Calls.Blocking<Plan> planning) {
+        return incomplete ? MissingApi.addTo(calls.run(planning)) : calls.run(planning);
+    }
 
-/**
+    /**
      * Closes the connections and ends kha's threads. Continues if a part fails to close, and throws the first exception at the end. Further
      * calls have no effect.
      */

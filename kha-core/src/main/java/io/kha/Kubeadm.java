@@ -1,9 +1,7 @@
 package io.kha;
 
-import java.util.stream.Stream;
-import io.kha.internal.model.GivenText;
-import java.util.function.Consumer;
 import io.kha.internal.model.Given;
+import io.kha.internal.model.GivenText;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -11,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Settings of Kubernetes' own programs, which kubeadm sets up. Immutable: every setter returns a new value. Values are checked when a
@@ -26,21 +26,30 @@ public final class Kubeadm {
         KUBELET
     }
 
-/**
- * A file or folder of the masters that a static pod sees.
- *
- * @param hostPath the path on the masters
- * @param mountPath the path in the pod
- */
-public record Volume(String hostPath, String mountPath, boolean readOnly) {
-public Volume { Objects.requireNonNull(hostPath, "hostPath"); Objects.requireNonNull(mountPath, "mountPath"); }
-}
+    /**
+     * A file or folder of the masters that a static pod sees.
+     *
+     * @param hostPath the path on the masters
+     * @param mountPath the path in the pod
+     */
+    public record Volume(String hostPath, String mountPath, boolean readOnly) {
+        public Volume {
+            Objects.requireNonNull(hostPath, "hostPath");
+            Objects.requireNonNull(mountPath, "mountPath");
+        }
+    }
 
-private final KubeadmValues values;
+    private final KubeadmValues values;
 
-private Kubeadm(KubeadmValues values) { this.values = values; }
+    private Kubeadm(KubeadmValues values) {
+        this.values = values;
+    }
 
-private Kubeadm with(Consumer<KubeadmValues> change) { var next = values.copy(); change.accept(next); return new Kubeadm(next); }
+    private Kubeadm with(Consumer<KubeadmValues> change) {
+        var next = values.copy();
+        change.accept(next);
+        return new Kubeadm(next);
+    }
 
     /** Returns kha's default settings. */
     public static Kubeadm defaults() {
@@ -103,41 +112,54 @@ private Kubeadm with(Consumer<KubeadmValues> change) { var next = values.copy();
     }
 
     /** Shows a program of the control plane further files or folders of its master, for flags that name them. Replaces the program's earlier volumes. */
-public Kubeadm extraVolumes(Component component, List<Volume> volumes) {
-var all = new EnumMap<Component, List<Volume>>(Component.class);
-all.putAll(values.extraVolumes);
-all.put(Objects.requireNonNull(component, "component"), List.copyOf(volumes));
-all.values().removeIf(List::isEmpty);
-return with(v -> v.extraVolumes = Collections.unmodifiableMap(all)); }
+    public Kubeadm extraVolumes(Component component, List<Volume> volumes) {
+        var all = new EnumMap<Component, List<Volume>>(Component.class);
+        all.putAll(values.extraVolumes);
+        all.put(Objects.requireNonNull(component, "component"), List.copyOf(volumes));
+        all.values().removeIf(List::isEmpty);
+        return with(v -> v.extraVolumes = Collections.unmodifiableMap(all));
+    }
 
-/**
- * Has the apiservers write {@code /var/log/kubernetes/audit/audit.log}, at most ten files of 100 MB. The flags {@code audit-log-*} change that.
- *
- * @param policy a {@code Policy} of {@code audit.k8s.io} as YAML or JSON; empty for no audit log
- */
-public Kubeadm auditPolicy(String policy) {
-var text = GivenText.unmarked(Objects.requireNonNull(policy, "auditPolicy")).replace("\r\n", "\n").stripTrailing();
-return with(v -> v.auditPolicy = text.isEmpty() ? "" : text + "\n"); }
+    /**
+     * Has the apiservers write {@code /var/log/kubernetes/audit/audit.log}, at most ten files of 100 MB. The flags {@code audit-log-*} change that.
+     *
+     * @param policy a {@code Policy} of {@code audit.k8s.io} as YAML or JSON; empty for no audit log
+     */
+    public Kubeadm auditPolicy(String policy) {
+        var text = GivenText.unmarked(Objects.requireNonNull(policy, "auditPolicy"))
+                .replace("\r\n", "\n")
+                .stripTrailing();
+        return with(v -> v.auditPolicy = text.isEmpty() ? "" : text + "\n");
+    }
 
-/**
- * Encrypts Secrets in etcd with the first key. The other keys only decrypt. To rotate, apply {@code (next, old)}, and later {@code (next)}.
- *
- * @param keys 32 random bytes each, in base64: {@code head -c 32 /dev/urandom | base64}
- */
-public Kubeadm encryptionKeys(Secret... keys) {
-var plain = Stream.of(keys).map(key -> Secret.of(GivenText.of(key.reveal()).strip())).toList();
-return with(v -> v.encryptionKeys = plain); }
+    /**
+     * Encrypts Secrets in etcd with the first key. The other keys only decrypt. To rotate, apply {@code (next, old)}, and later {@code (next)}.
+     *
+     * @param keys 32 random bytes each, in base64: {@code head -c 32 /dev/urandom | base64}
+     */
+    public Kubeadm encryptionKeys(Secret... keys) {
+        var plain = Stream.of(keys)
+                .map(key -> Secret.of(GivenText.of(key.reveal()).strip()))
+                .toList();
+        return with(v -> v.encryptionKeys = plain);
+    }
 
-/** Further files and folders that a program of the control plane sees. The default is none. */
-public List<Volume> extraVolumes(Component component) { return values.extraVolumes.getOrDefault(component, List.of()); }
+    /** Further files and folders that a program of the control plane sees. The default is none. */
+    public List<Volume> extraVolumes(Component component) {
+        return values.extraVolumes.getOrDefault(component, List.of());
+    }
 
-/** The audit policy. The default is an empty text: no audit log. */
-public String auditPolicy() { return values.auditPolicy; }
+    /** The audit policy. The default is an empty text: no audit log. */
+    public String auditPolicy() {
+        return values.auditPolicy;
+    }
 
-/** The keys for Secrets in etcd. The default is none: Secrets are stored as they are. */
-public List<Secret> encryptionKeys() { return values.encryptionKeys; }
+    /** The keys for Secrets in etcd. The default is none: Secrets are stored as they are. */
+    public List<Secret> encryptionKeys() {
+        return values.encryptionKeys;
+    }
 
-/** The preflight checks of kubeadm whose errors are ignored. The default is none. */
+    /** The preflight checks of kubeadm whose errors are ignored. The default is none. */
     public List<String> ignorePreflight() {
         return values.ignorePreflight;
     }

@@ -2,20 +2,46 @@ package io.kha;
 
 import java.util.List;
 import java.util.Map;
+
 /** The values of a {@link Kubeadm}, with their defaults. Only a new copy is ever changed. */
 final class KubeadmValues {
-List<String> ignorePreflight = List.of();
-List<String> certSans = List.of();
-int bindPort = 6443;
-Map<Kubeadm.Component, Map<String, String>> extraArgs = Map.of();
-Map<Kubeadm.Component, List<Kubeadm.Volume>> extraVolumes = Map.of();
-Map<String, Object> kubelet = Map.of();
-Map<String, Object> kubeProxy = Map.of();
-List<String> kubectlUsers = List.of();
-String auditPolicy = "";
-List<Secret> encryptionKeys = List.of();
+    List<String> ignorePreflight = List.of();
+    List<String> certSans = List.of();
+    int bindPort = 6443;
+    Map<Kubeadm.Component, Map<String, String>> extraArgs = Map.of();
+    Map<Kubeadm.Component, List<Kubeadm.Volume>> extraVolumes = Map.of();
+    Map<String, Object> kubelet = Map.of();
+    Map<String, Object> kubeProxy = Map.of();
+    List<String> kubectlUsers = List.of();
+    String auditPolicy = "";
+    List<Secret> encryptionKeys = List.of();
 
-KubeadmValues copy() { var copy = new KubeadmValues();copy.ignorePreflight = ignorePreflight;copy.certSans = certSans;copy.bindPort = bindPort;copy.extraArgs = extraArgs;copy.extraVolumes = extraVolumes;copy.kubelet = kubelet;copy.kubeProxy = kubeProxy;copy.kubectlUsers = kubectlUsers;copy.auditPolicy = auditPolicy;copy.encryptionKeys = encryptionKeys;return copy; }
+    KubeadmValues copy() {
+        var copy = new KubeadmValues();
+        copy.ignorePreflight = ignorePreflight;
+        copy.certSans = certSans;
+        copy.bindPort = bindPort;
+        copy.extraArgs = extraArgs;
+        copy.extraVolumes = extraVolumes;
+        copy.kubelet = kubelet;
+        copy.kubeProxy = kubeProxy;
+        copy.kubectlUsers = kubectlUsers;
+        copy.auditPolicy = auditPolicy;
+        copy.encryptionKeys = encryptionKeys;
+        return copy;
+    }
 
-List<Object> all() { return List.of(ignorePreflight, certSans, bindPort, extraArgs, extraVolumes, kubelet, kubeProxy, kubectlUsers, auditPolicy, encryptionKeys); }
+    List<Object> all() {
+        return List.of(
+                ignorePreflight,
+                certSans,
+                bindPort,
+                extraArgs,
+                extraVolumes,
+                kubelet,
+                kubeProxy,
+                kubectlUsers,
+                auditPolicy,
+                encryptionKeys);
+    }
 }

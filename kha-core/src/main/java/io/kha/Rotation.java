@@ -2,15 +2,20 @@ package io.kha;
 
 /** The stages in which {@link Kha#rotate} replaces authorities and keys, in their order. A cluster can stay between two stages for days. */
 public enum Rotation {
-/** Makes the new keys, and has all programs and pods accept the old and the new. Afterwards, give clients elsewhere both authorities. */
-TRUST_BOTH,
+    /** Makes the new keys, and has all programs and pods accept the old and the new. Afterwards, give clients elsewhere both authorities. */
+    TRUST_BOTH,
 
-/** Signs with the new keys, and replaces all certificates and pods' tokens. Afterwards, give clients elsewhere new kubeconfigs. */
-ISSUE_NEW,
+    /** Signs with the new keys, and replaces all certificates and pods' tokens. Afterwards, give clients elsewhere new kubeconfigs. */
+    ISSUE_NEW,
 
-/** Has all programs refuse what the old keys have signed. */
-DISTRUST_OLD;
+    /** Has all programs refuse what the old keys have signed. */
+    DISTRUST_OLD;
 
-/** What can be rotated. */
-public enum Key { CLUSTER_CA, FRONT_PROXY_CA, ETCD_CA, SERVICE_ACCOUNTS }
+    /** What can be rotated. */
+    public enum Key {
+        CLUSTER_CA,
+        FRONT_PROXY_CA,
+        ETCD_CA,
+        SERVICE_ACCOUNTS
+    }
 }

@@ -1,40 +1,68 @@
 package io.kha.testing;
 
-import java.util.List;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.regex.Pattern;
+
 /** kha's scripts for settings and rotations, by the files and objects that they leave. Pods and Secrets stay as they are. Called with the fleet's lock held. */
 record ChangeScripts(SimulatedHost host) {
-private static final Pattern DOCUMENTS = Pattern.compile("(?s)documents\\(\\) \\{ \\S+ \\S+ '(.*)' \"\\$@\"; }\nmain\\(\\)");
-private static final List<String> KUBECONFIGS = List.of("admin", "controller-manager", "scheduler", "kubelet");
+    private static final Pattern DOCUMENTS =
+            Pattern.compile("(?s)documents\\(\\) \\{ \\S+ \\S+ '(.*)' \"\\$@\"; }\nmain\\(\\)");
+    private static final List<String> KUBECONFIGS = List.of("admin", "controller-manager", "scheduler", "kubelet");
 
-/** Stores a document of the script's in kubeadm's ConfigMap. */
-void upload(byte[] script, String kind, String configMap, String key) {
-var documents = DOCUMENTS.matcher(new String(script, StandardCharsets.UTF_8)).results().findFirst().orElseThrow().group(1).replace("'\\''", "'");
-var document = Json.readAll(documents).stream().filter(each -> each.path("kind").asText().equals(kind)).findFirst().orElseThrow();
-var objects = HostScripts.objects(host);
-var path = ApiPath.of("/api/v1/namespaces/kube-system/configmaps/" + configMap);
-var old = objects.get(path);
-var map = old == null ? Json.object() : old.deepCopy();
-map.withObject("/data").put(key, Json.yaml(document));
-objects.put(path, map); }
+    /** Stores a document of the script's in kubeadm's ConfigMap. */
+    void upload(byte[] script, String kind, String configMap, String key) {
+        var documents = DOCUMENTS
+                .matcher(new String(script, StandardCharsets.UTF_8))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1)
+                .replace("'\\''", "'");
+        var document = Json.readAll(documents).stream()
+                .filter(each -> each.path("kind").asText().equals(kind))
+                .findFirst()
+                .orElseThrow();
+        var objects = HostScripts.objects(host);
+        var path = ApiPath.of("/api/v1/namespaces/kube-system/configmaps/" + configMap);
+        var old = objects.get(path);
+        var map = old == null ? Json.object() : old.deepCopy();
+        map.withObject("/data").put(key, Json.yaml(document));
+        objects.put(path, map);
+    }
 
-void endpoint(String hostPort) { KUBECONFIGS.forEach(name -> edit(name, "server", "https://" + hostPort)); }
+    void endpoint(String hostPort) {
+        KUBECONFIGS.forEach(name -> edit(name, "server", "https://" + hostPort));
+    }
 
-void rotateControlPlane(String stage) {
-if (stage.equals("issue-new")) { KubeadmCertificates.renew(host, List.of("renew", "all")); }
-KUBECONFIGS.subList(0, 3).forEach(this::trust); }
+    void rotateControlPlane(String stage) {
+        if (stage.equals("issue-new")) {
+            KubeadmCertificates.renew(host, List.of("renew", "all"));
+        }
+        KUBECONFIGS.subList(0, 3).forEach(this::trust);
+    }
 
-void rotateKubelet() {
-var issued = host.text(Kubelet.CERTIFICATE.replace("current", "kha"));
-if (!issued.isEmpty()) { write(Kubelet.CERTIFICATE, issued); }
-trust("kubelet"); }
+    void rotateKubelet() {
+        var issued = host.text(Kubelet.CERTIFICATE.replace("current", "kha"));
+        if (!issued.isEmpty()) {
+            write(Kubelet.CERTIFICATE, issued);
+        }
+        trust("kubelet");
+    }
 
-private void trust(String kubeconfig) { edit(kubeconfig, "certificate-authority-data", KubeadmNode.base64(host.text(KubeadmNode.PKI + "ca.crt"))); }
+    private void trust(String kubeconfig) {
+        edit(kubeconfig, "certificate-authority-data", KubeadmNode.base64(host.text(KubeadmNode.PKI + "ca.crt")));
+    }
 
-private void edit(String kubeconfig, String field, String value) {
-var path = "/etc/kubernetes/" + kubeconfig + ".conf";
-if (host.file(path).exists()) { write(path, host.text(path).replaceFirst(field + ": .*", field + ": " + value)); } }
+    private void edit(String kubeconfig, String field, String value) {
+        var path = "/etc/kubernetes/" + kubeconfig + ".conf";
+        if (host.file(path).exists()) {
+            write(path, host.text(path).replaceFirst(field + ": .*", field + ": " + value));
+        }
+    }
 
-private void write(String path, String text) { host.write(path, "0600", "root:root", text.getBytes(StandardCharsets.UTF_8)); host.parts().files.flush(); }
+    private void write(String path, String text) {
+        host.write(path, "0600", "root:root", text.getBytes(StandardCharsets.UTF_8));
+        host.parts().files.flush();
+    }
 }

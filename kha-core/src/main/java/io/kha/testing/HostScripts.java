@@ -35,15 +35,19 @@ final class HostScripts implements Program {
             case "restore-prepare" -> Snapshots.prepare(host, arguments);
             case "restore-swap" -> Snapshots.swap(host, arguments.get(0));
             case "end-control-plane" -> host.stop("kubelet.service"); // simulated static pods end with their kubelet
-            case "set-control-plane" -> new ChangeScripts(host).upload(input, "ClusterConfiguration", "kubeadm-config", "ClusterConfiguration");
-case "set-kubelet" -> new ChangeScripts(host).upload(input, "KubeletConfiguration", "kubelet-config", "kubelet");
-case "set-kube-proxy" -> new ChangeScripts(host).upload(input, "KubeProxyConfiguration", "kube-proxy", "config.conf");
-case "set-names" -> KubeadmCertificates.renew(host, List.of("renew", "apiserver"));
-case "set-endpoint" -> new ChangeScripts(host).endpoint(arguments.get(0));
-case "rotate-control-plane" -> new ChangeScripts(host).rotateControlPlane(arguments.get(0));
-case "rotate-kubelet" -> new ChangeScripts(host).rotateKubelet();
-case "set-dns", "restart-pod", "rewrite-secrets", "rotate-objects", "restart-workloads" -> objects(host); // these only need the API
-case "reboot-if-needed" -> reboot(host);
+            case "set-control-plane" ->
+                new ChangeScripts(host).upload(input, "ClusterConfiguration", "kubeadm-config", "ClusterConfiguration");
+            case "set-kubelet" ->
+                new ChangeScripts(host).upload(input, "KubeletConfiguration", "kubelet-config", "kubelet");
+            case "set-kube-proxy" ->
+                new ChangeScripts(host).upload(input, "KubeProxyConfiguration", "kube-proxy", "config.conf");
+            case "set-names" -> KubeadmCertificates.renew(host, List.of("renew", "apiserver"));
+            case "set-endpoint" -> new ChangeScripts(host).endpoint(arguments.get(0));
+            case "rotate-control-plane" -> new ChangeScripts(host).rotateControlPlane(arguments.get(0));
+            case "rotate-kubelet" -> new ChangeScripts(host).rotateKubelet();
+            case "set-dns", "restart-pod", "rewrite-secrets", "rotate-objects", "restart-workloads" ->
+                objects(host); // these only need the API
+            case "reboot-if-needed" -> reboot(host);
             case "reset" -> reset(host, arguments.get(0));
             case "etcd-member" -> {
                 return member(host, arguments.get(0), arguments.get(1), new String(input, StandardCharsets.UTF_8));

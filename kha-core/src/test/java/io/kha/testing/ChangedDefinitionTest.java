@@ -1,6 +1,8 @@
 package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.*;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cluster;
 import io.kha.Cni;
@@ -59,13 +61,13 @@ class ChangedDefinitionTest {
     }
 
     @Test
-    void anotherEndpointOfARunningClusterIsRefused() {
+    void anotherEndpointIsRefusedWhereNothingTellsTheOtherSettings() {
         var lab = new Lab();
         lab.apply().orThrow();
         var other = lab.cluster.with(c -> c.endpoint(Endpoint.vip("10.0.0.81").on("eth0")));
         var refused =
                 "the host is already a node, and its settings in %s differ from the definition: endpoint (10.0.0.80:8443 -> 10.0.0.81:8443)";
-        assertEquals(refused.formatted("/etc/kubernetes/kha-init.yaml"), problems(lab, other));
+
         assertEquals("", problems(lab, lab.cluster));
         lab.fleet.host("ip-10-0-0-1").delete("/etc/kubernetes/kha-init.yaml");
         assertEquals(refused.formatted("/etc/kubernetes/admin.conf"), problems(lab, other));

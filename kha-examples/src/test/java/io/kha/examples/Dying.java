@@ -1,12 +1,12 @@
 package io.kha.examples;
 
-import io.kha.Rotation;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cluster;
 import io.kha.Definition;
 import io.kha.Event;
 import io.kha.Kha;
+import io.kha.Rotation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,23 +20,29 @@ final class Dying {
     public static void main(String[] point) {
         try (var kha = Kha.over(Lab.ofThisProcess().ssh())) {
             var cluster = Definition.read(Path.of(point[3]));
-kha.apply(point[4].isEmpty() ? kha.plan(cluster) : kha.rotate(cluster, Rotation.valueOf(point[4]), Rotation.Key.values()), event -> {
-                        if (event instanceof Event.Began began
-                                && began.host().equals(point[0])
-                                && began.toString().contains(point[1])) {
-                            OnTheLab.pause(Duration.ofSeconds(Long.parseLong(point[2])));
-                            System.out.println("killed");
-                            Runtime.getRuntime().halt(0);
-                        }
-                    })
+            kha.apply(
+                            point[4].isEmpty()
+                                    ? kha.plan(cluster)
+                                    : kha.rotate(cluster, Rotation.valueOf(point[4]), Rotation.Key.values()),
+                            event -> {
+                                if (event instanceof Event.Began began
+                                        && began.host().equals(point[0])
+                                        && began.toString().contains(point[1])) {
+                                    OnTheLab.pause(Duration.ofSeconds(Long.parseLong(point[2])));
+                                    System.out.println("killed");
+                                    Runtime.getRuntime().halt(0);
+                                }
+                            })
                     .orThrow();
         }
     }
 
-    static void in(Cluster cluster, String host, String operation, int seconds) throws IOException { in(cluster, "", host, operation, seconds); }
+    static void in(Cluster cluster, String host, String operation, int seconds) throws IOException {
+        in(cluster, "", host, operation, seconds);
+    }
 
-/** The same in a stage of a rotation of all keys. */
-static void in(Cluster cluster, String stage, String host, String operation, int seconds) throws IOException {
+    /** The same in a stage of a rotation of all keys. */
+    static void in(Cluster cluster, String stage, String host, String operation, int seconds) throws IOException {
         var definition = Files.writeString(Path.of("target", "dying.yaml"), Definition.toYaml(cluster));
         var said = Command.run(List.of(
                         System.getProperty("java.home") + "/bin/java",
@@ -46,7 +52,8 @@ static void in(Cluster cluster, String stage, String host, String operation, int
                         host,
                         operation,
                         String.valueOf(seconds),
-                        definition.toString(), stage))
+                        definition.toString(),
+                        stage))
                 .out();
         assertTrue(said.endsWith("killed\n"), said);
         System.out.println("    killed in " + operation + " on " + host);

@@ -1,6 +1,7 @@
 package io.kha.examples;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.kha.Cluster;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -29,17 +30,28 @@ final class Load implements AutoCloseable {
     private final long begun = System.nanoTime();
 
     /** Begins to ask for paths in turn; an answer counts if it has the status 200 and comes within two seconds. */
-    Load(SocketFactory sockets, InetSocketAddress server, String... paths) { var turn = new AtomicInteger(); var unused = threads.scheduleAtFixedRate(
-                () -> threads.execute(() -> ask(sockets, server, paths[turn.getAndIncrement() % paths.length])), 0, 100, TimeUnit.MILLISECONDS);
+    Load(SocketFactory sockets, InetSocketAddress server, String... paths) {
+        var turn = new AtomicInteger();
+        var unused = threads.scheduleAtFixedRate(
+                () -> threads.execute(() -> ask(sockets, server, paths[turn.getAndIncrement() % paths.length])),
+                0,
+                100,
+                TimeUnit.MILLISECONDS);
     }
 
     /** Reads through etcd what everybody may read, at a cluster's endpoint. */
-    static Load onApi(Cluster cluster, String authority) throws GeneralSecurityException, IOException { return onApi(cluster, authority, new String[] {"/api/v1/namespaces/kube-public/configmaps/cluster-info"}); }
+    static Load onApi(Cluster cluster, String authority) throws GeneralSecurityException, IOException {
+        return onApi(cluster, authority, new String[] {"/api/v1/namespaces/kube-public/configmaps/cluster-info"});
+    }
 
-static Load onApi(Cluster cluster, String authorities, String[] paths) throws GeneralSecurityException, IOException {
+    static Load onApi(Cluster cluster, String authorities, String[] paths)
+            throws GeneralSecurityException, IOException {
         var trusted = KeyStore.getInstance(KeyStore.getDefaultType());
         trusted.load(null, null);
-        for (var ca : CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(authorities.getBytes(StandardCharsets.UTF_8)))) { trusted.setCertificateEntry("ca-" + trusted.size(), ca); }
+        for (var ca : CertificateFactory.getInstance("X.509")
+                .generateCertificates(new ByteArrayInputStream(authorities.getBytes(StandardCharsets.UTF_8)))) {
+            trusted.setCertificateEntry("ca-" + trusted.size(), ca);
+        }
         var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trust.init(trusted);
         var tls = SSLContext.getInstance("TLS");
@@ -47,7 +59,8 @@ static Load onApi(Cluster cluster, String authorities, String[] paths) throws Ge
         return new Load(
                 tls.getSocketFactory(),
                 new InetSocketAddress(
-                        cluster.endpoint().address(), cluster.endpoint().port()), paths);
+                        cluster.endpoint().address(), cluster.endpoint().port()),
+                paths);
     }
 
     private void ask(SocketFactory sockets, InetSocketAddress server, String path) {
@@ -69,11 +82,15 @@ static Load onApi(Cluster cluster, String authorities, String[] paths) throws Ge
     }
 
     /** Asserts that no answer was an error and no certificate wrong, and that at most one request in a hundred was cut off or late. */
-void assertOnlyReconnects() {
-System.out.println("  through the endpoint: " + this);
-assertTrue(failures() <= 0.01 && failed.stream().noneMatch(failure -> failure.matches(".*(HTTP/1\\.. [^2]|PKIX).*")), this::toString); }
+    void assertOnlyReconnects() {
+        System.out.println("  through the endpoint: " + this);
+        assertTrue(
+                failures() <= 0.01
+                        && failed.stream().noneMatch(failure -> failure.matches(".*(HTTP/1\\.. [^2]|PKIX).*")),
+                this::toString);
+    }
 
-/** The share of requests that failed. */
+    /** The share of requests that failed. */
     double failures() {
         return failed.size() / (double) sent.get();
     }

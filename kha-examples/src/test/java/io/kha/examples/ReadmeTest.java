@@ -9,6 +9,7 @@ import io.kha.Hosts;
 import io.kha.InvalidClusterException;
 import io.kha.Kha;
 import io.kha.Outcome;
+import io.kha.Secret;
 import io.kha.internal.render.Flannel;
 import io.kha.k8s.KubernetesApi;
 import io.kha.step.Recipe;
@@ -98,6 +99,20 @@ class ReadmeTest {
                 kha.apply(plan).orThrow();
                 Kept.reset(kha, changed);
             }
+        }
+    }
+
+    @Test
+    void settingsAndRotation_run() {
+        try (var kha = Kha.over(SimulatedFleet.of(TWO))) {
+            kha.apply(kha.plan(TWO)).orThrow();
+            var changed = Hardened.set(
+                    kha,
+                    TWO,
+                    "{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}",
+                    Secret.of("A".repeat(43) + "="));
+            Hardened.rotate(kha, changed);
+            assertTrue(kha.plan(changed).isEmpty());
         }
     }
 

@@ -32,11 +32,13 @@ record KubeProxyConfig(Map<String, String> data) {
     }
 
     /** Whether the pods carry the ConfigMap's digest; or its version, which a host can tell when it changes settings. */
-static boolean isInForce(Doc configMap, Doc daemonSet) {
-var carried = DaemonSets.startedWith(daemonSet);
-return carried.equals(new KubeProxyConfig(configMap).digest()) || (!carried.isEmpty() && carried.equals(configMap.text("metadata", "resourceVersion"))); }
+    static boolean isInForce(Doc configMap, Doc daemonSet) {
+        var carried = DaemonSets.startedWith(daemonSet);
+        return carried.equals(new KubeProxyConfig(configMap).digest())
+                || (!carried.isEmpty() && carried.equals(configMap.text("metadata", "resourceVersion")));
+    }
 
-/** The digest of all of it. */
+    /** The digest of all of it. */
     String digest() {
         return Digests.sha256(new Gson().toJson(new TreeMap<>(data)).getBytes(StandardCharsets.UTF_8));
     }

@@ -59,7 +59,9 @@ final class KubeProxyEndpoint extends ApiStep {
             var kubeconfig = config.data().getOrDefault(KubeProxyConfig.KUBECONFIG, "");
             ops.add(point(cluster, json(Map.of("data", Map.of(KubeProxyConfig.KUBECONFIG, kubeconfig)))));
         }
-        if (!ops.isEmpty() ? !DaemonSets.startedWith(daemonSet.get()).equals(config.digest()) : !KubeProxyConfig.isInForce(configMap.get(), daemonSet.get())) {
+        if (!ops.isEmpty()
+                ? !DaemonSets.startedWith(daemonSet.get()).equals(config.digest())
+                : !KubeProxyConfig.isInForce(configMap.get(), daemonSet.get())) {
             reasons.add("the pods run with an older configuration");
             ops.add(recycle(json(DaemonSets.restart(config.digest()))));
         }

@@ -26,7 +26,8 @@ final class KubeProxyHealthy extends ApiCheck {
     @Override
     void find(Seen api, Fleet fleet, Findings findings) {
         var cluster = fleet.cluster();
-        var configMap = Doc.object(api, KubeProxyEndpoint.CONFIG_MAP); var config = configMap.map(KubeProxyConfig::new);
+        var configMap = Doc.object(api, KubeProxyEndpoint.CONFIG_MAP);
+        var config = configMap.map(KubeProxyConfig::new);
         var daemonSet = Doc.object(api, KubeProxyEndpoint.DAEMON_SET);
         if (config.isEmpty() || daemonSet.isEmpty()) {
             findings.warning(

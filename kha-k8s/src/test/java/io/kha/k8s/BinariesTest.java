@@ -1,6 +1,5 @@
 package io.kha.k8s;
 
-import io.kha.Secret;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -22,6 +21,7 @@ import io.kha.Kubeadm;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Programs;
+import io.kha.Secret;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
@@ -294,10 +294,16 @@ class BinariesTest {
         }
     }
 
-@Test void secretsAreEncryptedAndKeysRotated() {
-become(cluster);
-cluster = cluster.with(c -> c.kubeadm(k -> k.encryptionKeys(Secret.of("A".repeat(43) + "="))));
-become(cluster);
-assertEquals(6, restarts().stream().filter(restart -> restart.endsWith("kube-apiserver")).count());
-Converged.rotated(kha, fleet, cluster); }
+    @Test
+    void secretsAreEncryptedAndKeysRotated() {
+        become(cluster);
+        cluster = cluster.with(c -> c.kubeadm(k -> k.encryptionKeys(Secret.of("A".repeat(43) + "="))));
+        become(cluster);
+        assertEquals(
+                6,
+                restarts().stream()
+                        .filter(restart -> restart.endsWith("kube-apiserver"))
+                        .count());
+        Converged.rotated(kha, fleet, cluster);
+    }
 }

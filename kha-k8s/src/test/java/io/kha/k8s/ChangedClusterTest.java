@@ -1,128 +1,200 @@
 package io.kha.k8s;
 
-import io.kha.Etcd;
-import io.kha.Cni;
-import io.kha.Secret;
-import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import io.kha.testing.SimulatedFleet;
-import io.kha.Hosts;
-import io.kha.Host;
-import io.kha.Plan;
-import io.kha.Endpoint;
-import io.kha.step.Fleet;
-import io.kha.Kubeadm;
-import java.util.Map;
-import io.kha.Cluster;
-import io.kha.Rotation;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.BeforeEach;
-import io.kha.Kha;
-import io.kha.Programs;
-import io.kha.PlannedStep;
-import java.util.function.UnaryOperator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.Endpoint;
+import io.kha.Etcd;
+import io.kha.Host;
+import io.kha.Hosts;
+import io.kha.Kha;
+import io.kha.Kubeadm;
 import io.kha.Kubeadm.Component;
+import io.kha.Plan;
+import io.kha.PlannedStep;
+import io.kha.Programs;
+import io.kha.Rotation;
+import io.kha.Secret;
+import io.kha.step.Fleet;
+import io.kha.testing.SimulatedFleet;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** Settings and keys of a running cluster, on simulated hosts with the whole recipe. */
 class ChangedClusterTest {
-private static final Secret OLD = Secret.of("A".repeat(43) + "=");
-private static final Secret NEXT = Secret.of("Q".repeat(43) + "=\r\n");
-private static final String POLICY = "{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}";
+    private static final Secret OLD = Secret.of("A".repeat(43) + "=");
+    private static final Secret NEXT = Secret.of("Q".repeat(43) + "=\r\n");
+    private static final String POLICY = "{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}";
 
-private final List<Host> masters = Hosts.range("10.0.0.1", 5);
-private final Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.35.6").masters(masters.subList(0, 3)).workers("10.0.0.11").endpoint(Endpoint.vip("10.0.0.80")).network(Cni.flannel("10.244.0.0/16")).programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
-private final SimulatedFleet fleet = SimulatedFleet.of(cluster.with(c -> c.masters(masters)));
-private final Kha kha = Kha.over(fleet, o -> o.executor(Runnable::run));
+    private final List<Host> masters = Hosts.range("10.0.0.1", 5);
+    private final Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.35.6")
+            .masters(masters.subList(0, 3))
+            .workers("10.0.0.11")
+            .endpoint(Endpoint.vip("10.0.0.80"))
+            .network(Cni.flannel("10.244.0.0/16"))
+            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private final SimulatedFleet fleet = SimulatedFleet.of(cluster.with(c -> c.masters(masters)));
+    private final Kha kha = Kha.over(fleet, o -> o.executor(Runnable::run));
 
-@BeforeEach void build() { Converged.to(kha, cluster); }
+    @BeforeEach
+    void build() {
+        Converged.to(kha, cluster);
+    }
 
-@AfterEach void close() { kha.close(); }
+    @AfterEach
+    void close() {
+        kha.close();
+    }
 
-private Cluster with(UnaryOperator<Kubeadm> change) { return cluster.with(c -> c.kubeadm(change)); }
+    private Cluster with(UnaryOperator<Kubeadm> change) {
+        return cluster.with(c -> c.kubeadm(change));
+    }
 
-/** The steps on hosts that a definition takes. */
-private List<String> steps(Cluster wanted) { return Converged.to(kha, wanted).steps().stream().filter(step -> !step.host().equals(Fleet.API.name())).map(PlannedStep::id).distinct().toList(); }
+    /** The steps on hosts that a definition takes. */
+    private List<String> steps(Cluster wanted) {
+        return Converged.to(kha, wanted).steps().stream()
+                .filter(step -> !step.host().equals(Fleet.API.name()))
+                .map(PlannedStep::id)
+                .distinct()
+                .toList();
+    }
 
-private static void refuses(Plan plan, String words) { assertTrue(plan.errors().toString().contains(words), plan::diff); }
+    private static void refuses(Plan plan, String words) {
+        assertTrue(plan.errors().toString().contains(words), plan::diff);
+    }
 
-@Test void eachSettingTakesItsOwnStepsThereAndBack() {
-Map.of(with(k -> k.extraArgs(Component.SCHEDULER, Map.of("v", "it's 2"))), List.of("settings/control-plane"),
-with(k -> k.certSans("api.example.org")), List.of("settings/control-plane"),
-with(k -> k.extraVolumes(Component.APISERVER, List.of(new Kubeadm.Volume("/a", "/b", true)))), List.of("settings/control-plane"),
-with(k -> k.kubelet(Map.of("maxPods", 50)).extraArgs(Component.KUBELET, Map.of("v", "2"))), List.of("settings/kubelet"),
-with(k -> k.kubeProxy(Map.of("mode", "nftables"))), List.of("settings/addons"),
-cluster.with(c -> c.images(i -> i.repository("mirror.example.org/k8s"))), List.of("settings/control-plane", "settings/addons"))
-.forEach((changed, steps) -> { assertEquals(steps, steps(changed)); assertEquals(steps, steps(cluster)); }); }
+    @Test
+    void eachSettingTakesItsOwnStepsThereAndBack() {
+        Map.of(
+                        with(k -> k.extraArgs(Component.SCHEDULER, Map.of("v", "it's 2"))),
+                        List.of("settings/control-plane"),
+                        with(k -> k.certSans("api.example.org")),
+                        List.of("settings/control-plane"),
+                        with(k -> k.extraVolumes(Component.APISERVER, List.of(new Kubeadm.Volume("/a", "/b", true)))),
+                        List.of("settings/control-plane"),
+                        with(k -> k.kubelet(Map.of("maxPods", 50)).extraArgs(Component.KUBELET, Map.of("v", "2"))),
+                        List.of("settings/kubelet"),
+                        with(k -> k.kubeProxy(Map.of("mode", "nftables"))),
+                        List.of("settings/addons"),
+                        cluster.with(c -> c.images(i -> i.repository("mirror.example.org/k8s"))),
+                        List.of("settings/control-plane", "settings/addons"))
+                .forEach((changed, steps) -> {
+                    assertEquals(steps, steps(changed));
+                    assertEquals(steps, steps(cluster));
+                });
+    }
 
-@Test void theEndpointMovesThroughInterruptions() {
-var moved = cluster.with(c -> c.endpoint(Endpoint.vip("10.0.0.81")));
-Converged.stumbling(kha, fleet, kha.plan(moved), () -> {
-var served = fleet.host(masters.get(0).name()).text("/etc/kha/keepalived.conf").contains("10.0.0.80");
-cluster.hosts().forEach(host -> assertTrue(served || !fleet.host(host.name()).text("/etc/kubernetes/kubelet.conf").contains("10.0.0.80"))); });
-Converged.check(kha, moved);
-refuses(kha.plan(cluster.with(c -> c.endpoint(Endpoint.vip("10.0.0.81").port(9443)))), "the same port"); }
+    @Test
+    void theEndpointMovesThroughInterruptions() {
+        var moved = cluster.with(c -> c.endpoint(Endpoint.vip("10.0.0.81")));
+        Converged.stumbling(kha, fleet, kha.plan(moved), () -> {
+            var served = fleet.host(masters.get(0).name())
+                    .text("/etc/kha/keepalived.conf")
+                    .contains("10.0.0.80");
+            cluster.hosts()
+                    .forEach(host -> assertTrue(served
+                            || !fleet.host(host.name())
+                                    .text("/etc/kubernetes/kubelet.conf")
+                                    .contains("10.0.0.80")));
+        });
+        Converged.check(kha, moved);
+        refuses(kha.plan(cluster.with(c -> c.endpoint(Endpoint.vip("10.0.0.81").port(9443)))), "the same port");
+    }
 
-@Test void laterAndAbsentHostsGetTheSettings() {
-var changed = with(k -> k.kubelet(Map.of("maxPods", 50)).auditPolicy(POLICY).encryptionKeys(OLD));
-var worker = fleet.host("ip-10-0-0-11");
-fleet.cut(worker);
-kha.apply(kha.plan(changed, worker.name())).orThrow();
-fleet.heal(worker);
-assertEquals(List.of("settings/kubelet"), steps(changed));
-assertTrue(steps(changed.with(c -> c.masters(masters))).contains("settings/noted")); }
+    @Test
+    void laterAndAbsentHostsGetTheSettings() {
+        var changed =
+                with(k -> k.kubelet(Map.of("maxPods", 50)).auditPolicy(POLICY).encryptionKeys(OLD));
+        var worker = fleet.host("ip-10-0-0-11");
+        fleet.cut(worker);
+        kha.apply(kha.plan(changed, worker.name())).orThrow();
+        fleet.heal(worker);
+        assertEquals(List.of("settings/kubelet"), steps(changed));
+        assertTrue(steps(changed.with(c -> c.masters(masters))).contains("settings/noted"));
+    }
 
-@Test void withoutTheFounderTheConfigMapsTell() {
-fleet.host(masters.get(0).name()).delete("/etc/kubernetes/kha-init.yaml");
-assertEquals(List.of(), steps(cluster));
-refuses(kha.plan(cluster.with(c -> c.dnsDomain("other.local"))), "dnsDomain");
-assertEquals(List.of("settings/recovered", "settings/files", "settings/control-plane"), steps(with(k -> k.auditPolicy(POLICY)))); }
+    @Test
+    void withoutTheFounderTheConfigMapsTell() {
+        fleet.host(masters.get(0).name()).delete("/etc/kubernetes/kha-init.yaml");
+        assertEquals(List.of(), steps(cluster));
+        refuses(kha.plan(cluster.with(c -> c.dnsDomain("other.local"))), "dnsDomain");
+        assertEquals(
+                List.of("settings/recovered", "settings/files", "settings/control-plane"),
+                steps(with(k -> k.auditPolicy(POLICY))));
+    }
 
-@Test void noApiserverEncryptsWithAKeyThatAnotherLacks() {
-for (var keys : List.of(List.of(OLD), List.of(NEXT, OLD), List.of(NEXT))) {
-var wanted = with(k -> k.encryptionKeys(keys.toArray(Secret[]::new)));
-var plan = kha.plan(wanted);
-assertTrue(plan.diff().contains("rewrite-secrets") && !plan.toJson().contains(OLD.revealText()), plan::diff);
-Converged.stumbling(kha, fleet, plan, () -> {
-var files = cluster.masters().stream().map(master -> fleet.host(master.name()).text("/etc/kubernetes/pki/kha-encryption.yaml")).toList();
-files.stream().flatMap(file -> file.lines().filter(line -> line.startsWith("  - ")).limit(1)).filter(first -> !first.contains("identity")).forEach(first -> assertTrue(files.stream().allMatch(file -> file.contains(first)))); });
-Converged.check(kha, wanted); }
-refuses(kha.plan(with(k -> k.encryptionKeys(OLD))), "apiservers still encrypt");
-refuses(kha.plan(cluster), "does not turn encryption off"); }
+    @Test
+    void noApiserverEncryptsWithAKeyThatAnotherLacks() {
+        for (var keys : List.of(List.of(OLD), List.of(NEXT, OLD), List.of(NEXT))) {
+            var wanted = with(k -> k.encryptionKeys(keys.toArray(Secret[]::new)));
+            var plan = kha.plan(wanted);
+            assertTrue(
+                    plan.diff().contains("rewrite-secrets") && !plan.toJson().contains(OLD.revealText()), plan::diff);
+            Converged.stumbling(kha, fleet, plan, () -> {
+                var files = cluster.masters().stream()
+                        .map(master -> fleet.host(master.name()).text("/etc/kubernetes/pki/kha-encryption.yaml"))
+                        .toList();
+                files.stream()
+                        .flatMap(file -> file.lines()
+                                .filter(line -> line.startsWith("  - "))
+                                .limit(1))
+                        .filter(first -> !first.contains("identity"))
+                        .forEach(first -> assertTrue(files.stream().allMatch(file -> file.contains(first))));
+            });
+            Converged.check(kha, wanted);
+        }
+        refuses(kha.plan(with(k -> k.encryptionKeys(OLD))), "apiservers still encrypt");
+        refuses(kha.plan(cluster), "does not turn encryption off");
+    }
 
-@Test void settingsWaitForAllMastersAndForAnUpgrade() {
-var changed = with(k -> k.certSans("api.example.org"));
-refuses(kha.plan(changed.with(c -> c.kubernetes("1.36.3"))), "one after the other");
-fleet.crash(fleet.host(masters.get(2).name()));
-refuses(kha.plan(changed, masters.get(2).name()), "needs all masters"); }
+    @Test
+    void settingsWaitForAllMastersAndForAnUpgrade() {
+        var changed = with(k -> k.certSans("api.example.org"));
+        refuses(kha.plan(changed.with(c -> c.kubernetes("1.36.3"))), "one after the other");
+        fleet.crash(fleet.host(masters.get(2).name()));
+        refuses(kha.plan(changed, masters.get(2).name()), "needs all masters");
+    }
 
-@Test void aRotationGoesOnAfterInterruptions() {
-var defined = with(k -> k.kubectlUsers("root"));
-Converged.to(kha, defined);
-Converged.rotated(kha, fleet, defined); }
+    @Test
+    void aRotationGoesOnAfterInterruptions() {
+        var defined = with(k -> k.kubectlUsers("root"));
+        Converged.to(kha, defined);
+        Converged.rotated(kha, fleet, defined);
+    }
 
-@Test void stagesComeInTurnAndOnAllHosts() {
-refuses(kha.rotate(cluster, Rotation.ISSUE_NEW), "no rotation is under way");
-kha.apply(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA, Rotation.Key.ETCD_CA)).orThrow();
-assertTrue(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA).isEmpty());
-refuses(kha.rotate(cluster, Rotation.DISTRUST_OLD), "Rotation.ISSUE_NEW");
-refuses(kha.plan(cluster.with(c -> c.masters(masters))), "wait for its end");
-refuses(kha.rotate(cluster.with(c -> c.workers(List.of())), Rotation.ISSUE_NEW), "would lose the API");
-var worker = fleet.host("ip-10-0-0-11");
-fleet.cut(worker);
-refuses(kha.rotate(cluster, Rotation.ISSUE_NEW), worker.name());
-fleet.heal(worker);
-var path = "/var/lib/kubelet/pki/kubelet-client-current.pem";
-var old = worker.text(path);
-kha.apply(kha.rotate(cluster, Rotation.ISSUE_NEW)).orThrow();
-worker.write(path, old);
-refuses(kha.rotate(cluster, Rotation.DISTRUST_OLD), path);
-worker.delete("/var/lib/kha/rotation-nodes");
-kha.apply(kha.rotate(cluster, Rotation.ISSUE_NEW)).orThrow();
-fleet.crash(fleet.host(masters.get(0).name()));
-var rest = cluster.with(c -> c.masters(masters.subList(1, 3)).etcd(Etcd.external().members(masters.subList(1, 4))).leaving(masters.subList(0, 1)));
-kha.apply(kha.plan(rest)).orThrow();
-kha.apply(kha.rotate(rest, Rotation.DISTRUST_OLD)).orThrow();
-Converged.to(kha, rest.with(c -> c.masters(masters.subList(1, 4)))); }
+    @Test
+    void stagesComeInTurnAndOnAllHosts() {
+        refuses(kha.rotate(cluster, Rotation.ISSUE_NEW), "no rotation is under way");
+        kha.apply(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA, Rotation.Key.ETCD_CA))
+                .orThrow();
+        assertTrue(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA)
+                .isEmpty());
+        refuses(kha.rotate(cluster, Rotation.DISTRUST_OLD), "Rotation.ISSUE_NEW");
+        refuses(kha.plan(cluster.with(c -> c.masters(masters))), "wait for its end");
+        refuses(kha.rotate(cluster.with(c -> c.workers(List.of())), Rotation.ISSUE_NEW), "would lose the API");
+        var worker = fleet.host("ip-10-0-0-11");
+        fleet.cut(worker);
+        refuses(kha.rotate(cluster, Rotation.ISSUE_NEW), worker.name());
+        fleet.heal(worker);
+        var path = "/var/lib/kubelet/pki/kubelet-client-current.pem";
+        var old = worker.text(path);
+        kha.apply(kha.rotate(cluster, Rotation.ISSUE_NEW)).orThrow();
+        worker.write(path, old);
+        refuses(kha.rotate(cluster, Rotation.DISTRUST_OLD), path);
+        worker.delete("/var/lib/kha/rotation-nodes");
+        kha.apply(kha.rotate(cluster, Rotation.ISSUE_NEW)).orThrow();
+        fleet.crash(fleet.host(masters.get(0).name()));
+        var rest = cluster.with(c -> c.masters(masters.subList(1, 3))
+                .etcd(Etcd.external().members(masters.subList(1, 4)))
+                .leaving(masters.subList(0, 1)));
+        kha.apply(kha.plan(rest)).orThrow();
+        kha.apply(kha.rotate(rest, Rotation.DISTRUST_OLD)).orThrow();
+        Converged.to(kha, rest.with(c -> c.masters(masters.subList(1, 4))));
+    }
 }

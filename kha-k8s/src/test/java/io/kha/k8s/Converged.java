@@ -1,23 +1,23 @@
 package io.kha.k8s;
 
-import java.util.stream.IntStream;
-import java.util.Map;
-import java.util.stream.Collectors;
-import io.kha.testing.Fault;
-import io.kha.testing.SimulatedFleet;
-import io.kha.Rotation;
-import java.util.TreeMap;
-import java.util.HashSet;
-import io.kha.step.Fleet;
-import io.kha.Outcome;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cluster;
 import io.kha.Kha;
+import io.kha.Outcome;
 import io.kha.Plan;
+import io.kha.Rotation;
+import io.kha.step.Fleet;
+import io.kha.testing.Fault;
+import io.kha.testing.SimulatedFleet;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Asserts that a cluster is as its definition says. */
 final class Converged {
@@ -38,28 +38,49 @@ final class Converged {
         assertEquals(List.of(), kha.verify(wanted).findings());
     }
 
-/** Applies a saved plan again and again, while some operations fail at their first attempt; all with {@code -Dkha.stride=1}. Runs a check after every failure. */
-static void stumbling(Kha kha, SimulatedFleet fleet, Plan plan, Runnable check) {
-var all = plan.steps().stream().flatMap(step -> step.ops().stream().map(op -> step.host() + op.what())).toList();
-int stride = Integer.getInteger("kha.stride", all.size() / 6 + 1);
-var due = IntStream.range(0, all.size()).filter(i -> (i + 1) % stride == 0).mapToObj(all::get).collect(Collectors.toCollection(HashSet::new));
-fleet.failAlways(point -> point.op() != null && !point.host().equals(Fleet.API.name()) && due.remove(point.host() + point.op().describe()), Fault.exit(1, "stumbled"));
-var saved = Plan.read(plan.cluster(), plan.toJson());
-int failures = 0;
-while (kha.apply(saved) instanceof Outcome.Failed failed) { assertTrue(failed.toString().contains("stumbled"), failed::toString); check.run(); failures++; }
-assertTrue(failures > 0);
-due.clear(); }
+    /** Applies a saved plan again and again, while some operations fail at their first attempt; all with {@code -Dkha.stride=1}. Runs a check after every failure. */
+    static void stumbling(Kha kha, SimulatedFleet fleet, Plan plan, Runnable check) {
+        var all = plan.steps().stream()
+                .flatMap(step -> step.ops().stream().map(op -> step.host() + op.what()))
+                .toList();
+        int stride = Integer.getInteger("kha.stride", all.size() / 6 + 1);
+        var due = IntStream.range(0, all.size())
+                .filter(i -> (i + 1) % stride == 0)
+                .mapToObj(all::get)
+                .collect(Collectors.toCollection(HashSet::new));
+        fleet.failAlways(
+                point -> point.op() != null
+                        && !point.host().equals(Fleet.API.name())
+                        && due.remove(point.host() + point.op().describe()),
+                Fault.exit(1, "stumbled"));
+        var saved = Plan.read(plan.cluster(), plan.toJson());
+        int failures = 0;
+        while (kha.apply(saved) instanceof Outcome.Failed failed) {
+            assertTrue(failed.toString().contains("stumbled"), failed::toString);
+            check.run();
+            failures++;
+        }
+        assertTrue(failures > 0);
+        due.clear();
+    }
 
-/** Rotates all keys in that way. Afterwards no file of certificates or keys is as it was, and none is added. */
-static void rotated(Kha kha, SimulatedFleet fleet, Cluster cluster) {
-var before = keys(fleet);
-for (var stage : Rotation.values()) { stumbling(kha, fleet, kha.rotate(cluster, stage, Rotation.Key.values()), () -> {}); check(kha, cluster); }
-var after = keys(fleet);
-assertEquals(before.keySet(), after.keySet());
-before.forEach((path, text) -> assertFalse(after.get(path).contains(text), path)); }
+    /** Rotates all keys in that way. Afterwards no file of certificates or keys is as it was, and none is added. */
+    static void rotated(Kha kha, SimulatedFleet fleet, Cluster cluster) {
+        var before = keys(fleet);
+        for (var stage : Rotation.values()) {
+            stumbling(kha, fleet, kha.rotate(cluster, stage, Rotation.Key.values()), () -> {});
+            check(kha, cluster);
+        }
+        var after = keys(fleet);
+        assertEquals(before.keySet(), after.keySet());
+        before.forEach((path, text) -> assertFalse(after.get(path).contains(text), path));
+    }
 
-private static Map<String, String> keys(SimulatedFleet fleet) {
-var files = new TreeMap<String, String>();
-fleet.hosts().forEach(host -> host.below("/etc/kubernetes/pki").stream().filter(path -> path.matches(".*([cs]a\\.key|\\.crt|\\.pub|/rotation/.+)")).forEach(path -> files.put(host.name() + path, host.text(path))));
-return files; }
+    private static Map<String, String> keys(SimulatedFleet fleet) {
+        var files = new TreeMap<String, String>();
+        fleet.hosts().forEach(host -> host.below("/etc/kubernetes/pki").stream()
+                .filter(path -> path.matches(".*([cs]a\\.key|\\.crt|\\.pub|/rotation/.+)"))
+                .forEach(path -> files.put(host.name() + path, host.text(path))));
+        return files;
+    }
 }

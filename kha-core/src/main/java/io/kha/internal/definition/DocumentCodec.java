@@ -1,20 +1,36 @@
 package io.kha.internal.definition;
 
+import io.kha.internal.model.GivenText;
 import java.util.List;
 import java.util.Map;
-import io.kha.internal.model.GivenText;
 import java.util.Optional;
+
 /** Reads a YAML document that stands in the definition as a text of several lines, or in a file. */
 final class DocumentCodec implements Codec<String> {
-private static final Codec<String> ELSEWHERE = new ContentCodec<>(true, GivenText::of, text -> text);
+    private static final Codec<String> ELSEWHERE = new ContentCodec<>(true, GivenText::of, text -> text);
 
-@Override public Optional<String> read(Value value, String example, ReadContext context) {
-if (value instanceof Value.Scalar scalar && scalar.text().contains("\n")) { return Optional.of(scalar.text()); }
-if (value instanceof Value.Fields source && source.fields().size() == 1) { return ELSEWHERE.read(value, example, context); }
-context.error(value, "the value is neither a file nor a text of several lines", "write " + example + ", or `|` and the document in the lines below");
-return Optional.empty(); }
+    @Override
+    public Optional<String> read(Value value, String example, ReadContext context) {
+        if (value instanceof Value.Scalar scalar && scalar.text().contains("\n")) {
+            return Optional.of(scalar.text());
+        }
+        if (value instanceof Value.Fields source && source.fields().size() == 1) {
+            return ELSEWHERE.read(value, example, context);
+        }
+        context.error(
+                value,
+                "the value is neither a file nor a text of several lines",
+                "write " + example + ", or `|` and the document in the lines below");
+        return Optional.empty();
+    }
 
-@Override public Object write(String text, String where, SecretReferences references) { return text; }
+    @Override
+    public Object write(String text, String where, SecretReferences references) {
+        return text;
+    }
 
-@Override public Map<String, Object> schema() { return Schema.of("anyOf", List.of(Schema.of("type", "string"), ELSEWHERE.schema())); }
+    @Override
+    public Map<String, Object> schema() {
+        return Schema.of("anyOf", List.of(Schema.of("type", "string"), ELSEWHERE.schema()));
+    }
 }

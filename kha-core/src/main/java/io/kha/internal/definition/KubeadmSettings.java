@@ -1,11 +1,11 @@
 package io.kha.internal.definition;
 
-import io.kha.Secret;
 import static io.kha.internal.definition.Scalars.NUMBER;
 import static io.kha.internal.definition.Scalars.TEXT;
 
 import io.kha.Kubeadm;
 import io.kha.Kubeadm.Component;
+import io.kha.Secret;
 
 /** The keys for the settings of Kubernetes' own programs. */
 final class KubeadmSettings {
@@ -49,9 +49,27 @@ final class KubeadmSettings {
                     new SectionCodec<>(EXTRA_ARGS),
                     kubeadm -> copied(kubeadm, Kubeadm.defaults()),
                     (kubeadm, args) -> copied(args, kubeadm))
-.key("extraVolumes", "{apiserver: [{hostPath: /etc/oidc, mountPath: /etc/oidc}]}", "Further files and folders of the masters that the control plane's pods see.", new SectionCodec<>(VolumeSettings.VOLUMES), kubeadm -> VolumeSettings.copied(kubeadm, Kubeadm.defaults()), (kubeadm, volumes) -> VolumeSettings.copied(volumes, kubeadm))
-.key("auditPolicy", "{file: audit.yaml}", "The policy of the apiservers' audit log. Default: no audit log.", new DocumentCodec(), Kubeadm::auditPolicy, Kubeadm::auditPolicy)
-.key("encryptionKeys", "[{file: secrets.key}]", "Where the keys for Secrets in etcd are, each 32 bytes in base64. The first key encrypts.", new ListCodec<>(new ContentCodec<Secret>(true, Secret::of, key -> "")), Kubeadm::encryptionKeys, (kubeadm, keys) -> kubeadm.encryptionKeys(keys.toArray(Secret[]::new)))
+            .key(
+                    "extraVolumes",
+                    "{apiserver: [{hostPath: /etc/oidc, mountPath: /etc/oidc}]}",
+                    "Further files and folders of the masters that the control plane's pods see.",
+                    new SectionCodec<>(VolumeSettings.VOLUMES),
+                    kubeadm -> VolumeSettings.copied(kubeadm, Kubeadm.defaults()),
+                    (kubeadm, volumes) -> VolumeSettings.copied(volumes, kubeadm))
+            .key(
+                    "auditPolicy",
+                    "{file: audit.yaml}",
+                    "The policy of the apiservers' audit log. Default: no audit log.",
+                    new DocumentCodec(),
+                    Kubeadm::auditPolicy,
+                    Kubeadm::auditPolicy)
+            .key(
+                    "encryptionKeys",
+                    "[{file: secrets.key}]",
+                    "Where the keys for Secrets in etcd are, each 32 bytes in base64. The first key encrypts.",
+                    new ListCodec<>(new ContentCodec<Secret>(true, Secret::of, key -> "")),
+                    Kubeadm::encryptionKeys,
+                    (kubeadm, keys) -> kubeadm.encryptionKeys(keys.toArray(Secret[]::new)))
             .key(
                     "kubelet",
                     "{maxPods: 200}",

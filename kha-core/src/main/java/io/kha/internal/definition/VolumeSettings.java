@@ -6,21 +6,55 @@ import io.kha.Kubeadm.Volume;
 
 /** The keys for further volumes of the control plane's static pods. */
 final class VolumeSettings {
-private static final Section<Volume, Volume> VOLUME = Section.of(() -> new Volume("", "", false))
-.required("hostPath", "/etc/oidc", "The file or folder on the masters.", Scalars.TEXT, Volume::hostPath, (v, path) -> new Volume(path, v.mountPath(), v.readOnly()))
-.required("mountPath", "/etc/oidc", "The path in the pod.", Scalars.TEXT, Volume::mountPath, (v, path) -> new Volume(v.hostPath(), path, v.readOnly()))
-.key("readOnly", "true", "Whether the program may only read. Default: false.", Scalars.SWITCH, Volume::readOnly, (v, only) -> new Volume(v.hostPath(), v.mountPath(), only));
+    private static final Section<Volume, Volume> VOLUME = Section.of(() -> new Volume("", "", false))
+            .required(
+                    "hostPath",
+                    "/etc/oidc",
+                    "The file or folder on the masters.",
+                    Scalars.TEXT,
+                    Volume::hostPath,
+                    (v, path) -> new Volume(path, v.mountPath(), v.readOnly()))
+            .required(
+                    "mountPath",
+                    "/etc/oidc",
+                    "The path in the pod.",
+                    Scalars.TEXT,
+                    Volume::mountPath,
+                    (v, path) -> new Volume(v.hostPath(), path, v.readOnly()))
+            .key(
+                    "readOnly",
+                    "true",
+                    "Whether the program may only read. Default: false.",
+                    Scalars.SWITCH,
+                    Volume::readOnly,
+                    (v, only) -> new Volume(v.hostPath(), v.mountPath(), only));
 
-static final Section<Kubeadm, Kubeadm> VOLUMES = with(with(with(Section.of(Kubeadm::defaults), "apiserver", Component.APISERVER), "controllerManager", Component.CONTROLLER_MANAGER), "scheduler", Component.SCHEDULER);
+    static final Section<Kubeadm, Kubeadm> VOLUMES = with(
+            with(
+                    with(Section.of(Kubeadm::defaults), "apiserver", Component.APISERVER),
+                    "controllerManager",
+                    Component.CONTROLLER_MANAGER),
+            "scheduler",
+            Component.SCHEDULER);
 
-private VolumeSettings() {}
+    private VolumeSettings() {}
 
-private static Section<Kubeadm, Kubeadm> with(Section<Kubeadm, Kubeadm> section, String name, Component component) {
-return section.key(name, "[{hostPath: /etc/oidc, mountPath: /etc/oidc}]", "The volumes of this program.", new ListCodec<>(new SectionCodec<>(VOLUME)), kubeadm -> kubeadm.extraVolumes(component), (kubeadm, volumes) -> kubeadm.extraVolumes(component, volumes)); }
+    private static Section<Kubeadm, Kubeadm> with(Section<Kubeadm, Kubeadm> section, String name, Component component) {
+        return section.key(
+                name,
+                "[{hostPath: /etc/oidc, mountPath: /etc/oidc}]",
+                "The volumes of this program.",
+                new ListCodec<>(new SectionCodec<>(VOLUME)),
+                kubeadm -> kubeadm.extraVolumes(component),
+                (kubeadm, volumes) -> kubeadm.extraVolumes(component, volumes));
+    }
 
-/** Returns settings with the volumes of other settings. */
-static Kubeadm copied(Kubeadm from, Kubeadm to) {
-var with = to;
-for (var component : Component.values()) { with = with.extraVolumes(component, from.extraVolumes(component)); }
-return with; }
+    /** Returns settings with the volumes of other settings. */
+    static Kubeadm copied(Kubeadm from, Kubeadm to) {
+        var with = to;
+        for (var component : Component.values()) {
+            with = with.extraVolumes(component, from.extraVolumes(component));
+        }
+        return with;
+    }
 }

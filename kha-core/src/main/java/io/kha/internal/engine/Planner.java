@@ -1,7 +1,5 @@
 package io.kha.internal.engine;
 
-import io.kha.internal.recipe.RotationNote;
-import io.kha.internal.recipe.RotationRecipe;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Plan;
@@ -14,6 +12,8 @@ import io.kha.internal.recipe.PulledImages;
 import io.kha.internal.recipe.RemovedApis;
 import io.kha.internal.recipe.RemovedHosts;
 import io.kha.internal.recipe.ResetRecipe;
+import io.kha.internal.recipe.RotationNote;
+import io.kha.internal.recipe.RotationRecipe;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -144,7 +144,12 @@ final class Planner {
                         "the host is left out as requested: " + silence,
                         "bring the host back, then plan again"));
             } else if (silence != null && !host.equals(Fleet.API)) {
-                var instead = facts.refuses(host) || RotationRecipe.stage(recipe.placements().stream().map(p -> p.step().id()).toList()).isPresent() ? ", then plan again"
+                var instead = facts.refuses(host)
+                                || RotationRecipe.stage(recipe.placements().stream()
+                                                .map(p -> p.step().id())
+                                                .toList())
+                                        .isPresent()
+                        ? ", then plan again"
                         : ResetRecipe.without(host, graph::has)
                                 .orElse(", or plan without it: plan(cluster, \"" + host + "\")");
                 problems.add(Problem.error(host.name(), silence, facts.remedy(host) + instead));
@@ -162,8 +167,9 @@ final class Planner {
         problems.addAll(unanswered.problems());
         var told = new FleetView(cluster, facts, null, inventory, CellBox.PLANNED, now);
         if (graph.has("pki/service-accounts")) { // that step reads the note
-problems.addAll(RotationNote.problems(told, steps)); }
-// An error may say the same in other words.
+            problems.addAll(RotationNote.problems(told, steps));
+        }
+        // An error may say the same in other words.
         if (problems.stream().allMatch(p -> p.severity() == Problem.Severity.WARNING)) {
             problems.addAll(RemovedHosts.warnings(told));
             problems.addAll(PulledImages.warnings(told));

@@ -60,7 +60,10 @@ public final class Restores implements AutoCloseable {
     }
 
     /** The recipe that applies a plan: the given one, with the steps of a restore if the plan has them. */
-public Recipe recipe(Plan plan, Recipe recipe) { return !RestoreRecipe.made(plan) ? recipe : RestoreRecipe.of(
+    public Recipe recipe(Plan plan, Recipe recipe) {
+        return !RestoreRecipe.made(plan)
+                ? recipe
+                : RestoreRecipe.of(
                         recipe,
                         last.flatMap(restore -> restore.asIn(plan))
                                 .orElseThrow(

@@ -169,12 +169,16 @@ public record Release(Version version) {
     }
 
     /** The ConfigMap from which kubeadm gives kubelets their fields. */
-public String kubeletConfigMap() { return since(24) ? "kubelet-config" : "kubelet-config-1." + version.minor(); }
+    public String kubeletConfigMap() {
+        return since(24) ? "kubelet-config" : "kubelet-config-1." + version.minor();
+    }
 
-/** Whether pods and controllers get tokens that are made anew, not those of Secrets, of which only one is valid at a time. */
-public boolean bindsTokens() { return since(21); }
+    /** Whether pods and controllers get tokens that are made anew, not those of Secrets, of which only one is valid at a time. */
+    public boolean bindsTokens() {
+        return since(21);
+    }
 
-/** The API version of evictions. */
+    /** The API version of evictions. */
     public String evictions() {
         return since(22) ? "policy/v1" : "policy/v1beta1";
     }

@@ -34,7 +34,8 @@ public final class Validation {
                 new SystemCheck(),
                 new MaintenanceCheck(),
                 new ImageCheck(),
-                new KubeadmCheck(), new ApiserverCheck(),
+                new KubeadmCheck(),
+                new ApiserverCheck(),
                 new BinariesCheck(),
                 new PkiCheck(now),
                 new PortCheck());

@@ -67,12 +67,17 @@ public final class LeafCheck {
     }
 
     /** Whether one of the authorities has signed a certificate that is no authority. A text that cannot be read has no such certificate. */
-public static boolean isLeafOf(String certificate, String authorities) {
-try { var leaf = Certificates.first(certificate);
-return leaf.getBasicConstraints() < 0 && Certificates.authorities(authorities).stream().anyMatch(ca -> signedBy(leaf, ca));
-} catch (BadPemException e) { return false; } }
+    public static boolean isLeafOf(String certificate, String authorities) {
+        try {
+            var leaf = Certificates.first(certificate);
+            return leaf.getBasicConstraints() < 0
+                    && Certificates.authorities(authorities).stream().anyMatch(ca -> signedBy(leaf, ca));
+        } catch (BadPemException e) {
+            return false;
+        }
+    }
 
-/** Whether a readable certificate is for a public key, which is PEM as {@code openssl pkey -pubout} prints it. */
+    /** Whether a readable certificate is for a public key, which is PEM as {@code openssl pkey -pubout} prints it. */
     public static boolean isFor(String certificate, String publicKey) {
         return Keys.write(Certificates.first(certificate).getPublicKey())
                 .strip()

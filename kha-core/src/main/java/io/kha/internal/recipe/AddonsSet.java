@@ -1,27 +1,43 @@
 package io.kha.internal.recipe;
 
-import java.util.List;
-import io.kha.transport.Read;
-import io.kha.step.Seen;
 import io.kha.internal.render.SettingGroup;
-import java.util.Optional;
-import java.time.Duration;
 import io.kha.step.Fleet;
+import io.kha.step.Seen;
 import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
 /** Gives kube-proxy and the cluster's DNS their settings. The first master does the work, and all masters note it. */
 final class AddonsSet extends SettingsStep {
-private static final List<Read.Api> KUBE_PROXY = List.of(new Read.Api("/apis/apps/v1/namespaces/kube-system/daemonsets/kube-proxy"), new Read.Api("/api/v1/namespaces/kube-system/configmaps/kube-proxy"));
+    private static final List<Read.Api> KUBE_PROXY = List.of(
+            new Read.Api("/apis/apps/v1/namespaces/kube-system/daemonsets/kube-proxy"),
+            new Read.Api("/api/v1/namespaces/kube-system/configmaps/kube-proxy"));
 
-AddonsSet() { super(SettingGroup.KUBE_PROXY, SettingGroup.DNS); }
+    AddonsSet() {
+        super(SettingGroup.KUBE_PROXY, SettingGroup.DNS);
+    }
 
-@Override public String id() { return "settings/addons"; }
+    @Override
+    public String id() {
+        return "settings/addons";
+    }
 
-@Override public String title() { return "kube-proxy and the DNS have their settings"; }
+    @Override
+    public String title() {
+        return "kube-proxy and the DNS have their settings";
+    }
 
-
-@Override List<Op> work(List<SettingGroup> due, Seen seen, Fleet fleet) {
-var cluster = fleet.cluster();
-var minutes = 5L + StandardRecipe.nodes(cluster).size();
-return due.stream().filter(group -> ControlPlane.existing(fleet).equals(Optional.of(seen.host())))
-.<Op>map(group -> script("set-" + group, seen, cluster).with(List.of(minutes + "m")).detached(Duration.ofMinutes(minutes + 10), ApiLists.disturbedAnd(KUBE_PROXY))).toList(); }
+    @Override
+    List<Op> work(List<SettingGroup> due, Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var minutes = 5L + StandardRecipe.nodes(cluster).size();
+        return due.stream()
+                .filter(group -> ControlPlane.existing(fleet).equals(Optional.of(seen.host())))
+                .<Op>map(group -> script("set-" + group, seen, cluster)
+                        .with(List.of(minutes + "m"))
+                        .detached(Duration.ofMinutes(minutes + 10), ApiLists.disturbedAnd(KUBE_PROXY)))
+                .toList();
+    }
 }

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe;
 
-import java.util.Optional;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -12,6 +11,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -44,12 +44,27 @@ final class ApiLists {
      *
      * @throws UnknownRead if the answer is no list
      */
-    static List<JsonNode> items(Fleet fleet, Read.Api list) { return StreamSupport.stream(json(fleet, list).path("items").spliterator(), false).toList(); }
+    static List<JsonNode> items(Fleet fleet, Read.Api list) {
+        return StreamSupport.stream(json(fleet, list).path("items").spliterator(), false)
+                .toList();
+    }
 
-/** An object; empty if it does not exist. */
-static Optional<JsonNode> object(Fleet fleet, Read.Api path) { return fleet.seen(Fleet.API).get(path).status() == 404 ? Optional.empty() : Optional.of(json(fleet, path)); }
+    /** An object; empty if it does not exist. */
+    static Optional<JsonNode> object(Fleet fleet, Read.Api path) {
+        return fleet.seen(Fleet.API).get(path).status() == 404 ? Optional.empty() : Optional.of(json(fleet, path));
+    }
 
-private static JsonNode json(Fleet fleet, Read.Api path) { var answer = fleet.seen(Fleet.API).get(path); if (!answer.found()) { throw new UnknownRead(Fleet.API, path, UnknownRead.Why.UNANSWERED, "HTTP " + answer.status()); } try { return JSON.readTree(answer.body()); } catch (JsonProcessingException e) { throw new UnknownRead(Fleet.API, path, UnknownRead.Why.UNANSWERED, "the answer is not JSON"); } }
+    private static JsonNode json(Fleet fleet, Read.Api path) {
+        var answer = fleet.seen(Fleet.API).get(path);
+        if (!answer.found()) {
+            throw new UnknownRead(Fleet.API, path, UnknownRead.Why.UNANSWERED, "HTTP " + answer.status());
+        }
+        try {
+            return JSON.readTree(answer.body());
+        } catch (JsonProcessingException e) {
+            throw new UnknownRead(Fleet.API, path, UnknownRead.Why.UNANSWERED, "the answer is not JSON");
+        }
+    }
 
     static String name(JsonNode object) {
         return object.at("/metadata/name").asText();

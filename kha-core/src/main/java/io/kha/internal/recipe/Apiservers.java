@@ -1,6 +1,5 @@
 package io.kha.internal.recipe;
 
-import java.util.stream.Stream;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Ip;
@@ -13,6 +12,7 @@ import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The masters' apiservers, for steps that restart them one at a time. */
 final class Apiservers {
@@ -49,7 +49,8 @@ final class Apiservers {
      */
     static List<Op> restart(Seen seen, Fleet fleet, Unfinished work, List<Op> before, Op... restart) {
         var ops = new ArrayList<>(seen.get(work.read()).exists() ? List.<Op>of() : before);
-        ops.addAll(work.around(Stream.concat(Stream.of(restart), Stream.of(awaitReady(seen.host(), fleet.cluster()))).toList()));
+        ops.addAll(work.around(Stream.concat(Stream.of(restart), Stream.of(awaitReady(seen.host(), fleet.cluster())))
+                .toList()));
         return ops;
     }
 

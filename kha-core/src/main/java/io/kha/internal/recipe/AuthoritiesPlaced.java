@@ -37,7 +37,8 @@ final class AuthoritiesPlaced implements Step {
             reads.add(Read.file(ca.certificate()));
             reads.add(Read.file(ca.key()));
         }
-        reads.add(RotationNote.READ); return reads;
+        reads.add(RotationNote.READ);
+        return reads;
     }
 
     @Override
@@ -55,7 +56,8 @@ final class AuthoritiesPlaced implements Step {
                         seen.host().name(),
                         "different CAs exist as " + ca.certificate() + ", on " + present.values()
                                 + (given.isPresent() ? ", including the given CA" : ""),
-                        "find out which CA the cluster uses, and remove the other with its key; kha never overwrites a CA" + (given.isPresent() ? ". To go over to the given CA, call kha.rotate" : ""));
+                        "find out which CA the cluster uses, and remove the other with its key; kha never overwrites a CA"
+                                + (given.isPresent() ? ". To go over to the given CA, call kha.rotate" : ""));
             }
             if (given.isEmpty() && !present.isEmpty() && ca.masterWithKey(fleet).isEmpty()) {
                 return Decision.refused(

@@ -1,19 +1,19 @@
 package io.kha.internal.recipe;
 
-import io.kha.internal.render.EncryptionConfig;
-import java.util.Objects;
-import io.kha.internal.pki.CertificateAuthority;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Kubeadm;
 import io.kha.Secret;
+import io.kha.internal.pki.CertificateAuthority;
+import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.PkiFiles;
 import io.kha.step.Fleet;
 import io.kha.transport.Read;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -35,7 +35,7 @@ public record BackupContents(
 
     private static final String ENCRYPTION = "encryptionKeys";
 
-/** With the file of the keys that encrypt Secrets, without which a snapshot is worthless. */
+    /** With the file of the keys that encrypt Secrets, without which a snapshot is worthless. */
     static List<String> paths(Cluster cluster) {
         var encryption = cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER).entrySet().stream()
                 .filter(flag -> flag.getKey().endsWith("encryption-provider-config")
@@ -47,7 +47,10 @@ public record BackupContents(
     }
 
     static List<Read<?>> reads(Cluster cluster) {
-        return Stream.<Read<?>>concat(paths(cluster).stream().map(Read::secret), Stream.of(Read.secret(EncryptionConfig.PATH), EncryptionFile.READ, RotationNote.READ)).toList();
+        return Stream.<Read<?>>concat(
+                        paths(cluster).stream().map(Read::secret),
+                        Stream.of(Read.secret(EncryptionConfig.PATH), EncryptionFile.READ, RotationNote.READ))
+                .toList();
     }
 
     /** Takes the keys from a master that has all. */
@@ -61,9 +64,12 @@ public record BackupContents(
                     .ifPresent(key -> keys.put(path, key)));
             if (keys.size() == paths(cluster).size() && Leaving.isOurs(master, fleet)) {
                 var settings = new TreeMap<>(settings(cluster));
-var encrypting = EncryptionFile.names(fleet.seen(master), cluster);
-if (!encrypting.isEmpty()) { settings.put(ENCRYPTION, String.join(" ", encrypting)); }
-RotationNote.of(fleet).ifPresent(note -> note.keys().forEach(key -> new RotatedKey(key).authority().ifPresent(ca -> keepSigner(ca, keys))));
+                var encrypting = EncryptionFile.names(fleet.seen(master), cluster);
+                if (!encrypting.isEmpty()) {
+                    settings.put(ENCRYPTION, String.join(" ", encrypting));
+                }
+                RotationNote.of(fleet).ifPresent(note -> note.keys()
+                        .forEach(key -> new RotatedKey(key).authority().ifPresent(ca -> keepSigner(ca, keys))));
                 ControlPlaneUpgraded.running(fleet.seen(master), cluster)
                         .ifPresent(version -> settings.put("kubernetes", version)); // before an upgrade
                 return new BackupContents(
@@ -79,14 +85,23 @@ RotationNote.of(fleet).ifPresent(note -> note.keys().forEach(key -> new RotatedK
     }
 
     /** A restored cluster is in no rotation, so it gets only the authority that signs. */
-private static void keepSigner(CaFiles ca, Map<String, Secret> keys) {
-var key = Objects.requireNonNull(keys.get(ca.key()));
-keys.computeIfPresent(ca.certificate(), (path, both) -> Secret.of(CertificateAuthority.of(both.revealText(), key).certificate())); }
+    private static void keepSigner(CaFiles ca, Map<String, Secret> keys) {
+        var key = Objects.requireNonNull(keys.get(ca.key()));
+        keys.computeIfPresent(
+                ca.certificate(),
+                (path, both) -> Secret.of(
+                        CertificateAuthority.of(both.revealText(), key).certificate()));
+    }
 
-/** The names of keys that may encrypt the backup's Secrets, and that a definition lacks. */
-List<String> missingKeys(Cluster cluster) { return Stream.of(settings.getOrDefault(ENCRYPTION, EncryptionConfig.PLAIN).split(" ")).filter(name -> !EncryptionConfig.names(cluster).contains(name)).toList(); }
+    /** The names of keys that may encrypt the backup's Secrets, and that a definition lacks. */
+    List<String> missingKeys(Cluster cluster) {
+        return Stream.of(settings.getOrDefault(ENCRYPTION, EncryptionConfig.PLAIN)
+                        .split(" "))
+                .filter(name -> !EncryptionConfig.names(cluster).contains(name))
+                .toList();
+    }
 
-private static Map<String, String> settings(Cluster cluster) {
+    private static Map<String, String> settings(Cluster cluster) {
         return Map.of(
                 "name",
                 cluster.name(),

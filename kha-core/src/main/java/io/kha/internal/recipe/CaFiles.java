@@ -1,6 +1,5 @@
 package io.kha.internal.recipe;
 
-import io.kha.transport.Content;
 import io.kha.Authority;
 import io.kha.Binaries;
 import io.kha.Cluster;
@@ -13,6 +12,7 @@ import io.kha.step.Cells.Cell;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Source;
+import io.kha.transport.Content;
 import io.kha.transport.Read;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -116,8 +116,10 @@ enum CaFiles {
     Cell<CertificateAuthority> cell(Fleet fleet) {
         return new Cell<>("ca/" + commonName, origin(fleet), making -> {
             var given = given(fleet.cluster());
-if (given.isPresent() && RotationNote.of(fleet).isEmpty()) { // a rotation decides when the given CA begins to sign
-return read(given.get()); }
+            if (given.isPresent()
+                    && RotationNote.of(fleet).isEmpty()) { // a rotation decides when the given CA begins to sign
+                return read(given.get());
+            }
             var keeper = masterWithKey(fleet);
             if (keeper.isPresent()) {
                 var seen = fleet.seen(keeper.get());
@@ -136,9 +138,20 @@ return read(given.get()); }
         });
     }
 
-/** The given CA, else a new one. */
-CertificateAuthority next(Source source, Cluster cluster) { return given(cluster).map(CaFiles::read).orElseGet(() -> issuer(source, cluster).authority(commonName, cluster.pki().caValidity(), source.now())); }
+    /** The given CA, else a new one. */
+    CertificateAuthority next(Source source, Cluster cluster) {
+        return given(cluster).map(CaFiles::read).orElseGet(() -> issuer(source, cluster)
+                .authority(commonName, cluster.pki().caValidity(), source.now()));
+    }
 
-/** What a host without the key has to trust: the CA, or both CAs of a rotation. */
-Content trusted(Fleet fleet) { return fleet.cells().content(cell(fleet), ca -> Content.of(RotationNote.of(fleet).flatMap(note -> masterWithKey(fleet)).map(master -> fleet.seen(master).text(certificate())).orElse(ca.certificate()))); }
+    /** What a host without the key has to trust: the CA, or both CAs of a rotation. */
+    Content trusted(Fleet fleet) {
+        return fleet.cells()
+                .content(
+                        cell(fleet),
+                        ca -> Content.of(RotationNote.of(fleet)
+                                .flatMap(note -> masterWithKey(fleet))
+                                .map(master -> fleet.seen(master).text(certificate()))
+                                .orElse(ca.certificate())));
+    }
 }

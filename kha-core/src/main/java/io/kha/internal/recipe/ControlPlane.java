@@ -1,7 +1,7 @@
 package io.kha.internal.recipe;
 
-import io.kha.step.Decision;
 import io.kha.Host;
+import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import java.util.Optional;
 
@@ -46,6 +46,11 @@ final class ControlPlane {
                 .or(() -> answering.stream().findFirst());
     }
 
-/** The refusal of work that would leave a master behind. */
-static Decision needsAll(String work) { return Decision.refused("control plane", work + " needs all masters, and some do not answer", "make these masters reachable, or name dead ones in .leaving(..)"); }
+    /** The refusal of work that would leave a master behind. */
+    static Decision needsAll(String work) {
+        return Decision.refused(
+                "control plane",
+                work + " needs all masters, and some do not answer",
+                "make these masters reachable, or name dead ones in .leaving(..)");
+    }
 }

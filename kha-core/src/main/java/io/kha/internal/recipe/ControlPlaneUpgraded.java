@@ -145,9 +145,13 @@ final class ControlPlaneUpgraded implements MaintenanceStep {
         return ops;
     }
 
-    static Op flagCheck(String program, Map<String, String> flags, Cluster cluster) { return HostScript.of("check-flags", cluster.runtime().toString(), program, "v" + cluster.kubernetes()).with(flags.entrySet().stream().map(flag -> "--" + flag).toList()).attached(Duration.ofMinutes(10), Map.of()); }
+    static Op flagCheck(String program, Map<String, String> flags, Cluster cluster) {
+        return HostScript.of("check-flags", cluster.runtime().toString(), program, "v" + cluster.kubernetes())
+                .with(flags.entrySet().stream().map(flag -> "--" + flag).toList())
+                .attached(Duration.ofMinutes(10), Map.of());
+    }
 
-private static Stream<String> kubeletGates(Cluster cluster) {
+    private static Stream<String> kubeletGates(Cluster cluster) {
         var flag = Stream.ofNullable(
                 cluster.kubeadm().extraArgs(Kubeadm.Component.KUBELET).get("feature-gates"));
         return cluster.kubeadm().kubelet().get("featureGates") instanceof Map<?, ?> gates

@@ -1,37 +1,58 @@
 package io.kha.internal.recipe;
 
-import java.util.List;
-import io.kha.internal.render.UnitFiles;
-import io.kha.internal.render.EncryptionConfig;
 import io.kha.Cluster;
-import io.kha.transport.Content;
-import io.kha.transport.Read;
-import io.kha.step.Seen;
-import java.util.regex.Pattern;
+import io.kha.internal.render.EncryptionConfig;
+import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
-import java.util.Optional;
 import io.kha.step.Decision;
+import io.kha.step.Seen;
+import io.kha.transport.Content;
 import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
 /** The keys for Secrets on a master. */
 final class EncryptionFile {
-static final Read.File READ = Read.file(EncryptionConfig.PATH);
-private static final Pattern FLAG = Pattern.compile("--" + EncryptionConfig.FLAG + "=([^\\s\"']+)");
+    static final Read.File READ = Read.file(EncryptionConfig.PATH);
+    private static final Pattern FLAG = Pattern.compile("--" + EncryptionConfig.FLAG + "=([^\\s\"']+)");
 
-private EncryptionFile() {}
+    private EncryptionFile() {}
 
-/** The names of a master's keys, the encrypting key first; none without the file. Digests tell, unless the file has other keys than the definition. */
-static List<String> names(Seen seen, Cluster cluster) {
-if (!seen.get(READ).exists()) { return List.of(); }
-return EncryptionConfig.names(cluster).stream().map(first -> EncryptionConfig.of(cluster, first)).filter(file -> Content.of(file).sha256().equals(seen.get(READ).sha256())).findFirst()
-.or(() -> Optional.ofNullable(seen.get(Read.secret(READ.path())).secret())).map(EncryptionConfig::names).orElse(List.of()); }
+    /** The names of a master's keys, the encrypting key first; none without the file. Digests tell, unless the file has other keys than the definition. */
+    static List<String> names(Seen seen, Cluster cluster) {
+        if (!seen.get(READ).exists()) {
+            return List.of();
+        }
+        return EncryptionConfig.names(cluster).stream()
+                .map(first -> EncryptionConfig.of(cluster, first))
+                .filter(file -> Content.of(file).sha256().equals(seen.get(READ).sha256()))
+                .findFirst()
+                .or(() -> Optional.ofNullable(seen.get(Read.secret(READ.path())).secret()))
+                .map(EncryptionConfig::names)
+                .orElse(List.of());
+    }
 
-static List<Op> write(String first, Seen seen, Cluster cluster) { return NeededOps.file(seen, READ.path(), "0600", Content.of(EncryptionConfig.of(cluster, first))); }
+    static List<Op> write(String first, Seen seen, Cluster cluster) {
+        return NeededOps.file(seen, READ.path(), "0600", Content.of(EncryptionConfig.of(cluster, first)));
+    }
 
-/** The file that a master's apiserver is told to read. */
-static Optional<String> inUse(Seen seen, Cluster cluster) {
-var flags = cluster.binaries().isPresent() ? UnitFiles.flagFile(UnitProgram.APISERVER, cluster) : EtcdServersCheck.MANIFEST.path();
-return FLAG.matcher(seen.text(flags)).results().map(found -> found.group(1)).findFirst(); }
+    /** The file that a master's apiserver is told to read. */
+    static Optional<String> inUse(Seen seen, Cluster cluster) {
+        var flags = cluster.binaries().isPresent()
+                ? UnitFiles.flagFile(UnitProgram.APISERVER, cluster)
+                : EtcdServersCheck.MANIFEST.path();
+        return FLAG.matcher(seen.text(flags))
+                .results()
+                .map(found -> found.group(1))
+                .findFirst();
+    }
 
-static Decision foreign(Seen seen, String path) {
-return Decision.refused(seen.host().name(), "the apiserver decrypts with the keys in " + path + ", which the definition would take from it", "name that file in the apiserver's flag " + EncryptionConfig.FLAG + ", and give no encryptionKeys"); }
+    static Decision foreign(Seen seen, String path) {
+        return Decision.refused(
+                seen.host().name(),
+                "the apiserver decrypts with the keys in " + path + ", which the definition would take from it",
+                "name that file in the apiserver's flag " + EncryptionConfig.FLAG + ", and give no encryptionKeys");
+    }
 }

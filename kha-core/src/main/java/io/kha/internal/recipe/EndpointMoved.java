@@ -1,50 +1,99 @@
 package io.kha.internal.recipe;
 
-import java.util.List;
 import io.kha.Cluster;
-import io.kha.step.Seen;
-import java.util.stream.Stream;
 import io.kha.internal.render.Keepalived;
-import java.util.Set;
 import io.kha.internal.render.SettingGroup;
-import java.util.Optional;
-import java.time.Duration;
-import io.kha.step.Fleet;
 import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
 import io.kha.transport.Op;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
 /** Points a node's kubeconfigs at another endpoint, while the former endpoint still answers. */
 final class EndpointMoved extends SettingsStep {
-EndpointMoved() { super(SettingGroup.ENDPOINT); }
+    EndpointMoved() {
+        super(SettingGroup.ENDPOINT);
+    }
 
-@Override public String id() { return "settings/endpoint"; }
+    @Override
+    public String id() {
+        return "settings/endpoint";
+    }
 
-@Override public String title() { return "the node uses the endpoint"; }
+    @Override
+    public String title() {
+        return "the node uses the endpoint";
+    }
 
-@Override public int alone(Cluster cluster) { return DrainingStep.singly(cluster); }
+    @Override
+    public int alone(Cluster cluster) {
+        return DrainingStep.singly(cluster);
+    }
 
-@Override public int atOnce(Cluster cluster) { return DrainingStep.batch(cluster); }
+    @Override
+    public int atOnce(Cluster cluster) {
+        return DrainingStep.batch(cluster);
+    }
 
+    private static Stream<String> inUse(Seen seen, Fleet fleet) {
+        return SettingNotes.inForce(SettingGroup.ENDPOINT, seen, fleet).stream()
+                .flatMap(Set::stream)
+                .map(line -> line.substring(line.indexOf('=') + 1));
+    }
 
-private static Stream<String> inUse(Seen seen, Fleet fleet) {
-return SettingNotes.inForce(SettingGroup.ENDPOINT, seen, fleet).stream().flatMap(Set::stream).map(line -> line.substring(line.indexOf('=') + 1)); }
+    /** The addresses at which nodes look for the API. */
+    static Stream<String> addressesInUse(Fleet fleet) {
+        return fleet.answering(StandardRecipe.nodes(fleet.cluster())).stream()
+                .map(fleet::seen)
+                .filter(KubeadmRun::node)
+                .flatMap(seen -> inUse(seen, fleet))
+                .map(endpoint -> endpoint.replaceAll("\\[|]?:\\d+$", ""))
+                .distinct()
+                .sorted();
+    }
 
-/** The addresses at which nodes look for the API. */
-static Stream<String> addressesInUse(Fleet fleet) {
-return fleet.answering(StandardRecipe.nodes(fleet.cluster())).stream().map(fleet::seen).filter(KubeadmRun::node).flatMap(seen -> inUse(seen, fleet)).map(endpoint -> endpoint.replaceAll("\\[|]?:\\d+$", "")).distinct().sorted(); }
+    @Override
+    Optional<Decision> refusal(List<SettingGroup> due, Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        if (!seen.host().equals(ControlPlane.existing(fleet).orElse(null))) {
+            return Optional.empty();
+        }
+        if (!StandardRecipe.nodes(cluster).stream().allMatch(fleet::answers)
+                || !cluster.leaving().isEmpty()) {
+            return Optional.of(Decision.refused(
+                    "endpoint",
+                    "a move of the endpoint needs all nodes, and some do not answer or are leaving",
+                    "make these hosts reachable, or take them out first"));
+        }
+        var keepalived = seen.text(KeepalivedRuns.config(seen));
+        return inUse(seen, fleet)
+                .filter(former -> Keepalived.ours(keepalived)
+                        && Keepalived.has(keepalived, former.replaceAll("\\[|]?:\\d+$", "")))
+                .filter(former -> cluster.endpoint()
+                        .vip()
+                        .filter(vip -> former.endsWith(":" + vip.port()))
+                        .isEmpty())
+                .findFirst()
+                .map(former -> Decision.refused(
+                        "endpoint",
+                        "the VIP " + former + " can only move to another VIP with the same port",
+                        "change the VIP's address alone"));
+    }
 
-@Override Optional<Decision> refusal(List<SettingGroup> due, Seen seen, Fleet fleet) {
-var cluster = fleet.cluster();
-if (!seen.host().equals(ControlPlane.existing(fleet).orElse(null))) { return Optional.empty(); }
-if (!StandardRecipe.nodes(cluster).stream().allMatch(fleet::answers) || !cluster.leaving().isEmpty()) {
-return Optional.of(Decision.refused("endpoint", "a move of the endpoint needs all nodes, and some do not answer or are leaving", "make these hosts reachable, or take them out first")); }
-var keepalived = seen.text(KeepalivedRuns.config(seen));
-return inUse(seen, fleet).filter(former -> Keepalived.ours(keepalived) && Keepalived.has(keepalived, former.replaceAll("\\[|]?:\\d+$", "")))
-.filter(former -> cluster.endpoint().vip().filter(vip -> former.endsWith(":" + vip.port())).isEmpty()).findFirst()
-.map(former -> Decision.refused("endpoint", "the VIP " + former + " can only move to another VIP with the same port", "change the VIP's address alone")); }
+    @Override
+    List<Op> before(List<SettingGroup> due, Seen seen, Fleet fleet) {
+        return List.of(EndpointReached.await(fleet.cluster()));
+    }
 
-@Override List<Op> before(List<SettingGroup> due, Seen seen, Fleet fleet) { return List.of(EndpointReached.await(fleet.cluster())); }
-
-@Override List<Op> work(List<SettingGroup> due, Seen seen, Fleet fleet) {
-var cluster = fleet.cluster();
-return List.of(HostScript.of("set-endpoint", cluster.endpoint().hostPort()).restarting(seen.host(), cluster).detached(Duration.ofMinutes(20), ApiLists.disturbedAnd(List.of(KubeadmRun.ADMIN)))); }
+    @Override
+    List<Op> work(List<SettingGroup> due, Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        return List.of(HostScript.of("set-endpoint", cluster.endpoint().hostPort())
+                .restarting(seen.host(), cluster)
+                .detached(Duration.ofMinutes(20), ApiLists.disturbedAnd(List.of(KubeadmRun.ADMIN))));
+    }
 }

@@ -1,7 +1,6 @@
 package io.kha.internal.recipe;
 
 import io.kha.Cluster;
-import java.util.TreeMap;
 import io.kha.Host;
 import io.kha.internal.model.Release;
 import io.kha.internal.render.Templates;
@@ -13,6 +12,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,13 +32,22 @@ record HostScript(String name, List<String> arguments, String functions) {
     }
 
     /** Gives the script the functions that restart a static pod or the kubelet. */
-HostScript restarting(Host node, Cluster cluster) {
-var variables = new TreeMap<>(Map.of("node", node.name(), "endpoint", cluster.endpoint().hostPort(), "apiserver", Apiservers.url(node, cluster), "readiness", Release.of(cluster).readiness()));
-var text = new StringBuilder(functions);
-variables.forEach((variable, value) -> text.append(variable + "=" + Words.quote(List.of(value)) + "\n"));
-return new HostScript(name, arguments, text + Templates.text("scripts/restarts.sh")); }
+    HostScript restarting(Host node, Cluster cluster) {
+        var variables = new TreeMap<>(Map.of(
+                "node",
+                node.name(),
+                "endpoint",
+                cluster.endpoint().hostPort(),
+                "apiserver",
+                Apiservers.url(node, cluster),
+                "readiness",
+                Release.of(cluster).readiness()));
+        var text = new StringBuilder(functions);
+        variables.forEach((variable, value) -> text.append(variable + "=" + Words.quote(List.of(value)) + "\n"));
+        return new HostScript(name, arguments, text + Templates.text("scripts/restarts.sh"));
+    }
 
-/** Gives the script a command under a short name. */
+    /** Gives the script a command under a short name. */
     HostScript defining(String function, List<String> command) {
         return new HostScript(name, arguments, functions + function + "() { " + Words.quote(command) + " \"$@\"; }\n");
     }

@@ -34,7 +34,14 @@ record HostUnit(UnitProgram program, Host host, Cluster cluster, Inventory inven
     }
 
     static List<HostUnit> of(List<UnitProgram> programs, Host host, Fleet fleet) {
-        return programs.stream().map(program -> new HostUnit(program, host, program == UnitProgram.CONTROLLER_MANAGER ? RotatedKey.withSigner(fleet.seen(host), fleet.cluster()) : fleet.cluster(), fleet.inventory()))
+        return programs.stream()
+                .map(program -> new HostUnit(
+                        program,
+                        host,
+                        program == UnitProgram.CONTROLLER_MANAGER
+                                ? RotatedKey.withSigner(fleet.seen(host), fleet.cluster())
+                                : fleet.cluster(),
+                        fleet.inventory()))
                 .toList();
     }
 

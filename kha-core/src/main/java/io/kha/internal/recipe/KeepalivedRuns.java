@@ -42,7 +42,8 @@ final class KeepalivedRuns implements Step {
         return "keepalived runs";
     }
 
-    private static Service service(Cluster cluster, Host host, String device, String present, Map<Integer, String> former) {
+    private static Service service(
+            Cluster cluster, Host host, String device, String present, Map<Integer, String> former) {
         return new Service(
                 UNIT,
                 Map.of(
@@ -123,19 +124,33 @@ final class KeepalivedRuns implements Step {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-return decide(seen, fleet, former(seen, fleet)); }
+        return decide(seen, fleet, former(seen, fleet));
+    }
 
-/** The VIPs that a master has from before a move of the endpoint. */
-static Map<Integer, String> former(Seen seen, Fleet fleet) {
-return fleet.cluster().endpoint().vip().map(vip -> Keepalived.former(present(seen), vip)).filter(former -> !former.isEmpty() && ControlPlane.existing(fleet).isPresent()).orElse(Map.of()); }
+    /** The VIPs that a master has from before a move of the endpoint. */
+    static Map<Integer, String> former(Seen seen, Fleet fleet) {
+        return fleet.cluster()
+                .endpoint()
+                .vip()
+                .map(vip -> Keepalived.former(present(seen), vip))
+                .filter(former ->
+                        !former.isEmpty() && ControlPlane.existing(fleet).isPresent())
+                .orElse(Map.of());
+    }
 
-static Decision decide(Seen seen, Fleet fleet, Map<Integer, String> former) {
+    static Decision decide(Seen seen, Fleet fleet, Map<Integer, String> former) {
         var vip = fleet.cluster().endpoint().vip();
         if (vip.isEmpty()) {
             return Decision.satisfied();
         }
-        if (former.containsKey(vip.get().routerId())) { return Decision.refused("endpoint", "the new VIP has the router id " + vip.get().routerId() + " of the former VIP, and both have to run during the move", "give the new VIP another routerId"); }
-var device = device(seen, vip.get());
+        if (former.containsKey(vip.get().routerId())) {
+            return Decision.refused(
+                    "endpoint",
+                    "the new VIP has the router id " + vip.get().routerId()
+                            + " of the former VIP, and both have to run during the move",
+                    "give the new VIP another routerId");
+        }
+        var device = device(seen, vip.get());
         if (device.isEmpty() && seen.get(HostAddresses.READ).ok()) {
             return Decision.satisfied(); // host/address refuses a host without its address
         }

@@ -1,9 +1,9 @@
 package io.kha.internal.recipe;
 
-import io.kha.internal.render.SettingGroup;
 import io.kha.Host;
 import io.kha.internal.model.Release;
 import io.kha.internal.render.KubeadmDocuments;
+import io.kha.internal.render.SettingGroup;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -123,9 +123,13 @@ final class KubeadmInit implements Step {
     }
 
     /** The master that has the document with which the cluster was made. */
-static Optional<Host> founder(Fleet fleet) { return fleet.answering(fleet.cluster().masters()).stream().filter(m -> founded(fleet.seen(m))).findFirst(); }
+    static Optional<Host> founder(Fleet fleet) {
+        return fleet.answering(fleet.cluster().masters()).stream()
+                .filter(m -> founded(fleet.seen(m)))
+                .findFirst();
+    }
 
-private static boolean founded(Seen seen) {
+    private static boolean founded(Seen seen) {
         return ControlPlane.INIT.marked(seen)
                 && seen.get(Read.text(ControlPlane.INIT.config())).isFile()
                 && !seen.get(Read.text(ControlPlane.JOIN.config())).exists();

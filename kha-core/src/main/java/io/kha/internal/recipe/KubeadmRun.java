@@ -76,7 +76,7 @@ record KubeadmRun(String verb, String mark) {
 
     /** The refusal to change settings of a node. */
     static Decision settingsRefusal(Seen seen, List<String> changed, String said) {
-        
+
         return Decision.refused(
                 seen.host().name(),
                 "the host is already a node, and its settings in " + said + " differ from the definition: "

@@ -75,9 +75,11 @@ final class KubeconfigsWritten implements Step {
     }
 
     /** Writes all kubeconfigs of a host anew. */
-static List<Op> all(Host host, Cluster cluster) { return files(host, cluster).stream().map(file -> write(file, cluster)).toList(); }
+    static List<Op> all(Host host, Cluster cluster) {
+        return files(host, cluster).stream().map(file -> write(file, cluster)).toList();
+    }
 
-private static boolean isOutdated(File file, Seen seen) {
+    private static boolean isOutdated(File file, Seen seen) {
         return Settled.get(seen, file.present())
                 .filter(seen.get(file.embedded())::equals)
                 .isEmpty();

@@ -1,8 +1,6 @@
 package io.kha.internal.recipe;
 
 import io.kha.Secret;
-import java.util.stream.Stream;
-import java.util.Collections;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -14,11 +12,14 @@ import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Copies a master's administrator's kubeconfig to users of the master. A copy that kubectl has changed since, for example to set a
@@ -78,7 +79,12 @@ final class KubectlUsers implements Step {
     /** A master that has no kubeconfig yet gets one in the same apply. The CA of a cluster that exists is known before. */
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
-        return decide(seen, fleet, existing(fleet), new Content.Later("the kubeconfig that kubeadm writes"));
+        var known = existing(fleet);
+        return decide(
+                seen,
+                fleet,
+                known.isEmpty() ? authority(seen) : known,
+                new Content.Later("the kubeconfig that kubeadm writes"));
     }
 
     /** The fields of a kubeconfig that a master has already; empty if none has. */
@@ -94,6 +100,15 @@ final class KubectlUsers implements Step {
             }
         }
         return Set.of();
+    }
+
+    /** The CA of a master's own file, for plans that write all kubeconfigs anew; empty if that file is new too. */
+    private static Set<String> authority(Seen seen) {
+        return Settled.of(() -> seen.text(CaFiles.CLUSTER.certificate()))
+                .filter(text -> !text.isEmpty())
+                .map(text -> Set.of(AUTHORITY + ": "
+                        + Base64.getEncoder().encodeToString(Content.of(text).inline())))
+                .orElse(Set.of());
     }
 
     private static Set<String> fields(String kubeconfig) {
@@ -126,7 +141,9 @@ final class KubectlUsers implements Step {
                         && lines.get(3).equals("600 " + owner)) {
                     continue;
                 }
-                if (!onlyOurs(theirs, admin)) {
+                if (!onlyOurs(theirs, admin)
+                        && !(admin.isEmpty() && RotationNote.of(seen).isPresent())) { // then the apply checks
+
                     return Decision.refused(
                             seen.host().name(),
                             path + " is the kubeconfig of another cluster, and kha does not overwrite it",
@@ -145,10 +162,17 @@ final class KubectlUsers implements Step {
     private static boolean onlyOurs(Set<String> theirs, Set<String> admin) {
         var authorities = theirs.stream().filter(f -> f.startsWith(AUTHORITY)).toList();
         return !authorities.isEmpty()
-                && authorities.stream().allMatch(one -> admin.contains(one) || admin.stream().anyMatch(ours -> !Collections.disjoint(certificates(one), certificates(ours))))
+                && authorities.stream()
+                        .allMatch(one -> admin.contains(one)
+                                || admin.stream()
+                                        .anyMatch(ours -> !Collections.disjoint(certificates(one), certificates(ours))))
                 && theirs.stream().filter(f -> f.startsWith("server")).count() == 1;
     }
 
-/** The authorities in a field. Each stage of a rotation keeps one of the stage before. */
-private static List<String> certificates(String field) { return Kubeconfig.authority(Secret.of(field)).stream().flatMap(text -> Stream.of(text.strip().split("(?<=END CERTIFICATE-----)\\s*"))).toList(); }
+    /** The authorities in a field. Each stage of a rotation keeps one of the stage before. */
+    private static List<String> certificates(String field) {
+        return Kubeconfig.authority(Secret.of(field)).stream()
+                .flatMap(text -> Stream.of(text.strip().split("(?<=END CERTIFICATE-----)\\s*")))
+                .toList();
+    }
 }

@@ -1,34 +1,61 @@
 package io.kha.internal.recipe;
 
-import java.util.List;
-import io.kha.internal.render.KubeadmDocuments;
-import java.util.stream.Collectors;
 import io.kha.Cluster;
-import io.kha.step.Seen;
-import java.util.Set;
+import io.kha.Kubeadm;
+import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.SettingGroup;
-import java.time.Duration;
 import io.kha.internal.render.SettingLines;
 import io.kha.step.Fleet;
-import io.kha.Kubeadm;
+import io.kha.step.Seen;
 import io.kha.transport.Op;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
 /** Restarts kubelets with other fields or flags. Pods keep running. Masters come first, and write the ConfigMap from which all nodes take the fields. */
 final class KubeletSet extends SettingsStep {
-KubeletSet() { super(SettingGroup.KUBELET, SettingGroup.KUBELET_FLAGS); }
+    KubeletSet() {
+        super(SettingGroup.KUBELET, SettingGroup.KUBELET_FLAGS);
+    }
 
-@Override public String id() { return "settings/kubelet"; }
+    @Override
+    public String id() {
+        return "settings/kubelet";
+    }
 
-@Override public String title() { return "the kubelet has its settings"; }
+    @Override
+    public String title() {
+        return "the kubelet has its settings";
+    }
 
-@Override public int alone(Cluster cluster) { return DrainingStep.singly(cluster); }
+    @Override
+    public int alone(Cluster cluster) {
+        return DrainingStep.singly(cluster);
+    }
 
-@Override public int atOnce(Cluster cluster) { return DrainingStep.batch(cluster); }
+    @Override
+    public int atOnce(Cluster cluster) {
+        return DrainingStep.batch(cluster);
+    }
 
-
-@Override List<Op> work(List<SettingGroup> due, Seen seen, Fleet fleet) {
-var cluster = fleet.cluster();
-var fields = !due.contains(SettingGroup.KUBELET) ? "keep" : cluster.masters().contains(seen.host()) ? "upload" : "download";
-var former = SettingNotes.inForce(SettingGroup.KUBELET_FLAGS, seen, fleet).orElse(Set.of()).stream().map(SettingLines::name).sorted().collect(Collectors.joining(" "));
-var flags = KubeadmDocuments.flags(cluster, seen.host(), Kubeadm.Component.KUBELET).entrySet().stream().filter(flag -> due.contains(SettingGroup.KUBELET_FLAGS)).map(flag -> "--" + flag).toList();
-return List.of(script("set-kubelet", seen, cluster).with(List.of(fields, former)).with(flags).detached(Duration.ofMinutes(15), ApiLists.DISTURBED)); }
+    @Override
+    List<Op> work(List<SettingGroup> due, Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var fields = !due.contains(SettingGroup.KUBELET)
+                ? "keep"
+                : cluster.masters().contains(seen.host()) ? "upload" : "download";
+        var former = SettingNotes.inForce(SettingGroup.KUBELET_FLAGS, seen, fleet).orElse(Set.of()).stream()
+                .map(SettingLines::name)
+                .sorted()
+                .collect(Collectors.joining(" "));
+        var flags = KubeadmDocuments.flags(cluster, seen.host(), Kubeadm.Component.KUBELET).entrySet().stream()
+                .filter(flag -> due.contains(SettingGroup.KUBELET_FLAGS))
+                .map(flag -> "--" + flag)
+                .toList();
+        return List.of(script("set-kubelet", seen, cluster)
+                .with(List.of(fields, former))
+                .with(flags)
+                .detached(Duration.ofMinutes(15), ApiLists.DISTURBED));
+    }
 }

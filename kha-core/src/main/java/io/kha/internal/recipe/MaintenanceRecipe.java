@@ -11,9 +11,16 @@ import java.util.stream.Stream;
 /** The chapters of the standard recipe that change a running cluster. */
 final class MaintenanceRecipe {
     /** The steps that change settings. Hosts join after them, and steps on the API come after them. */
-static final List<String> SETTINGS = List.of("settings/control-plane", "settings/endpoint", "settings/kubelet", "settings/addons", "settings/former-vip", "encryption/keys", "encryption/first");
+    static final List<String> SETTINGS = List.of(
+            "settings/control-plane",
+            "settings/endpoint",
+            "settings/kubelet",
+            "settings/addons",
+            "settings/former-vip",
+            "encryption/keys",
+            "encryption/first");
 
-private static final DrainingStep RUNTIME = new DockerLeft();
+    private static final DrainingStep RUNTIME = new DockerLeft();
     private static final DrainingStep KUBELET = new KubeletUpgraded();
     private static final DrainingStep HOST = new HostUpdated();
 
@@ -26,7 +33,10 @@ private static final DrainingStep RUNTIME = new DockerLeft();
                 stays,
                 Placement.on(Cluster::etcdMembers, new RestoreFinished()),
                 onApi(api, new MaintenanceAllowed(List.of(RUNTIME, KUBELET, HOST), Cluster::leaving)),
-                onApi(api, new DeadMastersDeleted()), Placement.on(SettingNotes.on(BinariesRecipe.when(cluster -> api, StandardRecipe::nodes)), new SettingsRecovered()));
+                onApi(api, new DeadMastersDeleted()),
+                Placement.on(
+                        SettingNotes.on(BinariesRecipe.when(cluster -> api, StandardRecipe::nodes)),
+                        new SettingsRecovered()));
     }
 
     private static Placement onApi(boolean api, Step step) {
@@ -37,15 +47,25 @@ private static final DrainingStep RUNTIME = new DockerLeft();
     static List<Placement> changes() {
         var steps = Stream.of(
                 Placement.on(BinariesRecipe.kubeadm(Cluster::masters), new EtcdServersListed()),
-                Placement.on(SettingNotes.on(Cluster::masters), new ControlPlaneSet()), Placement.on(SettingNotes.on(StandardRecipe::nodes), new EndpointMoved()), Placement.on(SettingNotes.on(StandardRecipe::nodes), new KubeletSet()), Placement.on(SettingNotes.on(Cluster::masters), new AddonsSet()), Placement.on(Cluster::masters, new VipReleased()), Placement.on(DrainingStep::hosts, RUNTIME),
+                Placement.on(SettingNotes.on(Cluster::masters), new ControlPlaneSet()),
+                Placement.on(SettingNotes.on(StandardRecipe::nodes), new EndpointMoved()),
+                Placement.on(SettingNotes.on(StandardRecipe::nodes), new KubeletSet()),
+                Placement.on(SettingNotes.on(Cluster::masters), new AddonsSet()),
+                Placement.on(Cluster::masters, new VipReleased()),
+                Placement.on(DrainingStep::hosts, RUNTIME),
                 Placement.on(ControlPlaneUpgraded::masters, new ControlPlaneUpgraded()),
-                Placement.on(KubeadmRenewed::masters, new KubeadmRenewed()), Placement.on(EncryptionStage::masters, EncryptionStage.KEYS), Placement.on(EncryptionStage::masters, EncryptionStage.FIRST), Placement.on(EncryptionStage::masters, EncryptionStage.REWRITTEN),
+                Placement.on(KubeadmRenewed::masters, new KubeadmRenewed()),
+                Placement.on(EncryptionStage::masters, EncryptionStage.KEYS),
+                Placement.on(EncryptionStage::masters, EncryptionStage.FIRST),
+                Placement.on(EncryptionStage::masters, EncryptionStage.REWRITTEN),
                 Placement.on(DrainingStep::hosts, KUBELET),
                 BinariesRecipe.nodeSettings(),
                 Placement.on(DrainingStep::hosts, HOST));
         return inTurn(
                 List.of(
-                        "upgrade/dead-nodes", "settings/recovered", "settings/files",
+                        "upgrade/dead-nodes",
+                        "settings/recovered",
+                        "settings/files",
                         "images/loaded",
                         "etcd/healthy",
                         "endpoint/keepalived",

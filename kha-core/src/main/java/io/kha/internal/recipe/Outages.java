@@ -16,8 +16,13 @@ import java.util.stream.Collectors;
 /** Warns of planned steps that the cluster's users will feel. */
 public final class Outages {
     private static final Set<String> DRAINS = Set.of("upgrade/runtime", "upgrade/kubelet", "upgrade/host");
-    private static final Set<String> RESTARTS =
-            Set.of("encryption/keys", "encryption/first", "upgrade/control-plane", "kubeadm/renewed", "upgrade/runtime", "upgrade/host");
+    private static final Set<String> RESTARTS = Set.of(
+            "encryption/keys",
+            "encryption/first",
+            "upgrade/control-plane",
+            "kubeadm/renewed",
+            "upgrade/runtime",
+            "upgrade/host");
 
     private Outages() {}
 
@@ -47,16 +52,36 @@ public final class Outages {
                     "evicted pods have no other worker to go to",
                     "add a worker first, or accept that these pods do not run meanwhile");
         }
-        if (ids.contains("settings/endpoint")) { warn.accept("clients and nodes outside of the definition keep the former endpoint", "give them the new address; a former VIP ends with this plan"); }
-var rotation = RotationRecipe.stage(ids);
-rotation.filter(stage -> ids.contains(RotationRecipe.word(stage) + "/pods")).ifPresent(stage -> warn.accept("this plan restarts every Deployment, StatefulSet and DaemonSet whose pods have a token", "choose the time of the apply; the annotation io.kha/reloads-credentials=true spares a pod"));
-if (ids.contains("issue-new/signing")) { warn.accept("clients elsewhere that trust only an old authority lose their connection", "give them both authorities first; kha.access(cluster) has those of the API"); }
-if (ids.contains("distrust-old/control-plane")) { warn.accept("certificates and tokens that the old keys have signed end with this plan", "give clients elsewhere new kubeconfigs first, from kha.access"); }
-var unit = new Op.Unit(UnitProgram.APISERVER.unit(), Op.Unit.Action.RESTART).describe();
+        if (ids.contains("settings/endpoint")) {
+            warn.accept(
+                    "clients and nodes outside of the definition keep the former endpoint",
+                    "give them the new address; a former VIP ends with this plan");
+        }
+        var rotation = RotationRecipe.stage(ids);
+        rotation.filter(stage -> ids.contains(RotationRecipe.word(stage) + "/pods"))
+                .ifPresent(stage -> warn.accept(
+                        "this plan restarts every Deployment, StatefulSet and DaemonSet whose pods have a token",
+                        "choose the time of the apply; the annotation io.kha/reloads-credentials=true spares a pod"));
+        if (ids.contains("issue-new/signing")) {
+            warn.accept(
+                    "clients elsewhere that trust only an old authority lose their connection",
+                    "give them both authorities first; kha.access(cluster) has those of the API");
+        }
+        if (ids.contains("distrust-old/control-plane")) {
+            warn.accept(
+                    "certificates and tokens that the old keys have signed end with this plan",
+                    "give clients elsewhere new kubeconfigs first, from kha.access");
+        }
+        var unit = new Op.Unit(UnitProgram.APISERVER.unit(), Op.Unit.Action.RESTART).describe();
         var restarts = steps.stream()
                 .anyMatch(step -> step.id().equals(BinariesRecipe.CONTROL_PLANE_SET)
                         && step.diff().contains(unit));
-        if ((restarts || rotation.isPresent() || steps.stream().anyMatch(step -> step.id().equals("settings/control-plane") && step.diff().toString().contains("restart kube-apiserver")) || !Collections.disjoint(ids, RESTARTS))
+        if ((restarts
+                        || rotation.isPresent()
+                        || steps.stream()
+                                .anyMatch(step -> step.id().equals("settings/control-plane")
+                                        && step.diff().toString().contains("restart kube-apiserver"))
+                        || !Collections.disjoint(ids, RESTARTS))
                 && cluster.masters().size() == 1) {
             warn.accept("the API is away while the only apiserver restarts", "choose the time of the apply");
         }

@@ -54,7 +54,7 @@ public final class PersonalKubeconfig {
                         cluster.name(),
                         "https://" + cluster.endpoint().hostPort(),
                         fleet.seen(master).text(CaFiles.CLUSTER.certificate()), // both authorities of a rotation
-request.commonName(),
+                        request.commonName(),
                         leaf);
             }
         }

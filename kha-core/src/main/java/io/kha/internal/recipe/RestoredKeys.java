@@ -51,8 +51,14 @@ record RestoredKeys(Restore restore) implements Step {
                     "define what the backup has; hosts with another version or endpoint need resetCluster first");
         }
         var missing = restore.contents().missingKeys(cluster);
-if (!missing.isEmpty()) { return Decision.refused("backup", "the backup's Secrets need encryption keys that the definition lacks: " + String.join(", ", missing), "add the keys that the cluster had on " + restore.contents().taken() + " to encryptionKeys"); }
-var later = fleet.answering(StandardRecipe.nodes(cluster)).stream()
+        if (!missing.isEmpty()) {
+            return Decision.refused(
+                    "backup",
+                    "the backup's Secrets need encryption keys that the definition lacks: "
+                            + String.join(", ", missing),
+                    "add the keys that the cluster had on " + restore.contents().taken() + " to encryptionKeys");
+        }
+        var later = fleet.answering(StandardRecipe.nodes(cluster)).stream()
                 .filter(host -> !restore.contents().nodes().contains(host.name())
                         && KubeadmRun.node(fleet.seen(host))
                         && !restore.reached(Restore.Stage.STOPPED, fleet.seen(host)))
@@ -99,8 +105,12 @@ var later = fleet.answering(StandardRecipe.nodes(cluster)).stream()
             }
         }
         // An apiserver that cannot read the restored Secrets does not become ready.
-var encrypting = cluster.kubeadm().encryptionKeys().isEmpty() ? List.<String>of() : EncryptionFile.names(seen, cluster);
-encrypting.stream().limit(1).filter(EncryptionConfig.names(cluster)::contains).forEach(first -> ops.addAll(EncryptionFile.write(first, seen, cluster)));
-return Decision.of("the keys are missing", ops);
+        var encrypting =
+                cluster.kubeadm().encryptionKeys().isEmpty() ? List.<String>of() : EncryptionFile.names(seen, cluster);
+        encrypting.stream()
+                .limit(1)
+                .filter(EncryptionConfig.names(cluster)::contains)
+                .forEach(first -> ops.addAll(EncryptionFile.write(first, seen, cluster)));
+        return Decision.of("the keys are missing", ops);
     }
 }

@@ -1,72 +1,154 @@
 package io.kha.internal.recipe;
 
+import io.kha.Host;
+import io.kha.Kubeadm;
+import io.kha.Rotation;
+import io.kha.Rotation.Key;
+import io.kha.internal.model.Release;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
 import io.kha.step.Scope;
-import java.util.Optional;
-import java.util.List;
-import io.kha.transport.Content;
 import io.kha.step.Seen;
+import io.kha.transport.Content;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import io.kha.Host;
-import io.kha.step.Fleet;
-import io.kha.Kubeadm;
 import java.util.stream.Collectors;
-import io.kha.transport.Read;
 import java.util.stream.Stream;
-import io.kha.Rotation;
-import io.kha.step.Decision;
-import java.util.ArrayList;
-import io.kha.internal.model.Release;
-import io.kha.Rotation.Key;
 
 /** Refuses a stage out of turn, and a rotation that would cut a node or a program off. */
 record RotationAllowed(Rotation stage, Set<Key> keys) implements MaintenanceStep {
-private static final String WHERE = "rotation";
+    private static final String WHERE = "rotation";
 
-/** Flags that replace the files which a rotation changes. */
-private static final Pattern OWN_FILES = Pattern.compile("(requestheader-)?client-ca-file|root-ca-file|cluster-signing-.*-file|etcd-(ca|cert)file|service-account-.*key-file");
+    /** Flags that replace the files which a rotation changes. */
+    private static final Pattern OWN_FILES = Pattern.compile(
+            "(requestheader-)?client-ca-file|root-ca-file|cluster-signing-.*-file|etcd-(ca|cert)file|service-account-.*key-file");
 
-@Override public String id() { return RotationRecipe.word(stage) + "/allowed"; }
+    @Override
+    public String id() {
+        return RotationRecipe.word(stage) + "/allowed";
+    }
 
-@Override public String title() { return "the cluster allows the stage"; }
+    @Override
+    public String title() {
+        return "the cluster allows the stage";
+    }
 
-@Override public List<Read<?>> reads(Scope scope) {
-var reads = new ArrayList<>(ControlPlaneUpgraded.versionReads());
-reads.addAll(List.of(Leaving.CLAIM, RestoreFinished.BEGUN)); return scope.host().equals(Fleet.API) ? List.of(ApiLists.NODES) : reads; }
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<>(ControlPlaneUpgraded.versionReads());
+        reads.addAll(List.of(Leaving.CLAIM, RestoreFinished.BEGUN));
+        return scope.host().equals(Fleet.API) ? List.of(ApiLists.NODES) : reads;
+    }
 
-@Override public Decision decide(Seen seen, Fleet fleet) {
-var cluster = fleet.cluster();
-var note = RotationNote.of(fleet);
-if (seen.host().equals(Fleet.API)) { // a stage that was cut off may have to bring the API back
-return note.map(RotationNote::done).orElse(true) && note.map(RotationNote::keys).orElse(keys).contains(Key.CLUSTER_CA) ? otherNodes(fleet) : Decision.satisfied(); }
-if (!Leaving.isOurs(seen.host(), fleet) || (StandardRecipe.nodes(cluster).contains(seen.host()) && !KubeadmRun.node(seen))) {
-return Decision.refused(seen.host().name(), "the host is not part of the cluster yet", note.isEmpty() ? "apply the definition first" : "leave the host out of the definition until the rotation has ended"); }
-if (note.isPresent() && note.get().stage() == stage && sameKeys(note.get())) { return Decision.satisfied(); }
-if (note.isPresent() && (note.get().next() != stage || !sameKeys(note.get()))) { return Decision.refused(WHERE, note.get().state(), note.get().remedy()); }
-return note.map(last -> new RotationProven(last.stage()).decide(seen, fleet)).orElseGet(() -> beginning(seen, fleet));
- }
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var note = RotationNote.of(fleet);
+        if (seen.host().equals(Fleet.API)) { // a stage that was cut off may have to bring the API back
+            return note.map(RotationNote::done).orElse(true)
+                            && note.map(RotationNote::keys).orElse(keys).contains(Key.CLUSTER_CA)
+                    ? otherNodes(fleet)
+                    : Decision.satisfied();
+        }
+        if (!Leaving.isOurs(seen.host(), fleet)
+                || (StandardRecipe.nodes(cluster).contains(seen.host()) && !KubeadmRun.node(seen))) {
+            return Decision.refused(
+                    seen.host().name(),
+                    "the host is not part of the cluster yet",
+                    note.isEmpty()
+                            ? "apply the definition first"
+                            : "leave the host out of the definition until the rotation has ended");
+        }
+        if (note.isPresent() && note.get().stage() == stage && sameKeys(note.get())) {
+            return Decision.satisfied();
+        }
+        if (note.isPresent() && (note.get().next() != stage || !sameKeys(note.get()))) {
+            return Decision.refused(WHERE, note.get().state(), note.get().remedy());
+        }
+        return note.map(last -> new RotationProven(last.stage()).decide(seen, fleet))
+                .orElseGet(() -> beginning(seen, fleet));
+    }
 
-private boolean sameKeys(RotationNote note) { return keys.isEmpty() || note.keys().containsAll(keys); }
+    private boolean sameKeys(RotationNote note) {
+        return keys.isEmpty() || note.keys().containsAll(keys);
+    }
 
-private Decision beginning(Seen seen, Fleet fleet) {
-var cluster = fleet.cluster();
-var release = Release.of(cluster);
-if (stage != Rotation.TRUST_BOTH || keys.isEmpty()) { return Decision.refused(WHERE, "no rotation is under way", "begin with kha.rotate(cluster, Rotation.TRUST_BOTH, keys), and name at least one key"); }
-if (!release.isMaintained() || (keys.contains(Key.SERVICE_ACCOUNTS) && !release.bindsTokens())) {
-return Decision.refused(WHERE, "kha rotates authorities from Kubernetes 1.15 on, and service-account keys from 1.21 on", "upgrade first, or name other keys"); }
-if (ControlPlaneUpgraded.isDue(fleet) || seen.get(RestoreFinished.BEGUN).exists()) { return Decision.refused(WHERE, "an upgrade or a restore has not ended", "apply that first"); }
-var flags = Stream.of(Kubeadm.Component.values()).flatMap(component -> cluster.kubeadm().extraArgs(component).keySet().stream()).filter(OWN_FILES.asMatchPredicate()).toList();
-if (!flags.isEmpty()) { return Decision.refused(WHERE, "these flags of the definition name files that kha does not rotate: " + String.join(", ", flags), "apply the definition without these flags first"); }
-return keys.stream().sorted().flatMap(key -> new RotatedKey(key).authority().stream()).flatMap(ca -> authority(ca, fleet).stream()).findFirst().orElse(Decision.satisfied()); }
+    private Decision beginning(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var release = Release.of(cluster);
+        if (stage != Rotation.TRUST_BOTH || keys.isEmpty()) {
+            return Decision.refused(
+                    WHERE,
+                    "no rotation is under way",
+                    "begin with kha.rotate(cluster, Rotation.TRUST_BOTH, keys), and name at least one key");
+        }
+        if (!release.isMaintained() || (keys.contains(Key.SERVICE_ACCOUNTS) && !release.bindsTokens())) {
+            return Decision.refused(
+                    WHERE,
+                    "kha rotates authorities from Kubernetes 1.15 on, and service-account keys from 1.21 on",
+                    "upgrade first, or name other keys");
+        }
+        if (ControlPlaneUpgraded.isDue(fleet) || seen.get(RestoreFinished.BEGUN).exists()) {
+            return Decision.refused(WHERE, "an upgrade or a restore has not ended", "apply that first");
+        }
+        var flags = Stream.of(Kubeadm.Component.values())
+                .flatMap(component -> cluster.kubeadm().extraArgs(component).keySet().stream())
+                .filter(OWN_FILES.asMatchPredicate())
+                .toList();
+        if (!flags.isEmpty()) {
+            return Decision.refused(
+                    WHERE,
+                    "these flags of the definition name files that kha does not rotate: " + String.join(", ", flags),
+                    "apply the definition without these flags first");
+        }
+        return keys.stream()
+                .sorted()
+                .flatMap(key -> new RotatedKey(key).authority().stream())
+                .flatMap(ca -> authority(ca, fleet).stream())
+                .findFirst()
+                .orElse(Decision.satisfied());
+    }
 
-private static Optional<Decision> authority(CaFiles ca, Fleet fleet) {
-if (ca.masterWithKey(fleet).isEmpty()) { return Optional.of(Decision.refused(WHERE, "no master has " + ca.key(), "leave this authority out; kha rotates only authorities whose keys the masters have")); }
-if (ca.present(fleet).size() > 1) { return Optional.of(Decision.refused(WHERE, "the masters have different files " + ca.certificate(), "plan the definition, and mend its errors first")); }
-return ca.given(fleet.cluster()).filter(given -> Stream.of(given.certificate(), CaFiles.read(given).certificate()).anyMatch(text -> ca.present(fleet).containsKey(Content.of(text).sha256())))
-.map(given -> Decision.refused(WHERE, "the definition gives the authority that is in " + ca.certificate() + " already", "give the new authority in the definition; or none, and kha makes one")); }
+    private static Optional<Decision> authority(CaFiles ca, Fleet fleet) {
+        if (ca.masterWithKey(fleet).isEmpty()) {
+            return Optional.of(Decision.refused(
+                    WHERE,
+                    "no master has " + ca.key(),
+                    "leave this authority out; kha rotates only authorities whose keys the masters have"));
+        }
+        if (ca.present(fleet).size() > 1) {
+            return Optional.of(Decision.refused(
+                    WHERE,
+                    "the masters have different files " + ca.certificate(),
+                    "plan the definition, and mend its errors first"));
+        }
+        return ca.given(fleet.cluster())
+                .filter(given -> Stream.of(
+                                given.certificate(), CaFiles.read(given).certificate())
+                        .anyMatch(text ->
+                                ca.present(fleet).containsKey(Content.of(text).sha256())))
+                .map(given -> Decision.refused(
+                        WHERE,
+                        "the definition gives the authority that is in " + ca.certificate() + " already",
+                        "give the new authority in the definition; or none, and kha makes one"));
+    }
 
-private static Decision otherNodes(Fleet fleet) {
-var known = StandardRecipe.nodes(fleet.cluster()).stream().map(Host::name).collect(Collectors.toSet());
-var others = ApiLists.items(fleet, ApiLists.NODES).stream().map(ApiLists::name).filter(name -> !known.contains(name)).toList();
-return others.isEmpty() ? Decision.satisfied() : Decision.refused(WHERE, "these nodes are not in the definition, and would lose the API: " + String.join(", ", others), "drain and delete these nodes, and join them again after the rotation"); }
+    private static Decision otherNodes(Fleet fleet) {
+        var known =
+                StandardRecipe.nodes(fleet.cluster()).stream().map(Host::name).collect(Collectors.toSet());
+        var others = ApiLists.items(fleet, ApiLists.NODES).stream()
+                .map(ApiLists::name)
+                .filter(name -> !known.contains(name))
+                .toList();
+        return others.isEmpty()
+                ? Decision.satisfied()
+                : Decision.refused(
+                        WHERE,
+                        "these nodes are not in the definition, and would lose the API: " + String.join(", ", others),
+                        "drain and delete these nodes, and join them again after the rotation");
+    }
 }

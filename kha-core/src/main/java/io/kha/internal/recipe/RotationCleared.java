@@ -1,18 +1,29 @@
 package io.kha.internal.recipe;
 
-import java.util.List;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
 import io.kha.step.Scope;
-import io.kha.transport.Read;
 import io.kha.step.Seen;
 import io.kha.step.Step;
-import io.kha.step.Fleet;
-import io.kha.step.Decision;
 import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.List;
+
 /** Removes files of a rotation that is over. */
 record RotationCleared(String id, String title, List<String> paths) implements Step {
-@Override public List<Read<?>> reads(Scope scope) { return paths.stream().<Read<?>>map(Read::file).toList(); }
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return paths.stream().<Read<?>>map(Read::file).toList();
+    }
 
-@Override public Decision decide(Seen seen, Fleet fleet) {
-var over = RotationNote.of(fleet).filter(RotationNote::isOver).isPresent();
-return Decision.of("the rotation is over", paths.stream().filter(path -> over && seen.file(path).exists()).<Op>map(Op.Remove::new).toList()); }
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var over = RotationNote.of(fleet).filter(RotationNote::isOver).isPresent();
+        return Decision.of(
+                "the rotation is over",
+                paths.stream()
+                        .filter(path -> over && seen.file(path).exists())
+                        .<Op>map(Op.Remove::new)
+                        .toList());
+    }
 }

@@ -1,56 +1,99 @@
 package io.kha.internal.recipe;
 
-import java.util.Optional;
-import java.util.List;
-import io.kha.step.Seen;
-import java.util.Set;
-import java.util.regex.Pattern;
-import io.kha.step.Fleet;
-import java.util.stream.Collectors;
-import io.kha.transport.Read;
-import java.util.stream.Stream;
+import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.Rotation;
-import io.kha.PlannedStep;
-import java.util.TreeSet;
-import io.kha.transport.Op;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /**
  * How far a rotation has come. Every master has the note, and the furthest counts.
  *
  * @param done whether the stage has ended on all hosts
  */
 public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done) {
-static final Read.File READ = Read.text("/var/lib/kha/rotation");
+    static final Read.File READ = Read.text("/var/lib/kha/rotation");
 
-/** Steps that would write files with one authority only. */
-private static final Pattern POSTPONED = Pattern.compile("binaries/settings|pki/(authorities|service-accounts)|kubeadm/(init|join.*|renewed)|upgrade/(control-plane|kubelet)|settings/control-plane|restore/.*");
+    /** Steps that would write files with one authority only. */
+    private static final Pattern POSTPONED = Pattern.compile(
+            "binaries/settings|pki/(authorities|service-accounts)|kubeadm/(init|join.*|renewed)|upgrade/(control-plane|kubelet)|settings/control-plane|restore/.*");
 
-static Optional<RotationNote> of(Seen master) {
-var words = List.of(master.text(READ.path()).split("\\s+"));
-var keys = Stream.of(Rotation.Key.values()).filter(key -> words.contains(key.name())).collect(Collectors.toCollection(TreeSet::new));
-return Stream.of(Rotation.values()).filter(stage -> words.contains(stage.name())).findFirst().map(stage -> new RotationNote(keys, stage, words.contains("done"))); }
+    static Optional<RotationNote> of(Seen master) {
+        var words = List.of(master.text(READ.path()).split("\\s+"));
+        var keys = Stream.of(Rotation.Key.values())
+                .filter(key -> words.contains(key.name()))
+                .collect(Collectors.toCollection(TreeSet::new));
+        return Stream.of(Rotation.values())
+                .filter(stage -> words.contains(stage.name()))
+                .findFirst()
+                .map(stage -> new RotationNote(keys, stage, words.contains("done")));
+    }
 
-static Optional<RotationNote> of(Fleet fleet) {
-return fleet.answering(fleet.cluster().masters()).stream().flatMap(master -> of(fleet.seen(master)).stream()).max(Comparator.comparing(RotationNote::stage).thenComparing(RotationNote::done)); }
+    static Optional<RotationNote> of(Fleet fleet) {
+        return fleet.answering(fleet.cluster().masters()).stream()
+                .flatMap(master -> of(fleet.seen(master)).stream())
+                .max(Comparator.comparing(RotationNote::stage).thenComparing(RotationNote::done));
+    }
 
-List<Op> write(Seen seen) {
-return NeededOps.text(seen, READ.path(), keys.stream().sorted().map(Rotation.Key::name).collect(Collectors.joining(" ")) + "\n" + stage + (done ? " done\n" : " begun\n")); }
+    List<Op> write(Seen seen) {
+        return NeededOps.text(
+                seen,
+                READ.path(),
+                keys.stream().sorted().map(Rotation.Key::name).collect(Collectors.joining(" ")) + "\n" + stage
+                        + (done ? " done\n" : " begun\n"));
+    }
 
-/** The stage to apply next. */
-Rotation next() { return !done ? stage : stage == Rotation.TRUST_BOTH ? Rotation.ISSUE_NEW : Rotation.DISTRUST_OLD; }
+    /** The stage to apply next. */
+    Rotation next() {
+        return !done ? stage : stage == Rotation.TRUST_BOTH ? Rotation.ISSUE_NEW : Rotation.DISTRUST_OLD;
+    }
 
-/** Whether only files of the rotation itself are left. */
-boolean isOver() { return done && stage == Rotation.DISTRUST_OLD; }
+    /** Whether only files of the rotation itself are left. */
+    boolean isOver() {
+        return done && stage == Rotation.DISTRUST_OLD;
+    }
 
-String state() { return "the rotation of " + keys + " has " + (done ? "ended" : "begun") + " the stage " + stage; }
+    String state() {
+        return "the rotation of " + keys + " has " + (done ? "ended" : "begun") + " the stage " + stage;
+    }
 
-String remedy() { return "apply the plan of kha.rotate(cluster, Rotation." + next() + ")"; }
+    String remedy() {
+        return "apply the plan of kha.rotate(cluster, Rotation." + next() + ")";
+    }
 
-/** What other plans say during a rotation. */
-public static List<Problem> problems(Fleet fleet, List<PlannedStep> steps) {
-var postponed = steps.stream().map(PlannedStep::id).filter(POSTPONED.asMatchPredicate()).distinct().toList();
-try { return of(fleet).map(note -> postponed.isEmpty() ? Problem.warning("rotation", note.state(), note.remedy()) : Problem.error("rotation", note.state() + ", and these steps have to wait for its end: " + String.join(", ", postponed), note.remedy())).stream().toList(); } catch (UnknownRead u) {
-return u.why() == UnknownRead.Why.UNASKED ? List.of() : List.of(Problem.error("rotation", String.valueOf(u.getMessage()), "plan again")); } }
+    /** What other plans say during a rotation. */
+    public static List<Problem> problems(Fleet fleet, List<PlannedStep> steps) {
+        var postponed = steps.stream()
+                .map(PlannedStep::id)
+                .filter(POSTPONED.asMatchPredicate())
+                .distinct()
+                .toList();
+        try {
+            return of(fleet)
+                    .map(note -> postponed.isEmpty()
+                            ? Problem.warning("rotation", note.state(), note.remedy())
+                            : Problem.error(
+                                    "rotation",
+                                    note.state() + ", and these steps have to wait for its end: "
+                                            + String.join(", ", postponed),
+                                    note.remedy()))
+                    .stream()
+                    .toList();
+        } catch (UnknownRead u) {
+            return u.why() == UnknownRead.Why.UNASKED
+                    ? List.of()
+                    : List.of(Problem.error("rotation", String.valueOf(u.getMessage()), "plan again"));
+        }
+    }
 }

@@ -1,39 +1,64 @@
 package io.kha.internal.recipe;
 
-import java.util.List;
-import io.kha.step.Scope;
-import java.util.function.Function;
-import java.util.ArrayList;
 import io.kha.Cluster;
-import io.kha.step.Seen;
-import io.kha.transport.Read;
-import java.util.stream.Stream;
 import io.kha.Rotation;
-import io.kha.step.Fleet;
 import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
 import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
 /** Work of a stage that is done once on a host. A marker file tells the last stage for which it was done. */
-record RotationStep(Rotation stage, String name, String title, Function<RotationWork, List<Op>> work) implements MaintenanceStep {
-static final String MARKERS = RotationNote.READ.path() + "-";
+record RotationStep(Rotation stage, String name, String title, Function<RotationWork, List<Op>> work)
+        implements MaintenanceStep {
+    static final String MARKERS = RotationNote.READ.path() + "-";
 
-@Override public String id() { return RotationRecipe.word(stage) + "/" + name; }
+    @Override
+    public String id() {
+        return RotationRecipe.word(stage) + "/" + name;
+    }
 
-@Override public int alone(Cluster cluster) { return DrainingStep.singly(cluster); }
+    @Override
+    public int alone(Cluster cluster) {
+        return DrainingStep.singly(cluster);
+    }
 
-@Override public int atOnce(Cluster cluster) { return DrainingStep.batch(cluster); }
+    @Override
+    public int atOnce(Cluster cluster) {
+        return DrainingStep.batch(cluster);
+    }
 
-@Override public List<Read<?>> reads(Scope scope) {
-var reads = new ArrayList<>(new RotationProven(stage).reads(scope));
-reads.addAll(List.of(Read.text(MARKERS + name), RotationWork.UNFINISHED.read()));
-if (name.equals("etcd")) { reads.add(EtcdMember.of(scope).membersRead()); }
-if (scope.cluster().binaries().isPresent()) { reads.addAll(HostUnit.reads(HostUnit.programs(scope.host(), scope.cluster()), scope)); }
-Identities.all(scope.host(), scope.cluster()).forEach(leaf -> reads.addAll(leaf.reads()));
-Stream.of(CaFiles.values()).forEach(ca -> reads.add(Read.file(ca.key())));
-return reads; }
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<>(new RotationProven(stage).reads(scope));
+        reads.addAll(List.of(Read.text(MARKERS + name), RotationWork.UNFINISHED.read()));
+        if (name.equals("etcd")) {
+            reads.add(EtcdMember.of(scope).membersRead());
+        }
+        if (scope.cluster().binaries().isPresent()) {
+            reads.addAll(HostUnit.reads(HostUnit.programs(scope.host(), scope.cluster()), scope));
+        }
+        Identities.all(scope.host(), scope.cluster()).forEach(leaf -> reads.addAll(leaf.reads()));
+        Stream.of(CaFiles.values()).forEach(ca -> reads.add(Read.file(ca.key())));
+        return reads;
+    }
 
-@Override public Decision decide(Seen seen, Fleet fleet) {
-var note = RotationNote.of(fleet).filter(now -> now.stage() == stage && !now.isOver());
-var marker = NeededOps.text(seen, MARKERS + name, stage + "\n");
-var ops = note.isEmpty() || marker.isEmpty() ? List.<Op>of() : work.apply(new RotationWork(stage, note.get().keys(), seen, fleet));
-return ops.isEmpty() ? Decision.satisfied() : Decision.change("the stage has not come here yet", Stream.concat(ops.stream(), marker.stream()).toList()); }
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var note = RotationNote.of(fleet).filter(now -> now.stage() == stage && !now.isOver());
+        var marker = NeededOps.text(seen, MARKERS + name, stage + "\n");
+        var ops = note.isEmpty() || marker.isEmpty()
+                ? List.<Op>of()
+                : work.apply(new RotationWork(stage, note.get().keys(), seen, fleet));
+        return ops.isEmpty()
+                ? Decision.satisfied()
+                : Decision.change(
+                        "the stage has not come here yet",
+                        Stream.concat(ops.stream(), marker.stream()).toList());
+    }
 }

@@ -1,115 +1,223 @@
 package io.kha.internal.recipe;
 
-import io.kha.internal.render.Flanneld;
-import io.kha.internal.pki.Leaf;
-import io.kha.Secret;
-import io.kha.internal.pki.Profile;
-import java.util.Optional;
-import java.util.List;
-import io.kha.transport.Content;
-import io.kha.step.Seen;
-import io.kha.step.Cells;
-import io.kha.internal.render.EtcdUnit;
-import java.util.Set;
-import io.kha.internal.render.UnitProgram;
-import io.kha.step.Fleet;
-import java.util.Map;
-import java.util.stream.Collectors;
 import io.kha.Cluster;
-import java.util.stream.Stream;
-import io.kha.transport.Read;
 import io.kha.Rotation;
-import io.kha.internal.pki.LeafRequest;
-import io.kha.transport.Op;
-import java.util.ArrayList;
-import java.time.Duration;
-import io.kha.internal.model.Release;
 import io.kha.Rotation.Key;
+import io.kha.Secret;
+import io.kha.internal.model.Release;
+import io.kha.internal.pki.Leaf;
+import io.kha.internal.pki.LeafRequest;
+import io.kha.internal.pki.Profile;
+import io.kha.internal.render.EtcdUnit;
+import io.kha.internal.render.Flanneld;
+import io.kha.internal.render.UnitProgram;
+import io.kha.step.Cells;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What a stage of a rotation does on a host. Each method gives no operations if the keys do not concern its programs. */
 record RotationWork(Rotation stage, Set<Key> keys, Seen seen, Fleet fleet) {
-static final Unfinished UNFINISHED = new Unfinished("rotation");
+    static final Unfinished UNFINISHED = new Unfinished("rotation");
 
-private Cluster cluster() { return fleet.cluster(); }
+    private Cluster cluster() {
+        return fleet.cluster();
+    }
 
-private boolean issues() { return stage == Rotation.ISSUE_NEW; }
+    private boolean issues() {
+        return stage == Rotation.ISSUE_NEW;
+    }
 
-private Stream<RotatedKey> rotated() { return keys.stream().sorted().map(RotatedKey::new); }
+    private Stream<RotatedKey> rotated() {
+        return keys.stream().sorted().map(RotatedKey::new);
+    }
 
-private List<Op> trust(Stream<RotatedKey> which) { return which.flatMap(key -> key.trust(stage, seen, fleet).stream()).collect(Collectors.toCollection(ArrayList::new)); }
+    private List<Op> trust(Stream<RotatedKey> which) {
+        return which.flatMap(key -> key.trust(stage, seen, fleet).stream())
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
 
-private List<Op> issue(List<LeafFiles> leaves) {
-return leaves.stream().filter(leaf -> issues() && rotated().anyMatch(key -> key.authority().equals(Optional.of(leaf.ca())))).flatMap(leaf -> leaf.ops(seen, fleet).stream()).toList(); }
+    private List<Op> issue(List<LeafFiles> leaves) {
+        return leaves.stream()
+                .filter(leaf ->
+                        issues() && rotated().anyMatch(key -> key.authority().equals(Optional.of(leaf.ca()))))
+                .flatMap(leaf -> leaf.ops(seen, fleet).stream())
+                .toList();
+    }
 
-List<Op> make(RotatedKey key) { return keys.contains(key.key()) && !key.isMade(seen) ? key.make(seen, fleet) : List.of(); }
+    List<Op> make(RotatedKey key) {
+        return keys.contains(key.key()) && !key.isMade(seen) ? key.make(seen, fleet) : List.of();
+    }
 
-List<Op> signing() { return rotated().flatMap(key -> key.sign(seen, fleet).stream()).toList(); }
+    List<Op> signing() {
+        return rotated().flatMap(key -> key.sign(seen, fleet).stream()).toList();
+    }
 
-/** The certificates that kha issues, except those of etcd's members. */
-List<Op> certificates() {
-var leaves = new ArrayList<>(cluster().binaries().isPresent() ? Identities.own(seen.host(), cluster()) : List.<LeafFiles>of());
-if (cluster().masters().contains(seen.host())) { leaves.add(EtcdClientCertificate.LEAF); }
-return issue(leaves); }
+    /** The certificates that kha issues, except those of etcd's members. */
+    List<Op> certificates() {
+        var leaves = new ArrayList<>(
+                cluster().binaries().isPresent() ? Identities.own(seen.host(), cluster()) : List.<LeafFiles>of());
+        if (cluster().masters().contains(seen.host())) {
+            leaves.add(EtcdClientCertificate.LEAF);
+        }
+        return issue(leaves);
+    }
 
-/** etcd reads its authority when it starts, and its certificates for every connection. */
-List<Op> etcd() {
-if (!keys.contains(Key.ETCD_CA)) { return List.of(); }
-var member = new EtcdMember(cluster(), seen.host(), fleet.inventory());
-var ops = trust(Stream.of(new RotatedKey(Key.ETCD_CA)));
-ops.addAll(issue(EtcdCertificates.leaves(seen.host())));
-if (!issues()) {
-ops.addAll(0, member.awaitOthers(seen));
-ops.add(cluster().etcd().containers(cluster().runtime()) ? new Op.Exec(List.of("docker", "restart", EtcdContainer.NAME), null, null, Duration.ofMinutes(2), Map.of()) : new Op.Unit(EtcdUnit.NAME, Op.Unit.Action.RESTART)); }
-ops.add(member.awaitHealthy());
-return ops; }
+    /** etcd reads its authority when it starts, and its certificates for every connection. */
+    List<Op> etcd() {
+        if (!keys.contains(Key.ETCD_CA)) {
+            return List.of();
+        }
+        var member = new EtcdMember(cluster(), seen.host(), fleet.inventory());
+        var ops = trust(Stream.of(new RotatedKey(Key.ETCD_CA)));
+        ops.addAll(issue(EtcdCertificates.leaves(seen.host())));
+        if (!issues()) {
+            ops.addAll(0, member.awaitOthers(seen));
+            ops.add(
+                    cluster().etcd().containers(cluster().runtime())
+                            ? new Op.Exec(
+                                    List.of("docker", "restart", EtcdContainer.NAME),
+                                    null,
+                                    null,
+                                    Duration.ofMinutes(2),
+                                    Map.of())
+                            : new Op.Unit(EtcdUnit.NAME, Op.Unit.Action.RESTART));
+        }
+        ops.add(member.awaitHealthy());
+        return ops;
+    }
 
-List<Op> controlPlane() {
-var ops = trust(issues() ? Stream.empty() : rotated());
-var programs = UnitProgram.CONTROL_PLANE.subList(0, keys.contains(Key.CLUSTER_CA) ? 3 : keys.contains(Key.FRONT_PROXY_CA) || (issues() && keys.contains(Key.SERVICE_ACCOUNTS)) ? 2 : 1);
-if (cluster().binaries().isPresent()) { ops.addAll(restart(programs)); } else {
-var script = script("rotate-control-plane").with(programs.stream().map(UnitProgram::toString).toList());
-ops.add(run(script.defining("renew", List.of(Release.of(cluster()).renewCertificate().split(" "))), Duration.ofMinutes(20))); }
-return Apiservers.restart(seen, fleet, UNFINISHED, Apiservers.awaitOthers(seen.host(), fleet), ops.toArray(Op[]::new)); }
+    List<Op> controlPlane() {
+        var ops = trust(issues() ? Stream.empty() : rotated());
+        var programs = UnitProgram.CONTROL_PLANE.subList(
+                0,
+                keys.contains(Key.CLUSTER_CA)
+                        ? 3
+                        : keys.contains(Key.FRONT_PROXY_CA) || (issues() && keys.contains(Key.SERVICE_ACCOUNTS))
+                                ? 2
+                                : 1);
+        if (cluster().binaries().isPresent()) {
+            ops.addAll(restart(programs));
+        } else {
+            var script = script("rotate-control-plane")
+                    .with(programs.stream().map(UnitProgram::toString).toList());
+            ops.add(run(
+                    script.defining(
+                            "renew",
+                            List.of(Release.of(cluster()).renewCertificate().split(" "))),
+                    Duration.ofMinutes(20)));
+        }
+        return Apiservers.restart(
+                seen, fleet, UNFINISHED, Apiservers.awaitOthers(seen.host(), fleet), ops.toArray(Op[]::new));
+    }
 
-/** A kubelet that starts also fetches new tokens for its pods. */
-List<Op> node() {
-var ops = trust(cluster().masters().contains(seen.host()) ? Stream.empty() : rotated());
-if (keys.contains(Key.ETCD_CA) && Flanneld.isUsed(cluster())) { ops.addAll(restart(List.of(UnitProgram.FLANNELD))); }
-if (!keys.contains(Key.CLUSTER_CA) && !(issues() && keys.contains(Key.SERVICE_ACCOUNTS))) { return ops; }
-if (cluster().binaries().isPresent()) {
-ops.addAll(restart(UnitProgram.NODE));
-ops.add(new UnitHealth(UnitProgram.KUBELET, seen.host(), cluster()).awaitNode());
-return ops; }
-if (issues() && keys.contains(Key.CLUSTER_CA)) {
-var user = "system:node:" + seen.host().name();
-ops.add(kubelet("client", LeafRequest.client(user, "system:nodes")));
-if (seen.file("/var/lib/kubelet/pki/kubelet-server-current.pem").exists()) { ops.add(kubelet("server", LeafRequest.host(Profile.SERVER, user, List.of(seen.host().address(), seen.host().name())).in("system:nodes"))); } }
-ops.add(run(script("rotate-kubelet"), Duration.ofMinutes(10)));
-return ops; }
+    /** A kubelet that starts also fetches new tokens for its pods. */
+    List<Op> node() {
+        var ops = trust(cluster().masters().contains(seen.host()) ? Stream.empty() : rotated());
+        if (keys.contains(Key.ETCD_CA) && Flanneld.isUsed(cluster())) {
+            ops.addAll(restart(List.of(UnitProgram.FLANNELD)));
+        }
+        if (!keys.contains(Key.CLUSTER_CA) && !(issues() && keys.contains(Key.SERVICE_ACCOUNTS))) {
+            return ops;
+        }
+        if (cluster().binaries().isPresent()) {
+            ops.addAll(restart(UnitProgram.NODE));
+            ops.add(new UnitHealth(UnitProgram.KUBELET, seen.host(), cluster()).awaitNode());
+            return ops;
+        }
+        if (issues() && keys.contains(Key.CLUSTER_CA)) {
+            var user = "system:node:" + seen.host().name();
+            ops.add(kubelet("client", LeafRequest.client(user, "system:nodes")));
+            if (seen.file("/var/lib/kubelet/pki/kubelet-server-current.pem").exists()) {
+                ops.add(kubelet(
+                        "server",
+                        LeafRequest.host(
+                                        Profile.SERVER,
+                                        user,
+                                        List.of(
+                                                seen.host().address(),
+                                                seen.host().name()))
+                                .in("system:nodes")));
+            }
+        }
+        ops.add(run(script("rotate-kubelet"), Duration.ofMinutes(10)));
+        return ops;
+    }
 
-/** The kubelet replaces this certificate by one of its own before the end. */
-private Op kubelet(String use, LeafRequest request) {
-var cell = new Cells.Cell<Leaf>("kubelet-" + use + "@" + seen.host(), "a new certificate", making -> CaFiles.issuer(making, cluster()).leaf(making.value(CaFiles.CLUSTER.cell(fleet)), request, making.now()));
-return new Op.WriteFile("/var/lib/kubelet/pki/kubelet-" + use + "-kha.pem", "0600", NeededOps.ROOT, fleet.cells().content(cell, leaf -> Content.of(Secret.of(leaf.certificate() + leaf.key().revealText())))); }
+    /** The kubelet replaces this certificate by one of its own before the end. */
+    private Op kubelet(String use, LeafRequest request) {
+        var cell = new Cells.Cell<Leaf>(
+                "kubelet-" + use + "@" + seen.host(), "a new certificate", making -> CaFiles.issuer(making, cluster())
+                        .leaf(making.value(CaFiles.CLUSTER.cell(fleet)), request, making.now()));
+        return new Op.WriteFile(
+                "/var/lib/kubelet/pki/kubelet-" + use + "-kha.pem",
+                "0600",
+                NeededOps.ROOT,
+                fleet.cells()
+                        .content(
+                                cell,
+                                leaf -> Content.of(Secret.of(
+                                        leaf.certificate() + leaf.key().revealText()))));
+    }
 
-/** What the API tells of authorities and keys. */
-List<Op> objects() { return issues() || keys.equals(Set.of(Key.ETCD_CA)) ? List.of() : List.of(run(script("rotate-objects"), Duration.ofHours(1))); }
+    /** What the API tells of authorities and keys. */
+    List<Op> objects() {
+        return issues() || keys.equals(Set.of(Key.ETCD_CA))
+                ? List.of()
+                : List.of(run(script("rotate-objects"), Duration.ofHours(1)));
+    }
 
-/** Most programs read the authority only when they start, and some also their token. */
-List<Op> pods() {
-return !keys.contains(issues() ? Key.SERVICE_ACCOUNTS : Key.CLUSTER_CA) ? List.of() : List.of(HostScript.of("restart-workloads", RotationStep.MARKERS + RotationRecipe.word(stage), String.valueOf(DrainingStep.batch(cluster())), String.valueOf(cluster().maintenance().drainTimeout().toSeconds())).restarting(seen.host(), cluster()).detached(Duration.ofHours(24), ApiLists.DISTURBED)); }
+    /** Most programs read the authority only when they start, and some also their token. */
+    List<Op> pods() {
+        return !keys.contains(issues() ? Key.SERVICE_ACCOUNTS : Key.CLUSTER_CA)
+                ? List.of()
+                : List.of(HostScript.of(
+                                "restart-workloads",
+                                RotationStep.MARKERS + RotationRecipe.word(stage),
+                                String.valueOf(DrainingStep.batch(cluster())),
+                                String.valueOf(
+                                        cluster().maintenance().drainTimeout().toSeconds()))
+                        .restarting(seen.host(), cluster())
+                        .detached(Duration.ofHours(24), ApiLists.DISTURBED));
+    }
 
-private List<Op> restart(List<UnitProgram> programs) {
-var ops = new ArrayList<>(keys.contains(Key.CLUSTER_CA) ? KubeconfigsWritten.all(seen.host(), cluster()) : List.<Op>of());
-for (var unit : HostUnit.of(programs, seen.host(), fleet)) {
-var restart = List.of(new Op.Unit(unit.program().unit(), Op.Unit.Action.RESTART), unit.health().await());
-HostUnit.ops(List.of(unit), seen, true).stream().filter(op -> !restart.contains(op)).forEach(ops::add);
-ops.addAll(restart); }
-return ops; }
+    private List<Op> restart(List<UnitProgram> programs) {
+        var ops = new ArrayList<>(
+                keys.contains(Key.CLUSTER_CA) ? KubeconfigsWritten.all(seen.host(), cluster()) : List.<Op>of());
+        for (var unit : HostUnit.of(programs, seen.host(), fleet)) {
+            var restart = List.of(
+                    new Op.Unit(unit.program().unit(), Op.Unit.Action.RESTART),
+                    unit.health().await());
+            HostUnit.ops(List.of(unit), seen, true).stream()
+                    .filter(op -> !restart.contains(op))
+                    .forEach(ops::add);
+            ops.addAll(restart);
+        }
+        return ops;
+    }
 
-private HostScript script(String name) { return HostScript.of(name, RotationRecipe.word(stage), rotated().map(RotatedKey::toString).collect(Collectors.joining(","))).restarting(seen.host(), cluster()); }
+    private HostScript script(String name) {
+        return HostScript.of(
+                        name,
+                        RotationRecipe.word(stage),
+                        rotated().map(RotatedKey::toString).collect(Collectors.joining(",")))
+                .restarting(seen.host(), cluster());
+    }
 
-private Op run(HostScript script, Duration limit) {
-var changed = Stream.<Read<?>>concat(CertificatesCheck.paths(seen.host(), cluster()).stream().map(Read.Certificates::new), Stream.of(KubeadmRun.ADMIN));
-return script.detached(limit, ApiLists.disturbedAnd(changed.toList())); }
+    private Op run(HostScript script, Duration limit) {
+        var changed = Stream.<Read<?>>concat(
+                CertificatesCheck.paths(seen.host(), cluster()).stream().map(Read.Certificates::new),
+                Stream.of(KubeadmRun.ADMIN));
+        return script.detached(limit, ApiLists.disturbedAnd(changed.toList()));
+    }
 }

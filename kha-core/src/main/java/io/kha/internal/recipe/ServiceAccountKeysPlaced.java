@@ -72,7 +72,8 @@ final class ServiceAccountKeysPlaced implements Step {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var keepers = keepers(fleet);
-        if ((differ(keepers, PUBLIC, fleet) || differ(keepers, KEY, fleet)) && RotationNote.of(fleet).isEmpty()) {
+        if ((differ(keepers, PUBLIC, fleet) || differ(keepers, KEY, fleet))
+                && RotationNote.of(fleet).isEmpty()) {
             return Decision.refused(
                     seen.host().name(),
                     "the masters have different service-account keys: " + keepers,

@@ -1,46 +1,77 @@
 package io.kha.internal.recipe;
 
-import java.util.List;
-import io.kha.step.Scope;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import io.kha.Cluster;
-import io.kha.transport.Content;
-import io.kha.step.Seen;
-import io.kha.transport.Read;
-import java.util.Set;
-import io.kha.internal.render.SettingGroup;
-import java.util.Optional;
 import io.kha.Host;
+import io.kha.internal.model.Release;
+import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
 import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Content;
 import io.kha.transport.Op;
-import io.kha.internal.model.Release;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
 /** The settings that a node of kubeadm runs with. A group gets a note on the node when it first changes; until then the documents of init and join tell. */
 final class SettingNotes {
-private SettingNotes() {}
+    private SettingNotes() {}
 
-private static String path(SettingGroup group) { return "/var/lib/kha/settings/" + group; }
+    private static String path(SettingGroup group) {
+        return "/var/lib/kha/settings/" + group;
+    }
 
-/** Selects hosts only in clusters that can change their settings in this way. */
-static Function<Cluster, List<Host>> on(Function<Cluster, List<Host>> hosts) { return BinariesRecipe.kubeadm(BinariesRecipe.when(cluster -> Release.of(cluster).isMaintained(), hosts)); }
+    /** Selects hosts only in clusters that can change their settings in this way. */
+    static Function<Cluster, List<Host>> on(Function<Cluster, List<Host>> hosts) {
+        return BinariesRecipe.kubeadm(
+                BinariesRecipe.when(cluster -> Release.of(cluster).isMaintained(), hosts));
+    }
 
-static List<SettingGroup> groups(Host node, Cluster cluster) { return cluster.masters().contains(node) ? List.of(SettingGroup.values()) : SettingGroup.NODE; }
+    static List<SettingGroup> groups(Host node, Cluster cluster) {
+        return cluster.masters().contains(node) ? List.of(SettingGroup.values()) : SettingGroup.NODE;
+    }
 
-static List<Read<?>> reads(Scope scope) { return groups(scope.host(), scope.cluster()).stream().<Read<?>>map(group -> Read.text(path(group))).toList(); }
+    static List<Read<?>> reads(Scope scope) {
+        return groups(scope.host(), scope.cluster()).stream()
+                .<Read<?>>map(group -> Read.text(path(group)))
+                .toList();
+    }
 
-static boolean isNoted(SettingGroup group, Seen seen) { return seen.get(Read.text(path(group))).isFile(); }
+    static boolean isNoted(SettingGroup group, Seen seen) {
+        return seen.get(Read.text(path(group))).isFile();
+    }
 
-/** The lines in force; empty if no host tells, or if this plan only makes the cluster. */
-static Optional<Set<String>> inForce(SettingGroup group, Seen seen, Fleet fleet) {
-if (isNoted(group, seen)) { return Optional.of(seen.text(path(group)).lines().collect(Collectors.toSet())); }
-return Settled.of(() -> document(group, seen, fleet)).flatMap(text -> SettingLines.in(text, fleet.cluster())).map(settings -> settings.lines(group)); }
+    /** The lines in force; empty if no host tells, or if this plan only makes the cluster. */
+    static Optional<Set<String>> inForce(SettingGroup group, Seen seen, Fleet fleet) {
+        if (isNoted(group, seen)) {
+            return Optional.of(seen.text(path(group)).lines().collect(Collectors.toSet()));
+        }
+        return Settled.of(() -> document(group, seen, fleet))
+                .flatMap(text -> SettingLines.in(text, fleet.cluster()))
+                .map(settings -> settings.lines(group));
+    }
 
-private static String document(SettingGroup group, Seen seen, Fleet fleet) {
-if (group != SettingGroup.KUBELET_FLAGS) { return KubeadmInit.founder(fleet).map(founder -> fleet.seen(founder).text(ControlPlane.INIT.config())).orElse(""); }
-var joined = seen.text(ControlPlane.JOIN.config());
-return joined.isEmpty() && fleet.cluster().masters().contains(seen.host()) ? seen.text(ControlPlane.INIT.config()) : joined; }
+    private static String document(SettingGroup group, Seen seen, Fleet fleet) {
+        if (group != SettingGroup.KUBELET_FLAGS) {
+            return KubeadmInit.founder(fleet)
+                    .map(founder -> fleet.seen(founder).text(ControlPlane.INIT.config()))
+                    .orElse("");
+        }
+        var joined = seen.text(ControlPlane.JOIN.config());
+        return joined.isEmpty() && fleet.cluster().masters().contains(seen.host())
+                ? seen.text(ControlPlane.INIT.config())
+                : joined;
+    }
 
-static List<Op> write(SettingGroup group, Set<String> lines, Seen seen) {
-return NeededOps.file(seen, path(group), "0600", Content.of(lines.stream().sorted().map(line -> line + "\n").collect(Collectors.joining()))); }
+    static List<Op> write(SettingGroup group, Set<String> lines, Seen seen) {
+        return NeededOps.file(
+                seen,
+                path(group),
+                "0600",
+                Content.of(lines.stream().sorted().map(line -> line + "\n").collect(Collectors.joining())));
+    }
 }

@@ -1,25 +1,43 @@
 package io.kha.internal.recipe;
 
-import java.util.List;
-import io.kha.step.Scope;
-import io.kha.transport.Read;
-import io.kha.step.Seen;
 import io.kha.Host;
 import io.kha.internal.render.SettingLines;
-import io.kha.step.Fleet;
 import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.List;
+
 /** Gives a host that is about to join the masters' notes: the founder's document no longer tells those groups. */
 final class SettingsNoted implements MaintenanceStep {
-@Override public String id() { return "settings/noted"; }
+    @Override
+    public String id() {
+        return "settings/noted";
+    }
 
-@Override public String title() { return "a joining host has noted its settings"; }
+    @Override
+    public String title() {
+        return "a joining host has noted its settings";
+    }
 
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return SettingNotes.reads(scope);
+    }
 
-@Override public List<Read<?>> reads(Scope scope) { return SettingNotes.reads(scope); }
-
-@Override public Decision decide(Seen seen, Fleet fleet) {
-var masters = KubeadmRun.node(seen) ? List.<Host>of() : Apiservers.existing(fleet);
-return Decision.of("settings have changed since the cluster was made", SettingNotes.groups(seen.host(), fleet.cluster()).stream()
-.filter(group -> masters.stream().anyMatch(master -> SettingNotes.isNoted(group, fleet.seen(master))))
-.flatMap(group -> SettingNotes.write(group, SettingLines.of(fleet.cluster()).lines(group), seen).stream()).toList()); }
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var masters = KubeadmRun.node(seen) ? List.<Host>of() : Apiservers.existing(fleet);
+        return Decision.of(
+                "settings have changed since the cluster was made",
+                SettingNotes.groups(seen.host(), fleet.cluster()).stream()
+                        .filter(group ->
+                                masters.stream().anyMatch(master -> SettingNotes.isNoted(group, fleet.seen(master))))
+                        .flatMap(group ->
+                                SettingNotes.write(
+                                        group, SettingLines.of(fleet.cluster()).lines(group), seen)
+                                        .stream())
+                        .toList());
+    }
 }

@@ -1,68 +1,110 @@
 package io.kha.internal.recipe;
 
-import io.kha.step.Scope;
-import java.util.Optional;
-import java.util.List;
-import java.util.EnumMap;
-import io.kha.step.Seen;
-import java.util.regex.Pattern;
-import io.kha.internal.render.SettingGroup;
-import io.kha.step.Fleet;
 import io.kha.Cluster;
-import io.kha.transport.Read;
-import java.util.stream.Stream;
+import io.kha.internal.render.KubeadmDocuments;
+import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
 import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
 import io.kha.transport.Op;
-import io.kha.internal.render.KubeadmDocuments;
+import io.kha.transport.Read;
 import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
 /** Puts changed groups of settings in force on a node of kubeadm, and notes them there. */
 abstract class SettingsStep implements MaintenanceStep {
-private static final Pattern DRIVER = Pattern.compile("(?m)^cgroupDriver: \"?(\\w+)");
-private final List<SettingGroup> groups;
+    private static final Pattern DRIVER = Pattern.compile("(?m)^cgroupDriver: \"?(\\w+)");
+    private final List<SettingGroup> groups;
 
-SettingsStep(SettingGroup... groups) { this.groups = List.of(groups); }
+    SettingsStep(SettingGroup... groups) {
+        this.groups = List.of(groups);
+    }
 
-/** The work for the groups that are due. After an interruption it is done again from the start. */
-abstract List<Op> work(List<SettingGroup> due, Seen seen, Fleet fleet);
+    /** The work for the groups that are due. After an interruption it is done again from the start. */
+    abstract List<Op> work(List<SettingGroup> due, Seen seen, Fleet fleet);
 
-/** What has to hold first. Left out after an interruption, when the node itself may be unwell. */
-List<Op> before(List<SettingGroup> due, Seen seen, Fleet fleet) { return List.of(); }
+    /** What has to hold first. Left out after an interruption, when the node itself may be unwell. */
+    List<Op> before(List<SettingGroup> due, Seen seen, Fleet fleet) {
+        return List.of();
+    }
 
-Optional<Decision> refusal(List<SettingGroup> due, Seen seen, Fleet fleet) { return Optional.empty(); }
+    Optional<Decision> refusal(List<SettingGroup> due, Seen seen, Fleet fleet) {
+        return Optional.empty();
+    }
 
-private static Unfinished unfinished(SettingGroup group) { return new Unfinished("settings-" + group); }
+    private static Unfinished unfinished(SettingGroup group) {
+        return new Unfinished("settings-" + group);
+    }
 
-@Override public List<Read<?>> reads(Scope scope) {
-var reads = new ArrayList<>(KubeadmRun.nodeReads());
-reads.addAll(SettingNotes.reads(scope));
-groups.forEach(group -> reads.add(unfinished(group).read()));
-return reads; }
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<>(KubeadmRun.nodeReads());
+        reads.addAll(SettingNotes.reads(scope));
+        groups.forEach(group -> reads.add(unfinished(group).read()));
+        return reads;
+    }
 
-@Override public Decision decide(Seen seen, Fleet fleet) {
-if (!KubeadmRun.node(seen)) { return Decision.satisfied(); }
-var wanted = SettingLines.of(fleet.cluster());
-var reasons = new EnumMap<SettingGroup, String>(SettingGroup.class);
-for (var group : groups) {
-var changed = SettingNotes.inForce(group, seen, fleet).map(was -> String.join(", ", SettingLines.changed(was, wanted.lines(group)))).filter(names -> !names.isEmpty());
-unfinished(group).or(seen, changed).ifPresent(reason -> reasons.put(group, group + " (" + reason + ")")); }
-if (reasons.isEmpty()) { return Decision.satisfied(); }
-var due = List.copyOf(reasons.keySet());
-var reason = "changes of " + String.join(", ", reasons.values());
-if (!ControlPlane.allAnswer(fleet)) { return ControlPlane.needsAll("a change of settings"); }
-if (ControlPlaneUpgraded.isDue(fleet)) { return Decision.refused("kubernetes", "the definition has another version together with " + reason, "apply the settings and the version one after the other"); }
-return refusal(due, seen, fleet).orElseGet(() -> Decision.change(reason, ops(due, wanted, seen, fleet))); }
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        if (!KubeadmRun.node(seen)) {
+            return Decision.satisfied();
+        }
+        var wanted = SettingLines.of(fleet.cluster());
+        var reasons = new EnumMap<SettingGroup, String>(SettingGroup.class);
+        for (var group : groups) {
+            var changed = SettingNotes.inForce(group, seen, fleet)
+                    .map(was -> String.join(", ", SettingLines.changed(was, wanted.lines(group))))
+                    .filter(names -> !names.isEmpty());
+            unfinished(group).or(seen, changed).ifPresent(reason -> reasons.put(group, group + " (" + reason + ")"));
+        }
+        if (reasons.isEmpty()) {
+            return Decision.satisfied();
+        }
+        var due = List.copyOf(reasons.keySet());
+        var reason = "changes of " + String.join(", ", reasons.values());
+        if (!ControlPlane.allAnswer(fleet)) {
+            return ControlPlane.needsAll("a change of settings");
+        }
+        if (ControlPlaneUpgraded.isDue(fleet)) {
+            return Decision.refused(
+                    "kubernetes",
+                    "the definition has another version together with " + reason,
+                    "apply the settings and the version one after the other");
+        }
+        return refusal(due, seen, fleet).orElseGet(() -> Decision.change(reason, ops(due, wanted, seen, fleet)));
+    }
 
-private List<Op> ops(List<SettingGroup> due, SettingLines wanted, Seen seen, Fleet fleet) {
-List<Op> ops = new ArrayList<>(work(due, seen, fleet));
-var works = !ops.isEmpty();
-for (var group : due) { ops.addAll(SettingNotes.write(group, wanted.lines(group), seen)); }
-var interrupted = due.stream().anyMatch(group -> seen.get(unfinished(group).read()).exists());
-for (var group : due) { ops = works || interrupted ? unfinished(group).around(ops) : ops; }
-return interrupted ? ops : Stream.concat(before(due, seen, fleet).stream(), ops.stream()).toList(); }
+    private List<Op> ops(List<SettingGroup> due, SettingLines wanted, Seen seen, Fleet fleet) {
+        List<Op> ops = new ArrayList<>(work(due, seen, fleet));
+        var works = !ops.isEmpty();
+        for (var group : due) {
+            ops.addAll(SettingNotes.write(group, wanted.lines(group), seen));
+        }
+        var interrupted = due.stream()
+                .anyMatch(group -> seen.get(unfinished(group).read()).exists());
+        for (var group : due) {
+            ops = works || interrupted ? unfinished(group).around(ops) : ops;
+        }
+        return interrupted
+                ? ops
+                : Stream.concat(before(due, seen, fleet).stream(), ops.stream()).toList();
+    }
 
-/** A script in which {@code phase} runs a phase of {@code kubeadm init} with the documents of a definition. */
-static HostScript script(String name, Seen seen, Cluster cluster) {
-var driver = DRIVER.matcher(seen.text("/var/lib/kubelet/config.yaml")).results().map(found -> found.group(1)).findFirst().orElse("");
-return HostScript.of(name).restarting(seen.host(), cluster).defining("documents", List.of("printf", "%s", KubeadmDocuments.init(cluster, seen.host(), driver))); }
+    /** A script in which {@code phase} runs a phase of {@code kubeadm init} with the documents of a definition. */
+    static HostScript script(String name, Seen seen, Cluster cluster) {
+        var driver = DRIVER.matcher(seen.text("/var/lib/kubelet/config.yaml"))
+                .results()
+                .map(found -> found.group(1))
+                .findFirst()
+                .orElse("");
+        return HostScript.of(name)
+                .restarting(seen.host(), cluster)
+                .defining("documents", List.of("printf", "%s", KubeadmDocuments.init(cluster, seen.host(), driver)));
+    }
 }

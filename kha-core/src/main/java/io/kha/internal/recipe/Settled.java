@@ -1,20 +1,24 @@
 package io.kha.internal.recipe;
 
-import java.util.function.Supplier;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** For steps that know what to do when an earlier step changes an answer, whatever the new answer is. */
 final class Settled {
     private Settled() {}
 
     /** The answer; empty if an earlier step of the same plan changes it. */
-    static <A> Optional<A> get(Seen seen, Read<A> read) { return of(() -> seen.get(read)); }
+    static <A> Optional<A> get(Seen seen, Read<A> read) {
+        return of(() -> seen.get(read));
+    }
 
-/** The same for what follows from answers. */
-static <A> Optional<A> of(Supplier<A> answer) { try { return Optional.of(answer.get());
+    /** The same for what follows from answers. */
+    static <A> Optional<A> of(Supplier<A> answer) {
+        try {
+            return Optional.of(answer.get());
         } catch (UnknownRead u) {
             if (u.why() != UnknownRead.Why.UNSETTLED) {
                 throw u;

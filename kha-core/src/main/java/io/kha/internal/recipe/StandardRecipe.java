@@ -1,6 +1,5 @@
 package io.kha.internal.recipe;
 
-import java.util.stream.Stream;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.step.Check;
@@ -10,6 +9,7 @@ import io.kha.step.Recipe;
 import io.kha.step.StatusPart;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The recipe for a highly available cluster, in order. */
@@ -48,7 +48,8 @@ public final class StandardRecipe {
                         new AuthoritiesPlaced())));
         all.addAll(BinariesRecipe.certificates());
         all.addAll(List.of(
-                Placement.on(Cluster::masters, new ApiserverFilesPlaced()), Placement.on(Cluster::masters, new EtcdClientCertificate()),
+                Placement.on(Cluster::masters, new ApiserverFilesPlaced()),
+                Placement.on(Cluster::masters, new EtcdClientCertificate()),
                 Placement.on(Cluster::etcdMembers, new EtcdCertificates()).after("pki/authorities"),
                 Placement.on(kubeadmNodes, new KubernetesFiles()),
                 Placement.on(kubeadmNodes, new KubernetesPackages()),
@@ -84,8 +85,13 @@ public final class StandardRecipe {
                         .after("etcd/healthy", "endpoint/keepalived")));
         all.addAll(BinariesRecipe.units());
         all.addAll(MaintenanceRecipe.changes());
-        var settled = Stream.concat(Stream.of("kubeadm/init", "kubeadm/etcd-servers", "upgrade/control-plane", "kubeadm/renewed"), MaintenanceRecipe.SETTINGS.stream()).toArray(String[]::new);
-all.addAll(List.of(Placement.on(SettingNotes.on(StandardRecipe::nodes), new SettingsNoted()).after(settled),
+        var settled = Stream.concat(
+                        Stream.of("kubeadm/init", "kubeadm/etcd-servers", "upgrade/control-plane", "kubeadm/renewed"),
+                        MaintenanceRecipe.SETTINGS.stream())
+                .toArray(String[]::new);
+        all.addAll(List.of(
+                Placement.on(SettingNotes.on(StandardRecipe::nodes), new SettingsNoted())
+                        .after(settled),
                 Placement.on(BinariesRecipe.kubeadm(Cluster::masters), KubeadmJoin.master())
                         .after(settled),
                 Placement.on(Cluster::masters, new KubectlUsers()),
@@ -101,7 +107,9 @@ all.addAll(List.of(Placement.on(SettingNotes.on(StandardRecipe::nodes), new Sett
 
     /** A step that waits for kubeadm's nodes waits for those from binaries too. */
     private static Placement onApi(Placement placement) {
-        var placed = placement.after("kubeadm/init", "upgrade/control-plane", BinariesRecipe.NODE).after(MaintenanceRecipe.SETTINGS.toArray(String[]::new));
+        var placed = placement
+                .after("kubeadm/init", "upgrade/control-plane", BinariesRecipe.NODE)
+                .after(MaintenanceRecipe.SETTINGS.toArray(String[]::new));
         return placement.after().contains("kubeadm/join")
                 ? placed.after("upgrade/kubelet", BinariesRecipe.NODE_SET, "upgrade/host")
                 : placed;

@@ -56,11 +56,10 @@ final class Upgrade {
                 .filter(cluster.kubeadm().extraArgs(Kubeadm.Component.KUBELET)::containsKey)
                 .toList();
         if (!removed.isEmpty()) {
-            return Optional.of(
-                    Decision.refused(
-                            name,
-                            "the kubelet " + to + " does not start with these flags: " + String.join(", ", removed),
-                            "remove them from the definition's extraArgs, and apply that with " + from + " first"));
+            return Optional.of(Decision.refused(
+                    name,
+                    "the kubelet " + to + " does not start with these flags: " + String.join(", ", removed),
+                    "remove them from the definition's extraArgs, and apply that with " + from + " first"));
         }
         return NodeRequirements.ofVersion(seen, cluster)
                 .or(() -> cluster.runtime().engine() == Engine.DOCKER

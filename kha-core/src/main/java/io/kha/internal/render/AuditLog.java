@@ -1,25 +1,39 @@
 package io.kha.internal.render;
 
-import java.util.Map;
 import io.kha.Cluster;
-import io.kha.transport.Content;
-import java.util.Optional;
 import io.kha.Kubeadm;
+import io.kha.transport.Content;
+import java.util.Map;
+import java.util.Optional;
+
 /** The apiservers' audit policy and log. */
 public final class AuditLog {
-private static final String PATH = "audit-log-path";
-private static final String LOG = "/var/log/kubernetes/audit/audit.log";
+    private static final String PATH = "audit-log-path";
+    private static final String LOG = "/var/log/kubernetes/audit/audit.log";
 
-private AuditLog() {}
+    private AuditLog() {}
 
-/** Each policy has a file of its own, so an apiserver that restarts before its turn still finds the policy that it had. */
-public static Optional<String> policyPath(Cluster cluster) {
-return Optional.of(cluster.kubeadm().auditPolicy()).filter(policy -> !policy.isEmpty()).map(policy -> PkiFiles.FOLDER + "audit-policy-" + Content.of(policy).sha256().substring(0, 8) + ".yaml"); }
+    /** Each policy has a file of its own, so an apiserver that restarts before its turn still finds the policy that it had. */
+    public static Optional<String> policyPath(Cluster cluster) {
+        return Optional.of(cluster.kubeadm().auditPolicy())
+                .filter(policy -> !policy.isEmpty())
+                .map(policy -> PkiFiles.FOLDER + "audit-policy-"
+                        + Content.of(policy).sha256().substring(0, 8) + ".yaml");
+    }
 
-static Map<String, String> flags(Cluster cluster) {
-return policyPath(cluster).map(path -> Map.of("audit-policy-file", path, PATH, LOG, "audit-log-maxsize", "100", "audit-log-maxbackup", "9")).orElse(Map.of()); }
+    static Map<String, String> flags(Cluster cluster) {
+        return policyPath(cluster)
+                .map(path -> Map.of(
+                        "audit-policy-file", path, PATH, LOG, "audit-log-maxsize", "100", "audit-log-maxbackup", "9"))
+                .orElse(Map.of());
+    }
 
-/** The folder of the log; empty without a policy, and for a log on standard output. */
-static Optional<String> folder(Cluster cluster) {
-return policyPath(cluster).map(path -> cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER).getOrDefault(PATH, LOG)).filter(log -> log.lastIndexOf('/') > 0).map(log -> log.substring(0, log.lastIndexOf('/'))); }
+    /** The folder of the log; empty without a policy, and for a log on standard output. */
+    static Optional<String> folder(Cluster cluster) {
+        return policyPath(cluster)
+                .map(path ->
+                        cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER).getOrDefault(PATH, LOG))
+                .filter(log -> log.lastIndexOf('/') > 0)
+                .map(log -> log.substring(0, log.lastIndexOf('/')));
+    }
 }

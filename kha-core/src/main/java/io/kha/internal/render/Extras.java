@@ -1,33 +1,49 @@
 package io.kha.internal.render;
 
-import java.util.List;
-import java.util.Map;
-import java.util.ArrayList;
 import io.kha.Cluster;
-import java.util.TreeMap;
 import io.kha.Kubeadm.Component;
 import io.kha.Kubeadm.Volume;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The flags and volumes that the definition gives a program, by name or through its audit policy and encryption keys. */
 final class Extras {
-private Extras() {}
+    private Extras() {}
 
-static Map<String, String> flags(Cluster cluster, Component component) {
-var flags = new TreeMap<String, String>();
-if (component == Component.APISERVER) {
-flags.putAll(AuditLog.flags(cluster));
-if (!cluster.kubeadm().encryptionKeys().isEmpty()) { flags.put(EncryptionConfig.FLAG, EncryptionConfig.PATH); } }
-flags.putAll(cluster.kubeadm().extraArgs(component));
-return flags; }
+    static Map<String, String> flags(Cluster cluster, Component component) {
+        var flags = new TreeMap<String, String>();
+        if (component == Component.APISERVER) {
+            flags.putAll(AuditLog.flags(cluster));
+            if (!cluster.kubeadm().encryptionKeys().isEmpty()) {
+                flags.put(EncryptionConfig.FLAG, EncryptionConfig.PATH);
+            }
+        }
+        flags.putAll(cluster.kubeadm().extraArgs(component));
+        return flags;
+    }
 
-/** The volumes as kubeadm's documents have them. */
-static List<Map<String, Object>> volumes(Cluster cluster, Component component) {
-var given = cluster.kubeadm().extraVolumes(component);
-var all = new ArrayList<Map<String, Object>>();
-given.forEach(volume -> all.add(tree("extra-" + all.size(), volume).fields()));
-AuditLog.folder(cluster).filter(folder -> component == Component.APISERVER && given.stream().noneMatch(volume -> (folder + "/").startsWith(volume.mountPath().replaceFirst("/?$", "/"))))
-.ifPresent(folder -> all.add(tree("audit-log", new Volume(folder, folder, false)).set("pathType", "DirectoryOrCreate").fields()));
-return all; }
+    /** The volumes as kubeadm's documents have them. */
+    static List<Map<String, Object>> volumes(Cluster cluster, Component component) {
+        var given = cluster.kubeadm().extraVolumes(component);
+        var all = new ArrayList<Map<String, Object>>();
+        given.forEach(volume -> all.add(tree("extra-" + all.size(), volume).fields()));
+        AuditLog.folder(cluster)
+                .filter(folder -> component == Component.APISERVER
+                        && given.stream().noneMatch(volume -> (folder + "/")
+                                .startsWith(volume.mountPath().replaceFirst("/?$", "/"))))
+                .ifPresent(folder -> all.add(tree("audit-log", new Volume(folder, folder, false))
+                        .set("pathType", "DirectoryOrCreate")
+                        .fields()));
+        return all;
+    }
 
-private static Tree tree(String name, Volume volume) { return new Tree().set("name", name).set("hostPath", volume.hostPath()).set("mountPath", volume.mountPath()).set("readOnly", volume.readOnly()); }
+    private static Tree tree(String name, Volume volume) {
+        return new Tree()
+                .set("name", name)
+                .set("hostPath", volume.hostPath())
+                .set("mountPath", volume.mountPath())
+                .set("readOnly", volume.readOnly());
+    }
 }

@@ -1,13 +1,13 @@
 package io.kha.internal.render;
 
-import java.util.TreeMap;
-import io.kha.Vip;
 import inet.ipaddr.IPAddress;
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.Vip;
 import io.kha.internal.model.Ip;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -34,9 +34,10 @@ public final class Keepalived {
 
     private static final Pattern PEERS = Pattern.compile("unicast_peer\\s*\\{([^}]*)}");
 
-    private static final Pattern INSTANCE = Pattern.compile("(?s)virtual_router_id (\\d{1,3})\\s.*?virtual_ipaddress \\{\\s*([0-9a-f.:/]+)");
+    private static final Pattern INSTANCE =
+            Pattern.compile("(?s)virtual_router_id (\\d{1,3})\\s.*?virtual_ipaddress \\{\\s*([0-9a-f.:/]+)");
 
-private Keepalived() {}
+    private Keepalived() {}
 
     /**
      * The configuration for a master of a cluster whose endpoint is a {@link io.kha.Vip}.
@@ -45,13 +46,19 @@ private Keepalived() {}
      * @param present the configuration that the master has now. Its peers are kept, also those that the definition no longer has: a
      *     peer that still runs and hears nothing would take the VIP too
      */
-    public static String config(Cluster cluster, Host master, String device, String present) { return config(cluster, master, device, present, Map.of()); }
+    public static String config(Cluster cluster, Host master, String device, String present) {
+        return config(cluster, master, device, present, Map.of());
+    }
 
-/** The same with {@link #former} VIPs, which stay until all nodes have left them. */
-public static String config(Cluster cluster, Host master, String device, String present, Map<Integer, String> former) { var vip = cluster.endpoint().vip().orElseThrow();
-// With a shorter prefix, IPv6 uses the VIP as the source address of connections.
-var own = vip.address() + "/" + (vip.address().contains(":") ? 128 : vip.prefix());
-var instances = Stream.concat(Stream.of(Map.entry(vip.routerId(), own)), former.entrySet().stream()).map(instance -> Map.of("routerId", instance.getKey(), "vip", instance.getValue())).toList();
+    /** The same with {@link #former} VIPs, which stay until all nodes have left them. */
+    public static String config(
+            Cluster cluster, Host master, String device, String present, Map<Integer, String> former) {
+        var vip = cluster.endpoint().vip().orElseThrow();
+        // With a shorter prefix, IPv6 uses the VIP as the source address of connections.
+        var own = vip.address() + "/" + (vip.address().contains(":") ? 128 : vip.prefix());
+        var instances = Stream.concat(Stream.of(Map.entry(vip.routerId(), own)), former.entrySet().stream())
+                .map(instance -> Map.of("routerId", instance.getKey(), "vip", instance.getValue()))
+                .toList();
         var peers = cluster.masters().stream()
                 .filter(m -> !m.equals(master))
                 .map(Host::address)
@@ -63,7 +70,8 @@ var instances = Stream.concat(Stream.of(Map.entry(vip.routerId(), own)), former.
                 CHECK,
                 "interface",
                 device,
-                "instances", instances,
+                "instances",
+                instances,
                 "priority",
                 200 - cluster.masters().indexOf(master),
                 "address",
@@ -75,12 +83,16 @@ var instances = Stream.concat(Stream.of(Map.entry(vip.routerId(), own)), former.
     }
 
     /** The other VIPs in kha's configuration than the definition's, with their prefixes, by router id. */
-public static Map<Integer, String> former(String present, Vip vip) {
-var former = new TreeMap<Integer, String>();
-INSTANCE.matcher(ours(present) ? present : "").results().filter(found -> !has(found.group(2), vip.address())).forEach(found -> former.put(Integer.valueOf(found.group(1)), found.group(2)));
-return former; }
+    public static Map<Integer, String> former(String present, Vip vip) {
+        var former = new TreeMap<Integer, String>();
+        INSTANCE.matcher(ours(present) ? present : "")
+                .results()
+                .filter(found -> !has(found.group(2), vip.address()))
+                .forEach(found -> former.put(Integer.valueOf(found.group(1)), found.group(2)));
+        return former;
+    }
 
-/** The unit's text: runs the distribution's keepalived with {@link #config}. */
+    /** The unit's text: runs the distribution's keepalived with {@link #config}. */
     public static String unit() {
         return Text.KEEPALIVED_UNIT.with(Map.of("config", CONFIG));
     }

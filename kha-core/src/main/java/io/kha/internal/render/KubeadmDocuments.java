@@ -116,11 +116,13 @@ public final class KubeadmDocuments {
     }
 
     private static Tree component(Cluster cluster, Host master, KubeadmApi api, Component which) {
-        return new Tree().setFilled("extraArgs", api.extraArgs(flags(cluster, master, which))).setFilled("extraVolumes", Extras.volumes(cluster, which));
+        return new Tree()
+                .setFilled("extraArgs", api.extraArgs(flags(cluster, master, which)))
+                .setFilled("extraVolumes", Extras.volumes(cluster, which));
     }
 
     /** The flags that a program gets beyond kubeadm's own. */
-public static Map<String, String> flags(Cluster cluster, Host host, Component which) {
+    public static Map<String, String> flags(Cluster cluster, Host host, Component which) {
         var flags = new LinkedHashMap<>(KubeadmDefaults.flags(cluster, host, which));
         flags.putAll(Extras.flags(cluster, which));
         if (which == Component.CONTROLLER_MANAGER) {

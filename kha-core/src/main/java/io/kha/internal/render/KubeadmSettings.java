@@ -1,19 +1,14 @@
 package io.kha.internal.render;
 
-import io.kha.internal.model.Release;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.Kubeadm.Component;
-import java.util.ArrayList;
+import io.kha.internal.model.Release;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -23,12 +18,11 @@ import java.util.TreeSet;
  * not.
  */
 public final class KubeadmSettings {
-    
+
     private static final String SOCKET = "/nodeRegistration/criSocket";
 
     /** Settings that are shown with their values, because they cannot contain secrets. */
     private static final Map<String, String> PLAIN = Map.of(
-            
             "/networking/podSubnet", "network",
             "/networking/serviceSubnet", "serviceSubnet",
             "/networking/dnsDomain", "dnsDomain",
@@ -36,17 +30,17 @@ public final class KubeadmSettings {
             "/controlPlane/localAPIEndpoint/bindPort", "kubeadm.bindPort");
 
     private final Map<String, JsonNode> was;
-    
+
     private final Map<String, JsonNode> now;
-    
+
     private final Cluster cluster;
     private final TreeSet<String> changed = new TreeSet<>();
 
     private KubeadmSettings(Map<String, JsonNode> was, String now, Cluster cluster) {
         this.was = was;
-        
+
         this.now = byKind(now);
-        
+
         this.cluster = cluster;
     }
 
@@ -57,22 +51,42 @@ public final class KubeadmSettings {
      */
     public static List<String> changed(String was, Cluster cluster, Host host) {
         var then = byKind(was);
-if (then.isEmpty()) { return List.of(); }
+        if (then.isEmpty()) {
+            return List.of();
+        }
         var init = then.containsKey("ClusterConfiguration");
         var now = init ? KubeadmDocuments.init(cluster, host, "") : KubeadmDocuments.join(cluster, host, "/discovery");
-        var settings = new KubeadmSettings(then, now, cluster); settings.compare();
-if (!Release.of(cluster).isMaintained()) { settings.groups(SettingLines.in(was, cluster).orElseThrow(), SettingLines.in(now, cluster).orElseThrow()); }
+        var settings = new KubeadmSettings(then, now, cluster);
+        settings.compare();
+        if (!Release.of(cluster).isMaintained()) {
+            settings.groups(
+                    SettingLines.in(was, cluster).orElseThrow(),
+                    SettingLines.in(now, cluster).orElseThrow());
+        }
         return List.copyOf(settings.changed);
     }
 
     /** The documents of a text; none if the text is not YAML. */
-static Map<String, JsonNode> byKind(String text) { var documents = new LinkedHashMap<String, JsonNode>();
-try { Yaml.nodes(text).stream().filter(d -> d.has("kind")).forEach(d -> documents.put(d.path("kind").asText(), d)); return documents; } catch (IllegalArgumentException e) { return Map.of(); } }
+    static Map<String, JsonNode> byKind(String text) {
+        var documents = new LinkedHashMap<String, JsonNode>();
+        try {
+            Yaml.nodes(text).stream()
+                    .filter(d -> d.has("kind"))
+                    .forEach(d -> documents.put(d.path("kind").asText(), d));
+            return documents;
+        } catch (IllegalArgumentException e) {
+            return Map.of();
+        }
+    }
 
-/** Old releases cannot change any group. A name that is no longer in the definition does no harm. */
-private void groups(SettingLines then, SettingLines here) {
-for (var group : SettingGroup.values()) {
-if (group != SettingGroup.CERTIFICATE_NAMES || !then.lines(group).containsAll(here.lines(group))) { changed.addAll(SettingLines.changed(then.lines(group), here.lines(group))); } } }
+    /** Old releases cannot change any group. A name that is no longer in the definition does no harm. */
+    private void groups(SettingLines then, SettingLines here) {
+        for (var group : SettingGroup.values()) {
+            if (group != SettingGroup.CERTIFICATE_NAMES || !then.lines(group).containsAll(here.lines(group))) {
+                changed.addAll(SettingLines.changed(then.lines(group), here.lines(group)));
+            }
+        }
+    }
 
     private void compare() {
         was.forEach((kind, then) -> {
@@ -80,23 +94,19 @@ if (group != SettingGroup.CERTIFICATE_NAMES || !then.lines(group).containsAll(he
             PLAIN.forEach((path, name) -> plain(name, then.at(path), here.at(path)));
             switch (kind) {
                 case "ClusterConfiguration" -> {
-                    
                     var managerThen = then.at("/controllerManager/extraArgs");
                     var managerHere = here.at("/controllerManager/extraArgs");
-                    
+
                     shares(
                             NodeShares.of(arguments(managerThen), cluster),
                             NodeShares.of(arguments(managerHere), cluster));
-                    
-                    
+
                     ports(then.at("/etcd/external/endpoints"));
-                    
                 }
                 case "InitConfiguration", "JoinConfiguration" -> {
                     if (!then.at(SOCKET).asText().endsWith("/dockershim.sock")) { // nodes can leave Docker
                         plain("runtime", path(then.at(SOCKET)), path(here.at(SOCKET)));
                     }
-                    
                 }
                 default -> {}
             }

@@ -15,8 +15,8 @@ public final class Kubeconfig {
     /** The path of the administrator's kubeconfig, which kubeadm writes on each master. */
     public static final String ADMIN = "/etc/kubernetes/admin.conf";
 
-    private static final Pattern AUTHORITY =
-            Pattern.compile("certificate-authority-data[\"']?\\s*:\\s*[\"']?((?:[A-Za-z0-9+/]{4})++(?:[A-Za-z0-9+/]{2,3})?)");
+    private static final Pattern AUTHORITY = Pattern.compile(
+            "certificate-authority-data[\"']?\\s*:\\s*[\"']?((?:[A-Za-z0-9+/]{4})++(?:[A-Za-z0-9+/]{2,3})?)");
     private static final Pattern SERVER = Pattern.compile("(?m)^( *server: )\\S+");
 
     private Kubeconfig() {}

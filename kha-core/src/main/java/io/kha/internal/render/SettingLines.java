@@ -1,82 +1,141 @@
 package io.kha.internal.render;
 
-import java.util.Optional;
-import java.util.Locale;
-import io.kha.internal.model.Ip;
-import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Set;
-import java.util.Map;
-import java.util.stream.Collectors;
-import io.kha.Cluster;
-import java.util.stream.Stream;
-import java.util.stream.IntStream;
-import java.util.TreeSet;
-import java.util.ArrayList;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.kha.Cluster;
 import io.kha.Kubeadm.Component;
+import io.kha.internal.model.Ip;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** What a definition said in kubeadm's documents, as lines {@code name=value}. The lines depend on no version of kubeadm, and leave kha's defaults out. */
 public final class SettingLines {
-private static final String CLUSTER = "ClusterConfiguration";
-private static final String REPOSITORY = "imageRepository";
+    private static final String CLUSTER = "ClusterConfiguration";
+    private static final String REPOSITORY = "imageRepository";
 
-private final Map<String, JsonNode> documents;
-private final Set<String> defaults;
-private final Cluster cluster;
+    private final Map<String, JsonNode> documents;
+    private final Set<String> defaults;
+    private final Cluster cluster;
 
-private SettingLines(Map<String, JsonNode> documents, Set<String> defaults, Cluster cluster) { this.documents = documents; this.defaults = defaults; this.cluster = cluster; }
+    private SettingLines(Map<String, JsonNode> documents, Set<String> defaults, Cluster cluster) {
+        this.documents = documents;
+        this.defaults = defaults;
+        this.cluster = cluster;
+    }
 
-/** Reads documents; empty if the text has none. */
-public static Optional<SettingLines> in(String text, Cluster cluster) {
-return Optional.of(KubeadmSettings.byKind(text)).filter(documents -> !documents.isEmpty()).map(documents -> new SettingLines(documents, KubeadmDefaults.noted(text, cluster), cluster)); }
+    /** Reads documents; empty if the text has none. */
+    public static Optional<SettingLines> in(String text, Cluster cluster) {
+        return Optional.of(KubeadmSettings.byKind(text))
+                .filter(documents -> !documents.isEmpty())
+                .map(documents -> new SettingLines(documents, KubeadmDefaults.noted(text, cluster), cluster));
+    }
 
-/** What a definition says now. */
-public static SettingLines of(Cluster cluster) { return in(KubeadmDocuments.init(cluster, cluster.masters().get(0), ""), cluster).orElseThrow(); }
+    /** What a definition says now. */
+    public static SettingLines of(Cluster cluster) {
+        return in(KubeadmDocuments.init(cluster, cluster.masters().get(0), ""), cluster)
+                .orElseThrow();
+    }
 
-public static String name(String line) { return line.split("=", 2)[0]; }
+    public static String name(String line) {
+        return line.split("=", 2)[0];
+    }
 
-/** The names of the settings that differ, without the values, which could be secret. */
-public static List<String> changed(Set<String> was, Set<String> now) {
-return Stream.concat(was.stream(), now.stream()).filter(line -> was.contains(line) != now.contains(line)).map(SettingLines::name).distinct().sorted().toList(); }
+    /** The names of the settings that differ, without the values, which could be secret. */
+    public static List<String> changed(Set<String> was, Set<String> now) {
+        return Stream.concat(was.stream(), now.stream())
+                .filter(line -> was.contains(line) != now.contains(line))
+                .map(SettingLines::name)
+                .distinct()
+                .sorted()
+                .toList();
+    }
 
-public Set<String> lines(SettingGroup group) {
-var lines = switch (group) {
-case APISERVER -> program(Component.APISERVER, "/apiServer");
-case CONTROLLER_MANAGER -> program(Component.CONTROLLER_MANAGER, "/controllerManager");
-case SCHEDULER -> program(Component.SCHEDULER, "/scheduler");
-case CERTIFICATE_NAMES -> Stream.concat(names(), value("controlPlaneEndpoint"));
-case KUBELET -> fields(KubeadmDefaults.KUBELET, at("KubeletConfiguration", ""));
-case KUBELET_FLAGS -> Stream.of("InitConfiguration", "JoinConfiguration").flatMap(kind -> flags(Component.KUBELET, at(kind, "/nodeRegistration/kubeletExtraArgs")));
-case ENDPOINT -> value("controlPlaneEndpoint");
-case KUBE_PROXY -> Stream.of(fields(KubeadmDefaults.KUBE_PROXY, at("KubeProxyConfiguration", "")), value(REPOSITORY), value("controlPlaneEndpoint")).flatMap(each -> each);
-case DNS -> value(REPOSITORY); };
-return lines.collect(Collectors.toCollection(TreeSet::new)); }
+    public Set<String> lines(SettingGroup group) {
+        var lines =
+                switch (group) {
+                    case APISERVER -> program(Component.APISERVER, "/apiServer");
+                    case CONTROLLER_MANAGER -> program(Component.CONTROLLER_MANAGER, "/controllerManager");
+                    case SCHEDULER -> program(Component.SCHEDULER, "/scheduler");
+                    case CERTIFICATE_NAMES -> Stream.concat(names(), value("controlPlaneEndpoint"));
+                    case KUBELET -> fields(KubeadmDefaults.KUBELET, at("KubeletConfiguration", ""));
+                    case KUBELET_FLAGS ->
+                        Stream.of("InitConfiguration", "JoinConfiguration")
+                                .flatMap(kind ->
+                                        flags(Component.KUBELET, at(kind, "/nodeRegistration/kubeletExtraArgs")));
+                    case ENDPOINT -> value("controlPlaneEndpoint");
+                    case KUBE_PROXY ->
+                        Stream.of(
+                                        fields(KubeadmDefaults.KUBE_PROXY, at("KubeProxyConfiguration", "")),
+                                        value(REPOSITORY),
+                                        value("controlPlaneEndpoint"))
+                                .flatMap(each -> each);
+                    case DNS -> value(REPOSITORY);
+                };
+        return lines.collect(Collectors.toCollection(TreeSet::new));
+    }
 
-private JsonNode at(String kind, String path) { return documents.getOrDefault(kind, MissingNode.getInstance()).at(path); }
+    private JsonNode at(String kind, String path) {
+        return documents.getOrDefault(kind, MissingNode.getInstance()).at(path);
+    }
 
-private Stream<String> value(String name) { return Stream.of(at(CLUSTER, "/" + name).asText()).filter(value -> !value.isEmpty()).map((name + "=")::concat); }
+    private Stream<String> value(String name) {
+        return Stream.of(at(CLUSTER, "/" + name).asText())
+                .filter(value -> !value.isEmpty())
+                .map((name + "=")::concat);
+    }
 
-private Stream<String> program(Component component, String path) {
-var volumes = at(CLUSTER, path + "/extraVolumes").findParents("mountPath").stream().map(volume -> "volume " + volume.path("mountPath").asText() + "=" + volume.path("hostPath").asText() + (volume.path("readOnly").asBoolean() ? " read-only" : ""));
-return Stream.of(flags(component, at(CLUSTER, path + "/extraArgs")), volumes, value(REPOSITORY)).flatMap(each -> each); }
+    private Stream<String> program(Component component, String path) {
+        var volumes = at(CLUSTER, path + "/extraVolumes").findParents("mountPath").stream()
+                .map(volume -> "volume " + volume.path("mountPath").asText() + "="
+                        + volume.path("hostPath").asText()
+                        + (volume.path("readOnly").asBoolean() ? " read-only" : ""));
+        return Stream.of(flags(component, at(CLUSTER, path + "/extraArgs")), volumes, value(REPOSITORY))
+                .flatMap(each -> each);
+    }
 
-private Stream<String> flags(Component component, JsonNode flags) {
-return KubeadmSettings.arguments(flags).entrySet().stream().filter(flag -> !defaults.contains(KubeadmDefaults.name(component, flag.getKey())) && !NodeShares.FLAGS.contains(flag.getKey())).map(flag -> "--" + flag); }
+    private Stream<String> flags(Component component, JsonNode flags) {
+        return KubeadmSettings.arguments(flags).entrySet().stream()
+                .filter(flag -> !defaults.contains(KubeadmDefaults.name(component, flag.getKey()))
+                        && !NodeShares.FLAGS.contains(flag.getKey()))
+                .map(flag -> "--" + flag);
+    }
 
-/** The list begins with the endpoint and with the address and name of each master of its time, see {@link ApiNames}. */
-private Stream<String> names() {
-var all = new ArrayList<String>();
-at(CLUSTER, "/apiServer/certSANs").forEach(name -> all.add(name.asText().toLowerCase(Locale.ROOT)));
-var addresses = all.stream().map(name -> Ip.address(name).isPresent()).toList();
-int own = all.size() > 1 && !addresses.get(1) ? 0 : 1; // the endpoint may be the first master
-while (own + 1 < all.size() && addresses.get(own) && !addresses.get(own + 1)) { own += 2; }
-var masters = cluster.masters().stream().flatMap(master -> Stream.of(master.address(), master.name())).toList();
-return Stream.concat(all.stream().skip(own), cluster.kubeadm().certSans().stream().filter(all::contains)).filter(name -> !masters.contains(name)); }
+    /** The list begins with the endpoint and with the address and name of each master of its time, see {@link ApiNames}. */
+    private Stream<String> names() {
+        var all = new ArrayList<String>();
+        at(CLUSTER, "/apiServer/certSANs").forEach(name -> all.add(name.asText().toLowerCase(Locale.ROOT)));
+        var addresses = all.stream().map(name -> Ip.address(name).isPresent()).toList();
+        int own = all.size() > 1 && !addresses.get(1) ? 0 : 1; // the endpoint may be the first master
+        while (own + 1 < all.size() && addresses.get(own) && !addresses.get(own + 1)) {
+            own += 2;
+        }
+        var masters = cluster.masters().stream()
+                .flatMap(master -> Stream.of(master.address(), master.name()))
+                .toList();
+        return Stream.concat(
+                        all.stream().skip(own),
+                        cluster.kubeadm().certSans().stream().filter(all::contains))
+                .filter(name -> !masters.contains(name));
+    }
 
-private Stream<String> fields(String path, JsonNode value) {
-var name = path.substring(path.indexOf('/') + 1);
-if (defaults.contains(path) || value.isMissingNode() || name.equals("apiVersion") || name.equals("kind")) { return Stream.empty(); }
-if (value.isEmpty()) { return Stream.of(name + "=" + value); } // also each scalar
-return value.isArray() ? IntStream.range(0, value.size()).boxed().flatMap(i -> fields(path + "/" + i, value.get(i))) : value.properties().stream().flatMap(field -> fields(path + "/" + field.getKey(), field.getValue())); }
+    private Stream<String> fields(String path, JsonNode value) {
+        var name = path.substring(path.indexOf('/') + 1);
+        if (defaults.contains(path) || value.isMissingNode() || name.equals("apiVersion") || name.equals("kind")) {
+            return Stream.empty();
+        }
+        if (value.isEmpty()) {
+            return Stream.of(name + "=" + value);
+        } // also each scalar
+        return value.isArray()
+                ? IntStream.range(0, value.size()).boxed().flatMap(i -> fields(path + "/" + i, value.get(i)))
+                : value.properties().stream().flatMap(field -> fields(path + "/" + field.getKey(), field.getValue()));
+    }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Kubeadm.Component;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,13 @@ class KubeadmSettingsTest {
     }
 
     private static List<String> changed(String was, Cluster cluster) {
-        return KubeadmSettings.changed(was, cluster, Samples.M1);
+        var all = new ArrayList<>(KubeadmSettings.changed(was, cluster, Samples.M1));
+        var then = SettingLines.in(was, cluster).orElseThrow();
+        for (var group : SettingGroup.values()) {
+            SettingLines.changed(then.lines(group), SettingLines.of(cluster).lines(group))
+                    .forEach(name -> all.add(group + " " + name));
+        }
+        return all;
     }
 
     private static Cluster manager(Cluster cluster, Map<String, String> flags) {
@@ -65,9 +72,7 @@ class KubeadmSettingsTest {
         assertTrue(text.contains("profiling\"") && text.contains("  x509:"), text);
         assertEquals(List.of(), changed(text, cluster));
         var said = text.replace("CONTROLLER_MANAGER/profiling kubelet/authentication/x509", "");
-        assertEquals(
-                List.of("kubeadm.extraArgs of CONTROLLER_MANAGER (profiling)", "kubeadm.kubelet (authentication)"),
-                changed(said, cluster));
+        assertEquals(List.of("controller-manager --profiling", "kubelet authentication/x509"), changed(said, cluster));
     }
 
     @Test
@@ -75,9 +80,7 @@ class KubeadmSettingsTest {
         var cluster = Samples.cluster("1.36.2");
         var set = cluster.with(c -> c.kubeadm(
                 k -> k.kubelet(Map.of("cgroupDriver", "cgroupfs")).extraArgs(Component.SCHEDULER, Map.of("v", "4"))));
-        assertEquals(
-                List.of("kubeadm.extraArgs of SCHEDULER (v)", "kubeadm.kubelet (cgroupDriver)"),
-                changed(init(set), cluster));
+        assertEquals(List.of("scheduler --v", "kubelet cgroupDriver"), changed(init(set), cluster));
     }
 
     @ParameterizedTest
