@@ -1,5 +1,8 @@
 package io.kha.k8s;
 
+import io.kha.Backup;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -197,4 +200,16 @@ class ChangedClusterTest {
         kha.apply(kha.rotate(rest, Rotation.DISTRUST_OLD)).orThrow();
         Converged.to(kha, rest.with(c -> c.masters(masters.subList(1, 4))));
     }
+
+@Test void aRestoreKeepsLaterSettingsAndNeedsTheKeysOfItsTime(@TempDir Path folder) {
+var backup = Backup.at(folder.resolve("backup"));
+var encrypted = with(k -> k.encryptionKeys(OLD));
+Converged.to(kha, encrypted);
+kha.backup(encrypted, backup);
+var later = with(k -> k.encryptionKeys(NEXT, OLD).auditPolicy(POLICY));
+Converged.to(kha, later);
+refuses(kha.restore(later.with(c -> c.kubeadm(k -> k.encryptionKeys(NEXT))), backup), "keys that the definition lacks");
+kha.apply(kha.restore(later, backup)).orThrow();
+assertTrue(fleet.ask("GET", "/api/v1/namespaces/kube-system/configmaps/kubeadm-config", "", "").body().contains("audit-policy-file"));
+assertTrue(kha.plan(later).isEmpty()); }
 }

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import io.kha.internal.render.SettingLines;
 import io.kha.Kubeadm;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.KubeadmDocuments;
@@ -57,7 +58,9 @@ final class ControlPlaneSet extends SettingsStep {
     @Override
     List<Op> before(List<SettingGroup> due, Seen seen, Fleet fleet) {
         var ops = new ArrayList<Op>();
-        for (var program : programs(due)) {
+        var repository = SettingLines.of(fleet.cluster()).lines(SettingGroup.DNS);
+if (!SettingNotes.inForce(SettingGroup.DNS, seen, fleet).orElse(repository).equals(repository)) { ops.add(script("pull-images", seen, fleet.cluster()).with(List.of(fleet.cluster().runtime().toString())).detached(Duration.ofMinutes(30), Map.of())); }
+for (var program : programs(due)) {
             var flags = fleet.cluster().kubeadm().extraArgs(Kubeadm.Component.valueOf(program.name()));
             if (!flags.isEmpty()
                     && due.contains(program)

@@ -24,7 +24,7 @@ enum EncryptionStage implements MaintenanceStep {
     FIRST("encryption/first", "the apiserver encrypts with the first key"),
     REWRITTEN("encryption/rewritten", "all Secrets are encrypted with the first key");
 
-    private static final Unfinished REWRITE = new Unfinished("secrets");
+    static final Unfinished REWRITE = new Unfinished("secrets");
 
     private final String id;
     private final String title;
@@ -48,7 +48,11 @@ enum EncryptionStage implements MaintenanceStep {
         return title;
     }
 
-    private Unfinished restart() {
+    /** Whether a running apiserver has other keys than the definition. */
+static boolean isDue(Fleet fleet) { var cluster = fleet.cluster();
+return !masters(cluster).isEmpty() && Apiservers.existing(fleet).stream().anyMatch(master -> !EncryptionFile.names(fleet.seen(master), cluster).equals(EncryptionConfig.names(cluster))); }
+
+private Unfinished restart() {
         return new Unfinished(id.replace('/', '-'));
     }
 
@@ -129,7 +133,7 @@ enum EncryptionStage implements MaintenanceStep {
                     "plan again when the API answers and no upgrade is due");
         }
         if (isFirstMaster(seen, fleet)) {
-            ops.add(0, new Op.WriteFile(REWRITE.read().path(), "0644", NeededOps.ROOT, Content.of("")));
+            ops.add(0, REWRITE.begin());
         }
         return Decision.change(first + " does not encrypt yet", ops);
     }

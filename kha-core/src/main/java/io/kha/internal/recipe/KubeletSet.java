@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Restarts kubelets with other fields or flags. Pods keep running. Masters come first, and write the ConfigMap from which all nodes take the fields. */
+/** Restarts kubelets with other fields or flags.  Masters come first, and write the ConfigMap from which all nodes take the fields. */
 final class KubeletSet extends SettingsStep {
     KubeletSet() {
         super(SettingGroup.KUBELET, SettingGroup.KUBELET_FLAGS);
@@ -39,7 +39,9 @@ final class KubeletSet extends SettingsStep {
         return DrainingStep.batch(cluster);
     }
 
-    @Override
+    @Override List<Op> before(List<SettingGroup> due, Seen seen, Fleet fleet) { return ControlPlane.INIT.marked(seen) ? Apiservers.awaitOthers(seen.host(), fleet) : List.of(); }
+
+@Override
     List<Op> work(List<SettingGroup> due, Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var fields = !due.contains(SettingGroup.KUBELET)

@@ -64,13 +64,13 @@ final class MaintenanceAllowed implements MaintenanceStep {
                                         .isPresent())))
                 .map(Host::name)
                 .collect(Collectors.toSet());
-        return (upgrade ? masterLeftBehind(fleet) : Optional.<Decision>empty())
+        return (upgrade || (!steps.isEmpty() && EncryptionStage.isDue(fleet)) ? masterLeftBehind(fleet, upgrade ? "an upgrade" : "a change of encryption keys") : Optional.<Decision>empty())
                 .or(() -> wrongHost(fleet))
                 .or(() -> drained.isEmpty() ? Optional.empty() : Budgets.refusal(fleet, drained))
                 .orElseGet(Decision::satisfied);
     }
 
-    private static Optional<Decision> masterLeftBehind(Fleet fleet) {
+    private static Optional<Decision> masterLeftBehind(Fleet fleet, String work) {
 
         var known = Stream.concat(Apiservers.existing(fleet).stream(), DeadMastersDeleted.hosts(fleet))
                 .map(Host::name)
@@ -83,8 +83,8 @@ final class MaintenanceAllowed implements MaintenanceStep {
                 .map(
                         name -> Decision.refused(
                                 name,
-                                "an upgrade needs all masters, and this master would stay behind",
-                                "apply the definition with the master in .leaving(..) first; a dead master can leave during the upgrade"));
+                                work + " needs all masters, and this master would stay behind",
+                                "apply the definition with the master in .leaving(..) first; a dead master can leave in the same apply"));
     }
 
     private static Optional<Decision> wrongHost(Fleet fleet) {

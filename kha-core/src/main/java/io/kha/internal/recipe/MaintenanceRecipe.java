@@ -15,8 +15,7 @@ final class MaintenanceRecipe {
             "settings/control-plane",
             "settings/endpoint",
             "settings/kubelet",
-            "settings/addons",
-            "settings/former-vip",
+            
             "encryption/keys",
             "encryption/first");
 
@@ -50,8 +49,7 @@ final class MaintenanceRecipe {
                 Placement.on(SettingNotes.on(Cluster::masters), new ControlPlaneSet()),
                 Placement.on(SettingNotes.on(StandardRecipe::nodes), new EndpointMoved()),
                 Placement.on(SettingNotes.on(StandardRecipe::nodes), new KubeletSet()),
-                Placement.on(SettingNotes.on(Cluster::masters), new AddonsSet()),
-                Placement.on(Cluster::masters, new VipReleased()),
+                
                 Placement.on(DrainingStep::hosts, RUNTIME),
                 Placement.on(ControlPlaneUpgraded::masters, new ControlPlaneUpgraded()),
                 Placement.on(KubeadmRenewed::masters, new KubeadmRenewed()),
@@ -73,7 +71,13 @@ final class MaintenanceRecipe {
                 steps.map(step -> step.rolling("")).toList());
     }
 
-    /** The way out for leaving hosts, after new hosts have joined. */
+    /** After lost nodes are deleted, at which the restart of a DaemonSet would stop. */
+static List<Placement> addons(boolean api) {
+var first = new ArrayList<>(SETTINGS);
+first.addAll(List.of("kubeadm/join-control-plane", "kubeadm/join", api ? "leaving/nodes" : "leaving/drained"));
+return inTurn(first, List.of(Placement.on(SettingNotes.on(Cluster::masters), new AddonsSet()).rolling(""), Placement.on(Cluster::masters, new VipReleased()).rolling(""))); }
+
+/** The way out for leaving hosts, after new hosts have joined. */
     static List<Placement> leaving(boolean api) {
 
         var steps = new ArrayList<>(List.of(

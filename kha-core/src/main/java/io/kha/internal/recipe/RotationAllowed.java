@@ -1,5 +1,7 @@
 package io.kha.internal.recipe;
 
+import io.kha.Cluster;
+import io.kha.step.Step;
 import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.Rotation;
@@ -41,7 +43,9 @@ record RotationAllowed(Rotation stage, Set<Key> keys) implements MaintenanceStep
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<>(ControlPlaneUpgraded.versionReads());
         reads.addAll(List.of(Leaving.CLAIM, RestoreFinished.BEGUN));
-        return scope.host().equals(Fleet.API) ? List.of(ApiLists.NODES) : reads;
+        reads.addAll(List.of(Read.text(ControlPlane.INIT.config()), Read.text(ControlPlane.JOIN.config())));
+postponed(scope.host(), scope.cluster()).forEach(step -> reads.addAll(step.reads(scope)));
+return scope.host().equals(Fleet.API) ? List.of(ApiLists.NODES) : reads;
     }
 
     @Override
@@ -49,9 +53,7 @@ record RotationAllowed(Rotation stage, Set<Key> keys) implements MaintenanceStep
         var cluster = fleet.cluster();
         var note = RotationNote.of(fleet);
         if (seen.host().equals(Fleet.API)) { // a stage that was cut off may have to bring the API back
-            return note.map(RotationNote::done).orElse(true)
-                            && note.map(RotationNote::keys).orElse(keys).contains(Key.CLUSTER_CA)
-                    ? otherNodes(fleet)
+            return note.map(RotationNote::done).orElse(true) ? otherNodes(fleet, note.map(RotationNote::keys).orElse(keys))
                     : Decision.satisfied();
         }
         if (!Leaving.isOurs(seen.host(), fleet)
@@ -73,7 +75,9 @@ record RotationAllowed(Rotation stage, Set<Key> keys) implements MaintenanceStep
                 .orElseGet(() -> beginning(seen, fleet));
     }
 
-    private boolean sameKeys(RotationNote note) {
+    private static Stream<Step> postponed(Host host, Cluster cluster) { return KubeadmRenewed.masters(cluster).contains(host) ? Stream.of(new ControlPlaneSet(), new KubeadmRenewed()) : Stream.empty(); }
+
+private boolean sameKeys(RotationNote note) {
         return keys.isEmpty() || note.keys().containsAll(keys);
     }
 
@@ -92,9 +96,8 @@ record RotationAllowed(Rotation stage, Set<Key> keys) implements MaintenanceStep
                     "kha rotates authorities from Kubernetes 1.15 on, and service-account keys from 1.21 on",
                     "upgrade first, or name other keys");
         }
-        if (ControlPlaneUpgraded.isDue(fleet) || seen.get(RestoreFinished.BEGUN).exists()) {
-            return Decision.refused(WHERE, "an upgrade or a restore has not ended", "apply that first");
-        }
+        if (ControlPlaneUpgraded.isDue(fleet) || seen.get(RestoreFinished.BEGUN).exists() || postponed(seen.host(), cluster).anyMatch(step -> !(step.decide(seen, fleet) instanceof Decision.Satisfied))) {
+return Decision.refused(WHERE, "an upgrade, a restore, a renewal or a change of settings is due, and could not run during the rotation", "apply that first"); }
         var flags = Stream.of(Kubeadm.Component.values())
                 .flatMap(component -> cluster.kubeadm().extraArgs(component).keySet().stream())
                 .filter(OWN_FILES.asMatchPredicate())
@@ -137,11 +140,11 @@ record RotationAllowed(Rotation stage, Set<Key> keys) implements MaintenanceStep
                         "give the new authority in the definition; or none, and kha makes one"));
     }
 
-    private static Decision otherNodes(Fleet fleet) {
+    private static Decision otherNodes(Fleet fleet, Set<Key> rotated) {
         var known =
                 StandardRecipe.nodes(fleet.cluster()).stream().map(Host::name).collect(Collectors.toSet());
         var others = ApiLists.items(fleet, ApiLists.NODES).stream()
-                .map(ApiLists::name)
+                .filter(node -> rotated.contains(Key.CLUSTER_CA) || ApiLists.isMaster(node)).map(ApiLists::name)
                 .filter(name -> !known.contains(name))
                 .toList();
         return others.isEmpty()

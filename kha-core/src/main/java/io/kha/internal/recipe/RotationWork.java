@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import java.util.Collections;
 import io.kha.Cluster;
 import io.kha.Rotation;
 import io.kha.Rotation.Key;
@@ -170,9 +171,12 @@ record RotationWork(Rotation stage, Set<Key> keys, Seen seen, Fleet fleet) {
                                         leaf.certificate() + leaf.key().revealText()))));
     }
 
-    /** What the API tells of authorities and keys. */
+    /** A Secret has one valid token at a time, so these change only when the old key ends. */
+List<Op> tokens() { return keys.contains(Key.SERVICE_ACCOUNTS) ? List.of(script("rotate-tokens").detached(Duration.ofHours(1), Map.of())) : List.of(); }
+
+/** What the API tells of authorities. */
     List<Op> objects() {
-        return issues() || keys.equals(Set.of(Key.ETCD_CA))
+        return issues() || Collections.disjoint(keys, Set.of(Key.CLUSTER_CA, Key.FRONT_PROXY_CA))
                 ? List.of()
                 : List.of(run(script("rotate-objects"), Duration.ofHours(1)));
     }

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import java.util.Set;
 import io.kha.Cluster;
 import io.kha.internal.model.Release;
 import io.kha.internal.render.KubeadmSettings;
@@ -63,7 +64,7 @@ final class SettingsRecovered implements MaintenanceStep {
                 .filter(stored -> !stored.lines(SettingGroup.ENDPOINT).isEmpty())
                 .map(stored -> Decision.of(
                         "the founder is gone, and kubeadm's ConfigMaps differ from the definition",
-                        notes(stored, seen, cluster)))
+                        notes(stored, seen, fleet)))
                 .orElse(Decision.satisfied());
     }
 
@@ -81,8 +82,7 @@ final class SettingsRecovered implements MaintenanceStep {
                 .orElse("");
     }
 
-    private static List<Op> notes(SettingLines stored, Seen seen, Cluster cluster) {
-        var definition = SettingLines.of(cluster);
+    private static List<Op> notes(SettingLines stored, Seen seen, Fleet fleet) { var cluster = fleet.cluster(); var definition = SettingLines.of(cluster);
         var ops = new ArrayList<Op>();
         for (var group : SettingNotes.groups(seen.host(), cluster)) {
             var wanted = definition.lines(group);
@@ -93,7 +93,9 @@ final class SettingsRecovered implements MaintenanceStep {
                     .filter(line -> named.contains(SettingLines.name(line))
                             || (!ADDED.contains(line) && (!filled || line.startsWith("imageRepository="))))
                     .collect(Collectors.toSet());
-            if (group != SettingGroup.KUBELET_FLAGS && !SettingNotes.isNoted(group, seen) && !lines.equals(wanted)) {
+            if (group == SettingGroup.KUBELET && lines.equals(wanted) && Apiservers.existing(fleet).stream().anyMatch(master -> SettingNotes.isNoted(group, fleet.seen(master)))) {
+lines = Set.of("fields from before the host's absence"); }
+if (group != SettingGroup.KUBELET_FLAGS && !SettingNotes.isNoted(group, seen) && !lines.equals(wanted)) {
                 ops.addAll(SettingNotes.write(group, lines, seen));
             }
         }

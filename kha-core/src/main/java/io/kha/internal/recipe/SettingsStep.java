@@ -29,7 +29,7 @@ abstract class SettingsStep implements MaintenanceStep {
     /** The work for the groups that are due. After an interruption it is done again from the start. */
     abstract List<Op> work(List<SettingGroup> due, Seen seen, Fleet fleet);
 
-    /** What has to hold first. Left out after an interruption, when the node itself may be unwell. */
+    /** What has to hold first.  */
     List<Op> before(List<SettingGroup> due, Seen seen, Fleet fleet) {
         return List.of();
     }
@@ -38,7 +38,10 @@ abstract class SettingsStep implements MaintenanceStep {
         return Optional.empty();
     }
 
-    private static Unfinished unfinished(SettingGroup group) {
+    /** Has a master do its changes again, because a restore brings kubeadm's earlier ConfigMaps back. */
+static List<Op> again(Seen master) { return Stream.of(SettingGroup.values()).filter(group -> group != SettingGroup.ENDPOINT && group != SettingGroup.KUBELET_FLAGS && SettingNotes.isNoted(group, master)).map(group -> unfinished(group).begin()).toList(); }
+
+private static Unfinished unfinished(SettingGroup group) {
         return new Unfinished("settings-" + group);
     }
 
@@ -91,9 +94,7 @@ abstract class SettingsStep implements MaintenanceStep {
         for (var group : due) {
             ops = works || interrupted ? unfinished(group).around(ops) : ops;
         }
-        return interrupted
-                ? ops
-                : Stream.concat(before(due, seen, fleet).stream(), ops.stream()).toList();
+        return Stream.concat(before(due, seen, fleet).stream(), ops.stream()).toList();
     }
 
     /** A script in which {@code phase} runs a phase of {@code kubeadm init} with the documents of a definition. */

@@ -18,11 +18,12 @@ pods() {
 }
 left() { pods | awk 'NR == FNR { old[$1]; next } $1 in old' "$list" -; }
 
-# restart NAMESPACE WORKLOAD: a failure shows in the pods that are left.
+# restart NAMESPACE WORKLOAD: one that replaces its pods only OnDelete shows in the pods that are left.
 restart() {
-  as_master -n "$1" patch "$2" \
-    -p "{\"spec\": {\"template\": {\"metadata\": {\"annotations\": {\"kubectl.kubernetes.io/restartedAt\": \"$(head -n 1 "$list")\"}}}}}" &&
-    as_master -n "$1" rollout status "$2" --request-timeout 0 --timeout "${seconds}s" >/dev/null
+  within 60 "$2 in $1 cannot be restarted" as_master -n "$1" patch "$2" \
+    -p "{\"spec\": {\"template\": {\"metadata\": {\"annotations\": {\"kubectl.kubernetes.io/restartedAt\": \"$(head -n 1 "$list")\"}}}}}"
+  said=$(as_master -n "$1" rollout status "$2" --request-timeout 0 --timeout "${seconds}s" 2>&1) || [[ $said = *'only available for RollingUpdate'* ]] ||
+    fail "$2 in $1 is not ready after its restart, so no further workload restarts: $(tail -n 2 <<<"$said")"
 }
 
 if [ ! -e "$list" ]; then
@@ -30,12 +31,14 @@ if [ ! -e "$list" ]; then
   printf '%s\n%s\n' "$(date -u +%FT%TZ)" "$old" | replace "$list"
 fi
 old=$(left)
-count=0
-while read -r namespace workload; do
-  restart "$namespace" "$workload" &
-  ((++count % at_once)) || wait
-done < <(awk '$4 != "" { print $2, $4 }' <<<"$old" | sort -u)
-wait
+awk '$4 != "" { print $2 "/" $4 }' <<<"$old" | sort -u | xargs -r -n "$at_once" | while read -r batch; do
+  begun=()
+  for each in $batch; do
+    restart "${each%%/*}" "${each#*/}" &
+    begun+=($!)
+  done
+  for each in "${begun[@]}"; do wait "$each"; done
+done
 
 # Pods of workloads get time to end. Nobody ends the others.
 end=$((SECONDS + seconds))

@@ -1,13 +1,14 @@
 # plan: have every Secret stored with the encrypting key
 # An apiserver stores an unchanged Secret again only if another key encrypted it. Secrets pass through a pipe, and through no file.
+# `kubectl replace` would also note the whole Secret as last applied, and the owner's next apply would remove what controllers added.
 apiserver=$1
 ask() { as_admin --server "$apiserver" --request-timeout 60s "$@"; }
 
 rewrite() {
   local errors
-  errors=$({ ask -n "$1" get secrets -o json | ask replace --validate=false -f - >/dev/null; } 2>&1) && return
-  # A Secret that somebody changed or deleted meanwhile no longer has the old key.
-  [ -n "$errors" ] && ! grep -vE '^(Error from server \((Conflict|NotFound)\)|Warning:)' <<<"$errors"
+  errors=$({ ask -n "$1" get secrets -o json | ask patch -f - --type merge -p '{}' >/dev/null; } 2>&1) && return
+  # A Secret that somebody deleted meanwhile needs no key.
+  [ -n "$errors" ] && ! grep -vE '^(Error from server \(NotFound\)|Warning:)' <<<"$errors"
 }
 namespaces() { ask get secrets --all-namespaces --no-headers | awk '{ print "in", $1 }' | uniq; }
 

@@ -1,5 +1,5 @@
-# plan: bring the authorities in ConfigMaps, and the Secrets with tokens, to $1
-stage=$1 keys=$2
+# plan: bring the authorities in ConfigMaps and Secrets to $1
+keys=$2
 pki=/etc/kubernetes/pki
 tokens=(get secrets --all-namespaces --field-selector type=kubernetes.io/service-account-token)
 quoted() { awk '{ sub(/\r$/, "\\r"); printf "%s%s\\n", NR == 1 ? "\"" : "", $0 } END { print "\"" }' "$1"; }
@@ -25,13 +25,4 @@ if [[ $keys = *cluster-ca* ]]; then
   late='controller-manager has not published the authorities in'
   within 900 "$late" all_have "$(quoted $pki/ca.crt)" get configmaps --all-namespaces --field-selector metadata.name=kube-root-ca.crt
   within 900 "$late" all_have "\"$(base64 -w0 $pki/ca.crt)\"" "${tokens[@]}"
-fi
-
-# A Secret has one valid token at a time, so these change last. controller-manager fills in a token that is missing.
-if [[ $stage = distrust-old && $keys = *service-accounts* ]]; then
-  within 120 'the API does not list the Secrets' as_master "${tokens[@]}" -o 'jsonpath={range .items[*]}secret {.metadata.namespace} {.metadata.name}{"\n"}{end}'
-  while read -r kind namespace name; do
-    [ "$kind" != secret ] ||
-      within 60 "the token in $namespace/$name cannot be replaced" as_master -n "$namespace" patch secret "$name" -p '{"data": {"token": null}}'
-  done <<<"$said"
 fi

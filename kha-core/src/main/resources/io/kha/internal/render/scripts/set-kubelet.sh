@@ -1,4 +1,4 @@
-# plan: restart the kubelet with the definition's settings; pods keep running
+# plan: restart the kubelet with the definition's settings, without a drain
 fields=$1 former=$2
 shift 2
 
@@ -12,10 +12,16 @@ flags() {
   for word in ${words[@]+"${words[@]}"}; do grep -qxF -e "${word%%=*}" $names || kept+="$word "; done
   printf 'KUBELET_KUBEADM_ARGS="%s%s"\n' "$kept" "$(sed 's/["\\]/\\&/g' <<<"$*")" | replace $file
 }
+ready() { as_node get node "$node" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].reason}' | grep KubeletReady; }
 change() {
+  local was
+  was=$(ready) || was=''
   [ "$fields" != upload ] || within 60 "the kubelets' ConfigMap cannot be written" phase upload-config kubelet
   [ "$fields" = keep ] || within 120 "the kubelets' ConfigMap cannot be read" kubeadm upgrade node phase kubelet-config
   [ $# = 0 ] || flags "$@"
   restart_kubelet
+  sleep 5 # the kubelet admits its pods anew, and reports
+  [ -z "$was" ] || within 90 'the node is no longer Ready' ready
+  [ ! -e /etc/kubernetes/manifests/kube-apiserver.yaml ] || within 120 'the apiserver is no longer ready' as_master get --raw "$readiness"
 }
 or_back change "$@"
