@@ -15,7 +15,7 @@ import java.util.function.Function;
 
 /**
  * Reads and writes the definition of a cluster as YAML or JSON. The keys are the names of the methods of {@link Cluster.Builder} and of the
- * types it takes. A definition has no private keys, only references to them: {@code {file: ca.key}}, {@code {env: CA_KEY}}, or
+ * types it takes. A definition has no private keys and no passwords, only references to them: {@code {file: ca.key}}, {@code {env: CA_KEY}}, or
  * {@code {secret: name}} for a secret that the program provides.
  */
 public final class Definition {
@@ -66,7 +66,7 @@ public final class Definition {
     /**
      * Returns a cluster as YAML, without the settings that have their default.
      *
-     * @throws KhaException if the cluster has private keys of the caller; use {@link #toYaml(Cluster, Function)}
+     * @throws KhaException if the cluster has private keys or passwords; use {@link #toYaml(Cluster, Function)}
      */
     public static String toYaml(Cluster cluster) {
         return toYaml(cluster, setting -> Map.of());
@@ -85,7 +85,7 @@ public final class Definition {
     /**
      * Returns a cluster as JSON, without the settings that have their default.
      *
-     * @throws KhaException if the cluster has private keys of the caller; use {@link #toJson(Cluster, Function)}
+     * @throws KhaException if the cluster has private keys or passwords; use {@link #toJson(Cluster, Function)}
      */
     public static String toJson(Cluster cluster) {
         return toJson(cluster, setting -> Map.of());

@@ -20,16 +20,22 @@ public final class Images {
     private final Optional<String> repository;
     private final List<Path> archives;
     private final Map<String, List<String>> mirrors;
+    private final Map<String, RegistryLogin> logins;
 
-    private Images(Optional<String> repository, List<Path> archives, Map<String, List<String>> mirrors) {
+    private Images(
+            Optional<String> repository,
+            List<Path> archives,
+            Map<String, List<String>> mirrors,
+            Map<String, RegistryLogin> logins) {
         this.repository = repository;
         this.archives = archives;
         this.mirrors = mirrors;
+        this.logins = logins;
     }
 
     /** Pulls all images, Kubernetes' own from kubeadm's default repository. The default. */
     public static Images pulled() {
-        return new Images(Optional.empty(), List.of(), Map.of());
+        return new Images(Optional.empty(), List.of(), Map.of(), Map.of());
     }
 
     /** Returns the default settings with changes. */
@@ -44,7 +50,7 @@ public final class Images {
      * Cni#pluginImage}, {@link Etcd#image(String)}, {@link Nginx#image(String)}.
      */
     public Images repository(String repository) {
-        return new Images(Optional.of(Given.path("repository", repository)), archives, mirrors);
+        return new Images(Optional.of(Given.path("repository", repository)), archives, mirrors, logins);
     }
 
     /**
@@ -54,7 +60,7 @@ public final class Images {
      */
     public Images archives(Path... archives) {
         Objects.requireNonNull(archives, "archives");
-        return new Images(repository, Given.list("archives", Arrays.asList(archives)), mirrors);
+        return new Images(repository, Given.list("archives", Arrays.asList(archives)), mirrors, logins);
     }
 
     /**
@@ -75,7 +81,24 @@ public final class Images {
                         .map(address -> Given.path("mirrors." + name, address))
                         .toList());
         all.values().removeIf(List::isEmpty);
-        return new Images(repository, archives, Collections.unmodifiableMap(all));
+        return new Images(repository, archives, Collections.unmodifiableMap(all), logins);
+    }
+
+    /**
+     * Sets the login for a registry or a mirror, with which all pods of the cluster can pull from there. A login that the definition no longer has is
+     * removed from the hosts.
+     *
+     * @param registry the host, with its port if images or the mirror's address name one: {@code registry.example.org:5000}, {@code docker.io}
+     */
+    public Images login(String registry, String user, Secret password) {
+        var all = new TreeMap<>(logins);
+        all.put(Given.word("registry", registry).toLowerCase(Locale.ROOT), new RegistryLogin(user, password));
+        return new Images(repository, archives, mirrors, Collections.unmodifiableMap(all));
+    }
+
+    /** The logins by registry. The default is none. */
+    public Map<String, RegistryLogin> logins() {
+        return logins;
     }
 
     /** The repository of Kubernetes' own images; empty for kubeadm's default. */
@@ -98,18 +121,20 @@ public final class Images {
         return o instanceof Images i
                 && repository.equals(i.repository)
                 && archives.equals(i.archives)
-                && mirrors.equals(i.mirrors);
+                && mirrors.equals(i.mirrors)
+                && logins.equals(i.logins);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(repository, archives, mirrors);
+        return Objects.hash(repository, archives, mirrors, logins);
     }
 
     @Override
     public String toString() {
         return repository.orElse("pulled")
                 + (archives.isEmpty() ? "" : " " + archives)
-                + (mirrors.isEmpty() ? "" : " mirrors " + mirrors);
+                + (mirrors.isEmpty() ? "" : " mirrors " + mirrors)
+                + (logins.isEmpty() ? "" : " logins " + logins.keySet());
     }
 }

@@ -7,31 +7,36 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * What kha does with the hosts' operating system beyond what Kubernetes needs. Immutable: every setter returns a new value. Values are
  * checked when a {@link Cluster} is built.
  */
 public final class OperatingSystem {
-    private static final OperatingSystem AS_FOUND = new OperatingSystem(Map.of(), "", false, false, false);
+    private static final OperatingSystem AS_FOUND =
+            new OperatingSystem(Map.of(), "", false, false, false, Optional.empty());
 
     private final Map<String, String> repositories;
     private final String trouble;
     private final boolean updated;
     private final boolean selinuxPermissive;
     private final boolean firewallOff;
+    private final Optional<HttpProxy> proxy;
 
     private OperatingSystem(
             Map<String, String> repositories,
             String trouble,
             boolean updated,
             boolean selinuxPermissive,
-            boolean firewallOff) {
+            boolean firewallOff,
+            Optional<HttpProxy> proxy) {
         this.repositories = Collections.unmodifiableMap(repositories);
         this.trouble = trouble;
         this.updated = updated;
         this.selinuxPermissive = selinuxPermissive;
         this.firewallOff = firewallOff;
+        this.proxy = proxy;
     }
 
     /** Leaves SELinux, the firewall, the package repositories and the installed packages as they are. The default. */
@@ -65,22 +70,38 @@ public final class OperatingSystem {
     private OperatingSystem repository(String name, String text, String trouble) {
         var all = new LinkedHashMap<>(repositories);
         all.put(name.strip(), text.isEmpty() || text.endsWith("\n") ? text : text + "\n");
-        return new OperatingSystem(all, trouble, updated, selinuxPermissive, firewallOff);
+        return new OperatingSystem(all, trouble, updated, selinuxPermissive, firewallOff, proxy);
     }
 
     /** Updates all packages of a host once, before the host becomes part of the cluster. */
     public OperatingSystem update() {
-        return new OperatingSystem(repositories, trouble, true, selinuxPermissive, firewallOff);
+        return new OperatingSystem(repositories, trouble, true, selinuxPermissive, firewallOff, proxy);
     }
 
     /** Makes SELinux permissive: violations are logged, not refused. By default SELinux stays as it is. */
     public OperatingSystem selinuxPermissive() {
-        return new OperatingSystem(repositories, trouble, updated, true, firewallOff);
+        return new OperatingSystem(repositories, trouble, updated, true, firewallOff, proxy);
     }
 
     /** Switches firewalld and ufw off. By default a running firewalld lets in what the cluster needs. */
     public OperatingSystem firewallOff() {
-        return new OperatingSystem(repositories, trouble, updated, selinuxPermissive, true);
+        return new OperatingSystem(repositories, trouble, updated, selinuxPermissive, true, proxy);
+    }
+
+    /** Sets the proxy for the packages that kha installs and for the container runtime. A change restarts the runtimes, host by host. */
+    public OperatingSystem proxy(HttpProxy proxy) {
+        return new OperatingSystem(
+                repositories,
+                trouble,
+                updated,
+                selinuxPermissive,
+                firewallOff,
+                Optional.of(Objects.requireNonNull(proxy, "proxy")));
+    }
+
+    /** The proxy; empty if kha sets none. */
+    public Optional<HttpProxy> proxy() {
+        return proxy;
     }
 
     /** The texts of the files with package repositories, by the names of the files. */
@@ -115,17 +136,19 @@ public final class OperatingSystem {
                 && trouble.equals(s.trouble)
                 && updated == s.updated
                 && selinuxPermissive == s.selinuxPermissive
-                && firewallOff == s.firewallOff;
+                && firewallOff == s.firewallOff
+                && proxy.equals(s.proxy);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(repositories, trouble, updated, selinuxPermissive, firewallOff);
+        return Objects.hash(repositories, trouble, updated, selinuxPermissive, firewallOff, proxy);
     }
 
     @Override
     public String toString() {
         return "operating system " + repositories.keySet() + (updated ? ", updated" : "")
-                + (selinuxPermissive ? ", SELinux permissive" : "") + (firewallOff ? ", firewall off" : "");
+                + (selinuxPermissive ? ", SELinux permissive" : "") + (firewallOff ? ", firewall off" : "")
+                + proxy.map(p -> ", " + p).orElse("");
     }
 }

@@ -28,6 +28,7 @@ final class HostScripts implements Program {
                 host.parts().units.restart("kubelet.service", false);
             }
             case "restart-master" -> host.parts().units.restart("kubelet.service", false);
+            case "restart-running" -> restartRunning(host, arguments.get(0));
             case "kubeconfig" -> UnitPrograms.kubeconfig(host, arguments);
             case "request" -> Openssl.request(host, arguments);
             case "docker-bridge" -> FlannelDaemon.bridge(host);
@@ -88,6 +89,13 @@ final class HostScripts implements Program {
         }
         objects.put(path, node);
         new Controllers(host.fleet(), objects).run();
+    }
+
+    private static void restartRunning(SimulatedHost host, String unit) {
+        host.parts().units.reload();
+        if (host.unit(unit).isActive()) {
+            host.parts().units.restart(unit, false);
+        }
     }
 
     private static void reboot(SimulatedHost host) {

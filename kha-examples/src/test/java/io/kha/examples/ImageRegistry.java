@@ -2,6 +2,7 @@ package io.kha.examples;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.Authenticator;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -38,14 +39,19 @@ final class ImageRegistry implements AutoCloseable {
 
     /** Serves the images of a folder of archives at an address; what it unpacks is in another folder. */
     ImageRegistry(Path archives, Path folder, String address, int port) throws IOException {
+        this(archives, folder, HttpServer.create(new InetSocketAddress(address, port), 0), null);
+    }
+
+    /** The same on a server that was not started yet, for those whom an authenticator lets in, or for all without one. */
+    ImageRegistry(Path archives, Path folder, HttpServer server, Authenticator guard) throws IOException {
         this.folder = Files.createDirectories(folder);
         try (var files = Files.list(archives)) {
             for (var file : files.toList()) {
                 unpack(file);
             }
         }
-        server = HttpServer.create(new InetSocketAddress(address, port), 0);
-        server.createContext("/v2/", this::answer);
+        this.server = server;
+        server.createContext("/v2/", this::answer).setAuthenticator(guard);
         server.setExecutor(threads);
         server.start();
     }

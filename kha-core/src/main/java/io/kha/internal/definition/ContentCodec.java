@@ -31,6 +31,10 @@ record ContentCodec<T>(boolean secret, Function<byte[], T> decoder, Function<T, 
     /** A private key, in the same forms. */
     static final Codec<Secret> KEY = new ContentCodec<>(true, b -> Secret.of(DerText.pem(b)), key -> "");
 
+    /** A password. The line end that editors and `echo` leave in a file is no part of it. */
+    static final Codec<Secret> PASSWORD =
+            new ContentCodec<>(true, b -> Secret.of(GivenText.of(b).replaceFirst("[\\r\\n]+\\z", "")), password -> "");
+
     /** The public key of an apt repository. */
     static final Codec<String> APT_KEY = new ContentCodec<>(false, bytes -> ArmouredKey.of(bytes), text -> text);
 

@@ -40,7 +40,14 @@ final class Settings {
                     "Mirrors of registries: the name of a registry with one address or a list. Docker has mirrors only for docker.io.",
                     new MapCodec<>(new AddressesCodec(), registry -> registry + ": https://mirror.example.org"),
                     Images::mirrors,
-                    Settings::withMirrors);
+                    Settings::withMirrors)
+            .key(
+                    "login",
+                    "{registry.example.org: {user: kha, password: {file: registry-password}}}",
+                    "Logins for registries and mirrors, by their hosts.",
+                    AccessSettings.LOGINS,
+                    Images::logins,
+                    AccessSettings::withLogins);
 
     /** The keys of the top level. */
     static final Section<Draft, Cluster.Builder> CLUSTER = new Section<Draft, Cluster.Builder>(

@@ -41,7 +41,14 @@ final class SystemSettings {
                     "Whether firewalld and ufw are switched off. Default: false; a running firewalld lets in what the cluster needs.",
                     SWITCH,
                     OperatingSystem::isFirewallOff,
-                    (system, on) -> on ? system.firewallOff() : system);
+                    (system, on) -> on ? system.firewallOff() : system)
+            .optional(
+                    "proxy",
+                    "http://proxy.example.org:3128",
+                    "The HTTP proxy for packages and images, as an address or as a mapping with url, user, password and noProxy.",
+                    AccessSettings.PROXY,
+                    OperatingSystem::proxy,
+                    OperatingSystem::proxy);
 
     private SystemSettings() {}
 }

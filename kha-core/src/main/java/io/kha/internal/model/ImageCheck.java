@@ -57,7 +57,10 @@ final class ImageCheck implements Check {
         for (var address : addresses) {
             if (address.contains("@")) { // the part before the @ may have a password
                 findings.error(
-                        where, "the address of a mirror contains a user name", "use a mirror that needs no login");
+                        where,
+                        "the address of a mirror contains a user name",
+                        "remove the login from the address, and set it with "
+                                + findings.syntax(".login(host, user, password)", "images: {login: ...}"));
             } else if (!NameForms.web(address)) {
                 findings.error(
                         where,

@@ -34,6 +34,7 @@ public final class Validation {
                 new SystemCheck(),
                 new MaintenanceCheck(),
                 new ImageCheck(),
+                new AccessCheck(),
                 new KubeadmCheck(),
                 new ApiserverCheck(),
                 new BinariesCheck(),

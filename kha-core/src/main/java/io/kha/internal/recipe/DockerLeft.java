@@ -1,7 +1,9 @@
 package io.kha.internal.recipe;
 
 import io.kha.Cluster;
+import io.kha.ContainerRuntime;
 import io.kha.internal.render.ContainerdConfig;
+import io.kha.internal.render.ProxyFiles;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -12,7 +14,6 @@ import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Moves drained nodes from Docker to containerd, with the cgroup driver that they have. Docker stays installed. */
@@ -60,12 +61,16 @@ final class DockerLeft extends DrainingStep {
         }
         var systemd = CommandOutput.of(seen, RuntimeReady.DOCKER_DRIVER).strip().equals("systemd");
         var archived = fleet.inventory().archives().stream().flatMap(archive -> archive.images().stream());
-        var ops = new ArrayList<>(
-                NeededOps.text(seen, ContainerdConfig.PATH, ContainerdConfig.text(systemd, cluster, archived)));
+        var configuration = ContainerdConfig.text(systemd, cluster, archived);
+        var access = RuntimeAccess.of(cluster);
+        var ops = new ArrayList<>(access.configuration(seen, configuration));
+        ops.addAll(access.proxyFiles(seen));
+        ops.addAll(PasswordFiles.removed(seen, ProxyFiles.dropInPath(ContainerRuntime.docker())));
+        ops.addAll(new DockerLogins(cluster).removed(seen));
         var socket = cluster.runtime().criSocket(cluster.kubernetes());
         ops.add(HostScript.of(
                         "leave-docker", seen.host().name(), cluster.endpoint().hostPort(), socket)
-                .detached(Duration.ofMinutes(10), Map.of()));
+                .detached(Duration.ofMinutes(10), access.foretold(configuration)));
         for (var file : documents(seen)) {
             var text = seen.text(file.path());
             if (text.contains("/dockershim.sock")) {

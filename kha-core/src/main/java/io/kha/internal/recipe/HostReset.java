@@ -7,6 +7,7 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
+import io.kha.transport.Engine;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
@@ -19,11 +20,14 @@ import java.util.stream.Stream;
 record HostReset(String id, String title) implements MaintenanceStep {
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return List.of(
+        var reads = new ArrayList<Read<?>>(List.of(
                 Read.text(HostClaim.MARK),
                 Read.text(HostNames.PATH),
                 Read.text(HostNames.TEMPLATE),
-                new Read.Unit(Firewall.FIREWALLD));
+                new Read.Unit(Firewall.FIREWALLD)));
+        reads.addAll(RuntimeAccess.none(scope.cluster()).reads());
+        reads.addAll(new DockerLogins(scope.cluster()).reads());
+        return reads;
     }
 
     @Override
@@ -33,12 +37,16 @@ record HostReset(String id, String title) implements MaintenanceStep {
         }
         var cluster = fleet.cluster();
         var ops = new ArrayList<Op>();
+        if (cluster.runtime().engine() == Engine.DOCKER) {
+            ops.addAll(new DockerLogins(cluster).removed(seen));
+        }
         ops.add(HostScript.of(
                         "reset",
                         cluster.etcd().dataDir(),
                         String.valueOf(PodRoutes.PROTOCOL),
                         cluster.network().podSubnet())
                 .attached(Duration.ofMinutes(10), Map.of()));
+        ops.addAll(RuntimeAccess.none(cluster).ops(seen));
         ops.addAll(DockerBridge.undo(seen, cluster));
         for (var path : List.of(HostNames.PATH, HostNames.TEMPLATE)) {
             if (!HostsFile.addresses(seen.text(path)).isEmpty()) {

@@ -70,7 +70,7 @@ final class ImageMirrors implements Step {
                 .orElseGet(() -> docker ? docker(seen, cluster) : containerd(seen, cluster));
     }
 
-    private static Optional<Decision> notRegular(Seen seen, String path) {
+    static Optional<Decision> notRegular(Seen seen, String path) {
         var file = seen.get(Read.text(path));
         return file.exists() && !file.isFile()
                 ? Optional.of(Decision.refused(

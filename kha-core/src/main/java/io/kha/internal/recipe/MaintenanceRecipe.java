@@ -22,6 +22,7 @@ final class MaintenanceRecipe {
 
     private static final DrainingStep RUNTIME = new DockerLeft();
     private static final DrainingStep KUBELET = new KubeletUpgraded();
+    private static final DrainingStep PROXY = new DockerProxyChanged();
     private static final DrainingStep HOST = new HostUpdated();
 
     private MaintenanceRecipe() {}
@@ -32,7 +33,7 @@ final class MaintenanceRecipe {
         return List.of(
                 stays,
                 Placement.on(Cluster::etcdMembers, new RestoreFinished()),
-                onApi(api, new MaintenanceAllowed(List.of(RUNTIME, KUBELET, HOST), Cluster::leaving)),
+                onApi(api, new MaintenanceAllowed(List.of(RUNTIME, KUBELET, PROXY, HOST), Cluster::leaving)),
                 onApi(api, new DeadMastersDeleted()),
                 Placement.on(
                         SettingNotes.on(BinariesRecipe.when(cluster -> api, StandardRecipe::nodes)),
@@ -60,6 +61,7 @@ final class MaintenanceRecipe {
                 Placement.on(EncryptionStage::masters, EncryptionStage.REWRITTEN),
                 Placement.on(DrainingStep::hosts, KUBELET),
                 BinariesRecipe.nodeSettings(),
+                Placement.on(DrainingStep::hosts, PROXY),
                 Placement.on(DrainingStep::hosts, HOST));
         return inTurn(
                 List.of(
@@ -97,6 +99,7 @@ final class MaintenanceRecipe {
                         BinariesRecipe.NODE,
                         BinariesRecipe.NODE_SET,
                         "upgrade/kubelet",
+                        PROXY.id(),
                         "upgrade/host"),
                 steps);
     }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A step that only running clusters need, and seldom. An apply leaves such a step out unless the plan shows it on some host, so that hosts do
+ * A step that few applies need. An apply leaves such a step out unless the plan shows it on some host, so that hosts do
  * not wait for each other in vain. What a step left out waits for is not waited for: name every step that has to come before.
  */
 public interface MaintenanceStep extends Step {

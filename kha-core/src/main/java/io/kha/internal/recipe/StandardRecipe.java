@@ -24,6 +24,7 @@ public final class StandardRecipe {
                 Placement.on(Cluster::hosts, new HostFacts()),
                 Placement.on(Cluster::hosts, new HostAddress()),
                 Placement.on(Cluster::hosts, new HostClaim()).after("host/facts"),
+                Placement.on(Cluster::hosts, new ProxyPlaced()),
                 Placement.on(Cluster::hosts, new RepositoriesPlaced())));
         all.addAll(BinariesRecipe.programs());
         all.addAll(List.of(
@@ -41,6 +42,9 @@ public final class StandardRecipe {
                 Placement.on(DockerIpc::nodes, new DockerIpc()),
                 Placement.on(StandardRecipe::runtimes, new RuntimeReady()),
                 Placement.on(StandardRecipe::mirrored, new MirrorsUsed()).rolling(""),
+                Placement.on(StandardRecipe::runtimes, new RuntimeAccessSet(false)),
+                Placement.on(StandardRecipe::runtimes, new RuntimeAccessSet(true))
+                        .rolling(""),
                 // Before the CAs, for which etcd waits. So if etcd exists, every master has the keys.
                 Placement.on(Cluster::masters, new ServiceAccountKeysPlaced()),
                 Placement.on(
@@ -111,7 +115,7 @@ public final class StandardRecipe {
                 .after("kubeadm/init", "upgrade/control-plane", BinariesRecipe.NODE)
                 .after(MaintenanceRecipe.SETTINGS.toArray(String[]::new));
         return placement.after().contains("kubeadm/join")
-                ? placed.after("upgrade/kubelet", BinariesRecipe.NODE_SET, "upgrade/host")
+                ? placed.after("upgrade/kubelet", BinariesRecipe.NODE_SET, "runtime/docker-proxy", "upgrade/host")
                 : placed;
     }
 

@@ -64,7 +64,8 @@ public final class ContainerdConfig {
 
     /** The cgroup driver in a file that {@link #text} made; empty for other files. */
     public static Optional<String> driver(String text) {
-        var common = SANDBOX.matcher(ContainerdRegistries.unnamed(text)).replaceFirst("");
+        var common = SANDBOX.matcher(ContainerdRegistries.unnamed(LoginFiles.without(text)))
+                .replaceFirst("");
         return common.equals(text(true))
                 ? Optional.of("systemd")
                 : common.equals(text(false)) ? Optional.of("cgroupfs") : Optional.empty();

@@ -66,7 +66,7 @@ public final class ContainerdRegistries {
     }
 
     /** The name of the plugin for images, which depends on the format of the configuration. */
-    private static String plugin(String configuration) {
+    static String plugin(String configuration) {
         var version = VERSION.matcher(configuration);
         int format = version.find() ? Integer.parseInt(version.group(1)) : configuration.isBlank() ? 2 : 1;
         return format >= 3 ? "\"io.containerd.cri.v1.images\"" : format == 2 ? "\"io.containerd.grpc.v1.cri\"" : "cri";

@@ -32,6 +32,11 @@ final class KhaBlock {
         return new KhaBlock(text);
     }
 
+    /** Whether a file's text has a block. */
+    static boolean isIn(String text) {
+        return text.contains(BEGIN);
+    }
+
     /** The lines that are not kha's. */
     List<String> others() {
         return others;

@@ -84,7 +84,7 @@ final class OpScript {
         } else if (op instanceof Op.Exec e) {
             exec(e);
         } else if (op instanceof Op.Await a) {
-            call(op, null, words("poll", Names.exactSeconds(a.interval()), a.condition()));
+            call(op, null, words("poll", Names.exactSeconds(a.interval()), WithoutProxy.of(a.condition())));
         } else {
             throw new IllegalArgumentException("a host's shell cannot do this operation: " + op.describe());
         }
@@ -94,9 +94,9 @@ final class OpScript {
         Content input = e.input() == null ? null : send(e.input());
         String size = input == null ? "-" : size(input);
         if (e.run() == null) {
-            call(e, input, words("run", size, e.argv()));
+            call(e, input, words("run", size, WithoutProxy.of(e.argv())));
         } else {
-            String wrapper = "set -- " + Words.quote(e.argv()) + "\n" + Script.text("run");
+            String wrapper = "set -- " + Words.quote(WithoutProxy.of(e.argv())) + "\n" + Script.text("run");
             call(e, input, "detach", Names.run(e.run()), e.intent(), size, wrapper, e.joins() ? "join" : "");
         }
     }

@@ -92,7 +92,7 @@ final class Questions {
             var words = new ArrayList<String>();
             words.add(Integer.toString(k));
             words.add(Names.seconds(commands.get(k).timeout()));
-            words.addAll(commands.get(k).argv());
+            words.addAll(WithoutProxy.of(commands.get(k).argv()));
             script.line("command_ " + Words.quote(words) + " &");
             if ((k + 1) % COMMANDS_AT_ONCE == 0) {
                 script.line("wait");

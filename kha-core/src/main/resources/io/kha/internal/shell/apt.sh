@@ -62,7 +62,7 @@ fetched() { aptget install "$@" || { aptget update; aptget install "$@"; }; }
 # often holds them (apt-daily, cloud-init).
 aptget() {
     while :; do
-        x apt-get -y -qq -o DPkg::Lock::Timeout=600 -o Dpkg::Use-Pty=0 -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold \
+        proxied apt-get -y -qq -o DPkg::Lock::Timeout=600 -o Dpkg::Use-Pty=0 -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold \
             -o APT::Install-Recommends=false --allow-downgrades --allow-change-held-packages "$@" </dev/null 2>"$W/apt"
         r=$?
         if [ "$r" != 0 ] && grep -q -e /lists/lock -e /archives/lock "$W/apt" && tool sleep 1; then

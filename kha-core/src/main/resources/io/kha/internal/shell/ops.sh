@@ -14,9 +14,22 @@ clock() {
 x() {
     clock
     [ "$now" -lt "$end" ] || return 137
+    # The definition's logins, for docker and for kubeadm's calls of it.
+    [ ! -f /etc/kha/docker/config.json ] || export DOCKER_CONFIG=/etc/kha/docker
     setsid timeout "$((end - now))" /bin/sh -c 'trap "kill -s KILL 0" TERM; exec 3<&0; "$@" <&3 3<&- & wait "$!"' sh "$@" 5>&- 9>&-
     timed "$?"
 }
+
+# The same with the definition's proxy, if it has one.
+proxied() (
+    if [ -r /etc/kha/proxy.env ]; then
+        set -a
+        . /etc/kha/proxy.env
+        . /etc/kha/no-proxy.env
+        set +a
+    fi
+    x "$@"
+)
 
 # Runs a program that TERM ends, as it does all that only handle files or ask another.
 tool() {

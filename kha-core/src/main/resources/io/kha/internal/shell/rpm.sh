@@ -38,7 +38,7 @@ rpmget() {
 }
 
 rpmrun() {
-    x "$dnf" -y --setopt='*.skip_if_unavailable=1' --setopt=install_weak_deps=0 "$@" </dev/null >"$W/dnf" 2>&1
+    proxied "$dnf" -y --setopt='*.skip_if_unavailable=1' --setopt=install_weak_deps=0 "$@" </dev/null >"$W/dnf" 2>&1
     r=$?
 }
 

@@ -2,6 +2,7 @@
 umask 077
 LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME=${HOME:-/root}
 export LC_ALL PATH HOME
+[ ! -f /etc/kha/docker/config.json ] || export DOCKER_CONFIG=/etc/kha/docker
 d=${0%/*}
 if [ -e "$d/input" ]; then
     exec <"$d/input"

@@ -9,6 +9,7 @@ import io.kha.Cni;
 import io.kha.Endpoint;
 import io.kha.Etcd;
 import io.kha.Host;
+import io.kha.HttpProxy;
 import io.kha.Images;
 import io.kha.Kubeadm;
 import io.kha.Maintenance;
@@ -49,6 +50,7 @@ class SettingsTest {
             Programs.Archive.class,
             AptPrograms.class,
             Images.class,
+            HttpProxy.class,
             Kubeadm.class,
             Pki.class,
             Maintenance.class,

@@ -1,6 +1,8 @@
 # What all scripts of this folder begin with. Each can be run again after an interruption at any line.
 set -euo pipefail
 export HOME=/run/kha LC_ALL=C # kubectl keeps a cache in the home
+# Only packages come through a proxy: kubectl would ask it for the API, and kubeadm would copy it into manifests.
+[ "${1:-}" = update ] || unset {http,https,ftp,all,no}_proxy {HTTP,HTTPS,FTP,ALL,NO}_PROXY
 
 fail() { echo "$*" >&2; exit 1; }
 

@@ -15,5 +15,6 @@ edit /var/lib/kubelet/kubeadm-flags.env "s/ ?--(network-plugin|container-runtime
 systemctl stop kubelet
 docker ps -q --filter name=^k8s_ | xargs -r docker stop
 docker ps -aq --filter name=^k8s_ | xargs -r docker rm -f
+systemctl daemon-reload
 systemctl restart containerd
 systemctl restart kubelet

@@ -42,6 +42,12 @@ elif [ -n "$(in_containerd)" ]; then # only the runtime's own interface takes th
   kubeadm reset --force --skip-phases=remove-etcd-member --cri-socket unix:///run/containerd/containerd.sock
 fi
 
+# containerd leaves shims of removed pods behind, whose environments may have a proxy's password.
+! systemctl is-active --quiet containerd || [ -n "$(in_containerd)" ] || for each in /proc/[0-9]*/cmdline; do
+  mapfile -d '' words 2>/dev/null <"$each" || continue
+  [[ ${words[*]:-} != */containerd-shim-runc-v2\ -namespace\ k8s.io\ *\ /run/containerd/containerd.sock* ]] || kill -KILL "${each//[^0-9]/}" || true
+done
+
 # Only the chains of Kubernetes and the jumps to them: a flush would end SSH where the policy is DROP.
 ours='^:(KUBE-|CNI-|FLANNEL-|cali-)|^-A (KUBE-|CNI-|FLANNEL-|cali-)| -[jg] (KUBE-|CNI-|FLANNEL-|cali-)|--comment (kha |"cali:)'
 [ ! -e /var/lib/kha/flannel.env ] || ours+="|^-A (FORWARD|POSTROUTING) .*-[sd] $pods " # old flannelds have no chains

@@ -1,4 +1,10 @@
 # plan: install all updates with $1
+if [ -f /etc/kha/proxy.env ]; then
+  set -a
+  . /etc/kha/proxy.env
+  . /etc/kha/no-proxy.env
+  set +a
+fi
 if [ "$1" = yum ]; then
   yum -y update
   # Cloud images of RHEL 10 lack br_netfilter, also for the new kernel that runs after the next reboot.

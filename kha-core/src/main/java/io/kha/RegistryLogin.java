@@ -1,0 +1,17 @@
+package io.kha;
+
+import io.kha.internal.model.Given;
+import java.util.Objects;
+
+/**
+ * The login for a registry of images, see {@link Images#login}. Immutable.
+ *
+ * @param user the user's name
+ * @param password the password or access token
+ */
+public record RegistryLogin(String user, Secret password) {
+    public RegistryLogin {
+        user = Given.word("user", user);
+        Objects.requireNonNull(password, "password");
+    }
+}

@@ -1,0 +1,77 @@
+package io.kha.internal.definition;
+
+import io.kha.HttpProxy;
+import io.kha.Images;
+import io.kha.RegistryLogin;
+import io.kha.Secret;
+import io.kha.internal.model.Shown;
+import java.util.Map;
+
+/** The keys for the proxy and for the logins of registries. */
+final class AccessSettings {
+    private static final String PASSWORD = "Where the password is. The password itself is not allowed here.";
+
+    static final Codec<HttpProxy> PROXY = new SectionCodec<>(
+            Section.by(
+                            "",
+                            "url",
+                            "http://proxy.example.org:3128",
+                            "The address of the proxy, with its port and without a login.",
+                            Scalars.TEXT,
+                            HttpProxy::url,
+                            HttpProxy::at)
+                    .optional(
+                            "user",
+                            "kha",
+                            "The user for basic authentication.",
+                            Scalars.FLAG,
+                            HttpProxy::user,
+                            HttpProxy::user)
+                    .optional(
+                            "password",
+                            "{file: proxy-password}",
+                            PASSWORD,
+                            ContentCodec.PASSWORD,
+                            HttpProxy::password,
+                            HttpProxy::password)
+                    .key(
+                            "noProxy",
+                            "[.example.org]",
+                            "Names, domains, addresses and networks that hosts reach without the proxy. kha adds those of the cluster.",
+                            new ListCodec<>(Scalars.TEXT),
+                            HttpProxy::noProxy,
+                            (proxy, names) -> proxy.noProxy(names.toArray(String[]::new))),
+            true);
+
+    private static final Section<RegistryLogin, RegistryLogin> LOGIN = Section.of(
+                    () -> new RegistryLogin("", Secret.of("")))
+            .required(
+                    "user",
+                    "kha",
+                    "The user's name.",
+                    Scalars.FLAG,
+                    RegistryLogin::user,
+                    (login, user) -> new RegistryLogin(user, login.password()))
+            .required(
+                    "password",
+                    "{file: registry-password}",
+                    PASSWORD,
+                    ContentCodec.PASSWORD,
+                    RegistryLogin::password,
+                    (login, password) -> new RegistryLogin(login.user(), password));
+
+    static final Codec<Map<String, RegistryLogin>> LOGINS = new MapCodec<>(
+            new SectionCodec<>(LOGIN),
+            registry -> Shown.plain(registry) + ": {user: kha, password: {file: registry-password}}");
+
+    private AccessSettings() {}
+
+    static Images withLogins(Images images, Map<String, RegistryLogin> logins) {
+        var with = images;
+        for (var each : logins.entrySet()) {
+            with = with.login(
+                    each.getKey(), each.getValue().user(), each.getValue().password());
+        }
+        return with;
+    }
+}

@@ -1,0 +1,95 @@
+package io.kha.internal.model;
+
+import io.kha.HttpProxy;
+import io.kha.Secret;
+import io.kha.transport.Engine;
+import java.net.URL;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Checks the proxy and the logins of registries. No message repeats what may be a password. */
+final class AccessCheck implements Check {
+    private static final String PROXY = "system.proxy";
+    private static final String LOGIN = "images.login";
+    private static final Pattern URL = Pattern.compile("https?://(?:[A-Za-z0-9.-]+|\\[[0-9A-Fa-f:]+]):([0-9]{1,5})");
+
+    @Override
+    public void check(Draft draft, Findings findings) {
+        draft.system().proxy().ifPresent(proxy -> proxy(proxy, findings));
+        draft.images().logins().forEach((registry, login) -> {
+            var where = registry.contains("@") ? LOGIN : LOGIN + "." + Shown.plain(registry);
+            registry(where, registry, draft, findings);
+            login(where, login.user(), login.password(), findings);
+        });
+    }
+
+    private static void proxy(HttpProxy proxy, Findings findings) {
+        var url = URL.matcher(proxy.url());
+        if (proxy.url().contains("@")) {
+            findings.error(
+                    PROXY + ".url",
+                    "the address contains a login",
+                    "remove the login from the address, and set "
+                            + findings.syntax(".user(..) and .password(..)", "user and password"));
+        } else if (url.matches() && NameForms.web(proxy.url())) {
+            findings.port(PROXY + ".url", Integer.parseInt(url.group(1)));
+        } else { // without a port curl takes 1080, and Go takes 80
+            findings.error(
+                    PROXY + ".url",
+                    Shown.quoted(proxy.url()) + " is not an http or https address with a port and without a path",
+                    "write it as http://proxy.example.org:3128");
+        }
+        if (proxy.user().isPresent() || proxy.password().isPresent()) {
+            login(PROXY, proxy.user().orElse(""), proxy.password().orElse(Secret.of("")), findings);
+        }
+        for (var name : proxy.noProxy()) {
+            if (!NameForms.dnsName(name.replaceFirst("^\\.", ""))
+                    && Ip.address(name).or(() -> Ip.network(name)).isEmpty()) {
+                findings.error(
+                        PROXY + ".noProxy",
+                        Shown.quoted(name) + " is not a name, a domain, an address or a network",
+                        "give each by itself, without * and without a port: mirror.example.org, .example.org, 10.0.0.0/8");
+            }
+        }
+    }
+
+    private static void registry(String where, String registry, Draft draft, Findings findings) {
+        if (!NameForms.registry(registry)) {
+            findings.error(
+                    where,
+                    "the name is not that of a registry",
+                    "write the host without https:// and without a path, for example registry.example.org:5000");
+        } else if (registry.endsWith(".docker.io") || registry.equals("hub.docker.com")) {
+            findings.error(
+                    where, "images of Docker Hub have the registry docker.io, not " + registry, "write docker.io");
+        } else if (draft.effectiveRuntime()
+                        .filter(runtime -> runtime.engine() == Engine.DOCKER)
+                        .isPresent()
+                && draft.images().mirrors().values().stream()
+                        .flatMap(List::stream)
+                        .anyMatch(mirror -> mirror.endsWith("//" + registry))) {
+            findings.warning(
+                    where,
+                    "Docker uses this login only for images that name " + registry + ", not for the mirror",
+                    "name the images at the mirror, or use containerd");
+        }
+    }
+
+    private static void login(String where, String user, Secret password, Findings findings) {
+        if (user.isEmpty()) {
+            findings.error(where + ".user", "the user is missing", "set the user whose password this is");
+        } else if (user.contains(":")) {
+            findings.error(
+                    where + ".user",
+                    "the user has a colon, which basic authentication does not allow",
+                    "set user and password each by itself");
+        } else {
+            findings.text(where + ".user", user);
+        }
+        if (password.revealText().isEmpty()) {
+            findings.error(where + ".password", "the password is missing or empty", "set the user's password");
+        } else if (password.revealText().endsWith("\n")) {
+            findings.error(where + ".password", "the password ends with a line break", "remove the line break");
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package io.kha.internal.recipe;
+
+import io.kha.Secret;
+import io.kha.step.Seen;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Files that hold passwords of the definition. */
+final class PasswordFiles {
+    static final Read.File MACHINE = Read.file("/etc/machine-id");
+
+    private PasswordFiles() {}
+
+    /** What each such file holds besides, so that its digest in a saved plan is not enough to try passwords. */
+    static String salt(Seen seen) {
+        var id = seen.get(MACHINE);
+        return id.isFile() ? id.sha256() : "";
+    }
+
+    /** Writes a file for root alone, unless the host has it. The old text is never read, so no diff has it. */
+    static List<Op> written(Seen seen, String path, Secret content) {
+        return NeededOps.file(seen, path, "0600", Content.of(content));
+    }
+
+    /** Removes those of the files that exist. */
+    static List<Op> removed(Seen seen, String... paths) {
+        return Stream.of(paths)
+                .filter(path -> seen.file(path).exists())
+                .<Op>map(Op.Remove::new)
+                .toList();
+    }
+}
