@@ -15,14 +15,16 @@ import java.util.stream.Collectors;
 
 /** Warns of planned steps that the cluster's users will feel. */
 public final class Outages {
-    private static final Set<String> DRAINS = Set.of("upgrade/runtime", "upgrade/kubelet", "upgrade/host");
+    private static final Set<String> DRAINS =
+            Set.of("upgrade/runtime", "upgrade/kubelet", "upgrade/host", "runtime/docker-proxy");
     private static final Set<String> RESTARTS = Set.of(
             "encryption/keys",
             "encryption/first",
             "upgrade/control-plane",
             "kubeadm/renewed",
             "upgrade/runtime",
-            "upgrade/host");
+            "upgrade/host",
+            "runtime/docker-proxy");
 
     private Outages() {}
 
