@@ -7,8 +7,10 @@ image=$(sed -n "s|^ *image: *\(.*\):.*|\1:$version|p" "/etc/kubernetes/manifests
 if [ "$runtime" = docker ]; then
   run=(docker run --rm --network none --entrypoint "$program" "$image")
 else
-  [ -n "$(ctr -n k8s.io images ls -q "name==$image")" ] || crictl pull "$image" 2>/dev/null ||
-    ctr -n k8s.io images pull --hosts-dir /etc/containerd/certs.d "$image" >/dev/null
+  has() { [ -n "$(ctr -n k8s.io images ls -q "name==$image")" ]; }
+  # kubeadm has containerd pull, which knows the proxy and the logins. A later image that is missing does not matter here.
+  has || said=$(kubeadm config images pull --kubernetes-version "$version" --image-repository "${image%/*}" \
+    --cri-socket unix:///run/containerd/containerd.sock 2>&1) || has || fail "$image cannot be pulled: $said"
   run=(ctr -n k8s.io run --rm "$image" "kha-flags-$$" "$program")
 fi
 "${run[@]}" --version >/dev/null # an image that does not run is not the flags' fault
