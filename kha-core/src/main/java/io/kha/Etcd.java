@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * The settings of etcd. kha runs etcd beside Kubernetes, always with TLS. Immutable: every setter returns a new value. Values are checked
+ * The settings of etcd. kha runs etcd beside Kubernetes, or kubeadm as static pods; always with TLS. Immutable: every setter returns a new value. Values are checked
  * when a {@link Cluster} is built.
  */
 public final class Etcd {
@@ -26,6 +26,7 @@ public final class Etcd {
         UNIT
     }
 
+    private final boolean stacked;
     private final List<Host> members;
     private final Mode mode;
     private final Optional<String> image;
@@ -36,6 +37,7 @@ public final class Etcd {
     private final Map<String, String> extraArgs;
 
     private Etcd(
+            boolean stacked,
             List<Host> members,
             Mode mode,
             Optional<String> image,
@@ -44,6 +46,7 @@ public final class Etcd {
             int clientPort,
             int peerPort,
             Map<String, String> extraArgs) {
+        this.stacked = stacked;
         this.members = members;
         this.mode = mode;
         this.image = image;
@@ -56,8 +59,28 @@ public final class Etcd {
 
     /** Runs an etcd member on every master. The default. */
     public static Etcd external() {
+        return defaults(false);
+    }
+
+    /**
+     * Leaves etcd to kubeadm, which runs a member as a static pod on every master, and upgrades it with the control plane. Needs Kubernetes 1.22 or later.
+     * Of the other settings only {@link #dataDir(String)} and {@link #extraArgs(Map)} apply.
+     */
+    public static Etcd stacked() {
+        return defaults(true);
+    }
+
+    private static Etcd defaults(boolean stacked) {
         return new Etcd(
-                List.of(), Mode.AUTO, Optional.empty(), Optional.empty(), "/var/lib/etcd", 2379, 2380, Map.of());
+                stacked,
+                List.of(),
+                Mode.AUTO,
+                Optional.empty(),
+                Optional.empty(),
+                "/var/lib/etcd",
+                2379,
+                2380,
+                Map.of());
     }
 
     /** Runs etcd members on the hosts with these addresses, which can be masters, workers or separate hosts. */
@@ -85,17 +108,25 @@ public final class Etcd {
     /** Sets the hosts that run etcd members. */
     public Etcd members(Collection<Host> members) {
         return new Etcd(
-                Given.list("members", members), mode, image, programs, dataDir, clientPort, peerPort, extraArgs);
+                stacked,
+                Given.list("members", members),
+                mode,
+                image,
+                programs,
+                dataDir,
+                clientPort,
+                peerPort,
+                extraArgs);
     }
 
     /** Runs members in Docker containers. */
     public Etcd container() {
-        return new Etcd(members, Mode.CONTAINER, image, programs, dataDir, clientPort, peerPort, extraArgs);
+        return new Etcd(stacked, members, Mode.CONTAINER, image, programs, dataDir, clientPort, peerPort, extraArgs);
     }
 
     /** Runs members as systemd units. */
     public Etcd unit() {
-        return new Etcd(members, Mode.UNIT, image, programs, dataDir, clientPort, peerPort, extraArgs);
+        return new Etcd(stacked, members, Mode.UNIT, image, programs, dataDir, clientPort, peerPort, extraArgs);
     }
 
     /**
@@ -104,6 +135,7 @@ public final class Etcd {
      */
     public Etcd image(String image) {
         return new Etcd(
+                stacked,
                 members,
                 mode,
                 Optional.of(Given.word("image", image)),
@@ -124,6 +156,7 @@ public final class Etcd {
      */
     public Etcd programs(Path folder) {
         return new Etcd(
+                stacked,
                 members,
                 mode,
                 image,
@@ -140,17 +173,25 @@ public final class Etcd {
      */
     public Etcd dataDir(String dataDir) {
         return new Etcd(
-                members, mode, image, programs, Given.path("dataDir", dataDir), clientPort, peerPort, extraArgs);
+                stacked,
+                members,
+                mode,
+                image,
+                programs,
+                Given.path("dataDir", dataDir),
+                clientPort,
+                peerPort,
+                extraArgs);
     }
 
     /** Sets the port for clients. The default is 2379. */
     public Etcd clientPort(int clientPort) {
-        return new Etcd(members, mode, image, programs, dataDir, clientPort, peerPort, extraArgs);
+        return new Etcd(stacked, members, mode, image, programs, dataDir, clientPort, peerPort, extraArgs);
     }
 
     /** Sets the port for other members. The default is 2380. */
     public Etcd peerPort(int peerPort) {
-        return new Etcd(members, mode, image, programs, dataDir, clientPort, peerPort, extraArgs);
+        return new Etcd(stacked, members, mode, image, programs, dataDir, clientPort, peerPort, extraArgs);
     }
 
     /**
@@ -159,7 +200,15 @@ public final class Etcd {
      */
     public Etcd extraArgs(Map<String, String> extraArgs) {
         return new Etcd(
-                members, mode, image, programs, dataDir, clientPort, peerPort, Given.strings("extraArgs", extraArgs));
+                stacked,
+                members,
+                mode,
+                image,
+                programs,
+                dataDir,
+                clientPort,
+                peerPort,
+                Given.strings("extraArgs", extraArgs));
     }
 
     /** The hosts that were set as members; empty if etcd runs on the masters. See {@link Cluster#etcdMembers()}. */
@@ -167,7 +216,12 @@ public final class Etcd {
         return members;
     }
 
-    /** How members run. */
+    /** Whether kubeadm runs the members, see {@link #stacked()}. */
+    public boolean isStacked() {
+        return stacked;
+    }
+
+    /** How members run, unless they are stacked. */
     public Mode mode() {
         return mode;
     }
@@ -179,7 +233,7 @@ public final class Etcd {
 
     /** Returns whether members run in containers if this is the cluster's runtime. */
     public boolean containers(ContainerRuntime runtime) {
-        return mode == Mode.CONTAINER || (mode == Mode.AUTO && runtime.engine() == Engine.DOCKER);
+        return mode == Mode.CONTAINER || (mode == Mode.AUTO && !stacked && runtime.engine() == Engine.DOCKER);
     }
 
     /** The image of members in containers; empty if none was set. */
@@ -218,6 +272,7 @@ public final class Etcd {
     @Override
     public boolean equals(Object o) {
         return o instanceof Etcd e
+                && stacked == e.stacked
                 && members.equals(e.members)
                 && mode == e.mode
                 && image.equals(e.image)
@@ -230,11 +285,11 @@ public final class Etcd {
 
     @Override
     public int hashCode() {
-        return Objects.hash(members, mode, image, programs, dataDir, clientPort, peerPort, extraArgs);
+        return Objects.hash(stacked, members, mode, image, programs, dataDir, clientPort, peerPort, extraArgs);
     }
 
     @Override
     public String toString() {
-        return "external" + (members.isEmpty() ? "" : " " + members);
+        return (stacked ? "stacked" : "external") + (members.isEmpty() ? "" : " " + members);
     }
 }

@@ -159,6 +159,11 @@ public final class Kha implements AutoCloseable {
         return planned(() -> engine.plan(cluster, recipe, inventories.read(cluster), names));
     }
 
+    /** Reads the definition of a cluster that kubeadm made; {@link Cluster#warnings()} names what it lacks. Only the apply of its first plan changes anything. */
+    public synchronized Cluster adopt(Host master) {
+        return calls.run(() -> Adoption.read(engine, master, incomplete));
+    }
+
     /** Applies a plan without reporting progress. */
     public Outcome apply(Plan plan) {
         return apply(plan, Progress.none());

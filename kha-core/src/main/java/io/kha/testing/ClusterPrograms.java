@@ -41,8 +41,11 @@ final class ClusterPrograms {
         fleet.programWhenInstalled("kubectl", new KubectlProgram());
         fleet.program(
                 "sh",
-                (host, argv, input) ->
-                        HomeProgram.runs(argv) ? HomeProgram.run(host, argv) : etcdHealth(fleet, host, argv, input));
+                (host, argv, input) -> HomeProgram.runs(argv)
+                        ? HomeProgram.run(host, argv)
+                        : argv.indexOf("etcd-pod") == 3
+                                ? KubeadmEtcd.etcdctl(host, argv, input)
+                                : etcdHealth(fleet, host, argv, input));
         fleet.program("ip", (host, argv, input) -> ip(fleet, host, argv));
     }
 

@@ -74,6 +74,12 @@ final class KubeadmCertificates {
                 .forEach(name -> write(name, pair(name)));
     }
 
+    /** Creates the certificates and keys for a stacked etcd anew. */
+    void etcd() {
+        List.of("etcd/server", "etcd/peer", "apiserver-etcd-client")
+                .forEach(name -> write(name, of(client(host.name(), ""), "etcd/ca")));
+    }
+
     private void write(String name, Leaf leaf) {
         write(KubeadmNode.PKI + name + ".crt", "0644", leaf.certificate());
         write(KubeadmNode.PKI + name + ".key", "0600", leaf.key().revealText());
@@ -94,6 +100,9 @@ final class KubeadmCertificates {
     static CommandAnswer renew(SimulatedHost host, List<String> argv) {
         var name = argv.get(argv.indexOf("renew") + 1);
         var own = new KubeadmCertificates(host);
+        if (name.equals("all") && host.file(StaticPods.FOLDER + "/etcd.yaml").exists()) {
+            own.etcd();
+        }
         var said = new StringBuilder();
         for (var pair : PAIRS) {
             if (List.of("all", pair).contains(name)) {

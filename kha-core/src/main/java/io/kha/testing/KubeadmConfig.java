@@ -2,10 +2,13 @@ package io.kha.testing;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.kha.internal.adoption.Documents;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** kubeadm's settings from its command line and the documents of {@code --config}. Immutable. */
 final class KubeadmConfig {
@@ -125,5 +128,12 @@ final class KubeadmConfig {
         var texts = new ArrayList<String>();
         list.forEach(t -> texts.add(t.asText()));
         return texts;
+    }
+
+    /** A program's further flags, as the last lines of its manifest. */
+    static String extraArgs(JsonNode program) {
+        return Documents.flags(program.path("extraArgs")).entrySet().stream()
+                .map(flag -> "        - " + new TextNode("--" + flag) + "\n")
+                .collect(Collectors.joining());
     }
 }

@@ -5,16 +5,14 @@ import io.kha.transport.CommandAnswer;
 import java.util.List;
 import java.util.Map;
 
-/** {@code kubeadm init} with an etcd of its own beside it. Done again over what it left it ends in the same state. */
+/** {@code kubeadm init}. Done again over what it left it ends in the same state. */
 final class KubeadmInit implements Program {
     @Override
     public CommandAnswer run(SimulatedHost host, List<String> argv, byte[] input) {
         var config = new KubeadmConfig(host, argv);
         var init = config.document("InitConfiguration");
         var cluster = config.document("ClusterConfiguration");
-        if (!cluster.at("/etcd/external").isObject()) {
-            throw new IllegalStateException("the simulated kubeadm knows external etcd only");
-        }
+
         KubeadmConfig.shares(host, cluster);
         var node = new KubeadmNode(host, "init", cluster);
         if (!config.skipsPreflight(host)) {
@@ -27,6 +25,7 @@ final class KubeadmInit implements Program {
         if (KubernetesPrograms.minor(cluster.path("kubernetesVersion").asText()) >= 29) {
             node.kubeconfig("/etc/kubernetes/super-admin.conf", "kubernetes-super-admin");
         }
+        new KubeadmEtcd(host, cluster).found();
         node.controlPlane((ObjectNode) init.path("localAPIEndpoint"));
         if (KubernetesPrograms.kubeadm(host) > 11) {
             node.phase("kubelet-start");
@@ -56,6 +55,9 @@ final class KubeadmInit implements Program {
         var own = "v" + KubernetesPrograms.version(host, "kubeadm");
         checks.check("KubernetesVersion", version.equals(own), "kubeadm is " + own + ", the cluster " + version);
         var etcd = cluster.at("/etcd/external");
+        if (etcd.isMissingNode()) {
+            return checks;
+        }
         for (var file : List.of("caFile", "certFile", "keyFile")) {
             var path = etcd.path(file).asText();
             checks.check("ExternalEtcdClientCertificates", host.file(path).isFile(), path + " doesn't exist");

@@ -44,6 +44,7 @@ final class KubeadmJoin implements Program {
         }
         node.phase("control-plane-join");
         if (master) {
+            new KubeadmEtcd(host, cluster).join(api.etcd());
             if (host.fleet().world().apis.all().stream().noneMatch(s -> s.host() == host)) {
                 throw node.timedOut("the control plane is not healthy");
             }
@@ -91,7 +92,7 @@ final class KubeadmJoin implements Program {
             }
         }
         for (var file : List.of("caFile", "certFile", "keyFile")) {
-            var path = cluster.at("/etcd/external").path(file).asText();
+            var path = cluster.at("/etcd/external").path(file).asText(KubeadmNode.PKI + "etcd/ca.key");
             if (!host.file(path).isFile()) {
                 throw new OpFailure(1, "failure loading certificate: " + path + ": no such file or directory");
             }

@@ -96,7 +96,7 @@ final class KubeadmNode {
         kubeconfig("/etc/kubernetes/controller-manager.conf", "system:kube-controller-manager");
         kubeconfig("/etc/kubernetes/scheduler.conf", "system:kube-scheduler");
         phase("control-plane");
-        var etcd = cluster.at("/etcd/external");
+        var etcd = new KubeadmEtcd(host, cluster).client();
         var values = Map.of(
                 "address", address,
                 "port", port,
@@ -107,7 +107,16 @@ final class KubeadmNode {
                 "etcd-cert", etcd.path("certFile").asText(),
                 "etcd-key", etcd.path("keyFile").asText());
         for (var pod : StaticPods.CONTROL_PLANE) {
-            write(StaticPods.FOLDER + "/" + pod + ".yaml", "0600", Json.text(pod + ".yaml", values));
+            var section =
+                    switch (pod) {
+                        case "kube-apiserver" -> "apiServer";
+                        case "kube-scheduler" -> "scheduler";
+                        default -> "controllerManager";
+                    };
+            write(
+                    StaticPods.FOLDER + "/" + pod + ".yaml",
+                    "0600",
+                    Json.text(pod + ".yaml", values) + KubeadmConfig.extraArgs(cluster.path(section)));
         }
     }
 

@@ -33,7 +33,9 @@ record KubeProxyConfig(Map<String, String> data) {
 
     /** Whether the pods carry the ConfigMap's digest; or its version, which a host can tell when it changes settings. */
     static boolean isInForce(Doc configMap, Doc daemonSet) {
-        var carried = DaemonSets.startedWith(daemonSet);
+        var noted = DaemonSets.startedWith(daemonSet);
+        // An adoption notes the version outside of the template, which restarts no pod.
+        var carried = noted.isEmpty() ? daemonSet.text("metadata", "annotations", "io.kha/adopted-with") : noted;
         return carried.equals(new KubeProxyConfig(configMap).digest())
                 || (!carried.isEmpty() && carried.equals(configMap.text("metadata", "resourceVersion")));
     }

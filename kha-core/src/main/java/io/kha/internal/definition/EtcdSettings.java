@@ -12,6 +12,13 @@ import java.util.Locale;
 final class EtcdSettings {
     static final Section<Etcd, Etcd> ETCD = Section.of(Etcd::external)
             .key(
+                    "stacked",
+                    "true",
+                    "Whether kubeadm runs etcd, as a static pod on every master. Only dataDir and extraArgs apply then. Default: false.",
+                    Scalars.SWITCH,
+                    Etcd::isStacked,
+                    (etcd, stacked) -> stacked ? Etcd.stacked() : etcd)
+            .key(
                     "members",
                     "[192.168.60.71, 192.168.60.72, 192.168.60.73]",
                     "The hosts that run etcd members. Default: the masters.",

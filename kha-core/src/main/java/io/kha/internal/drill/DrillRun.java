@@ -144,7 +144,10 @@ public final class DrillRun {
             return;
         }
         var gone = new HashSet<String>();
-        int times = what.kind().equals("pod") ? drill.cluster().masters().size() - 1 : 1;
+        // A second member would cost etcd its quorum.
+        int times = what.kind().equals("pod") && !part.equals(Drill.ETCD)
+                ? drill.cluster().masters().size() - 1
+                : 1;
         var leader = leader(what.component())
                 .orElseThrow(() -> new KhaException("no host leads " + what.component() + ", so nothing was stopped"));
         for (int i = 0; i < times; i++) {

@@ -26,7 +26,9 @@ record Stoppable(String kind, String name, String component) {
             case Drill.LOAD_BALANCER -> program(inContainer(cluster), "kha-nginx", NginxConfig.UNIT, Leader.VIP);
             case Drill.KEEPALIVED -> new Stoppable("unit", Keepalived.UNIT, Leader.VIP);
             case Drill.ETCD ->
-                program(cluster.etcd().containers(cluster.runtime()), "kha-etcd", EtcdUnit.NAME, Leader.ETCD);
+                cluster.etcd().isStacked()
+                        ? new Stoppable("pod", "etcd", Leader.ETCD)
+                        : program(cluster.etcd().containers(cluster.runtime()), "kha-etcd", EtcdUnit.NAME, Leader.ETCD);
             default -> new Stoppable("host", "", Leader.VIP);
         };
     }

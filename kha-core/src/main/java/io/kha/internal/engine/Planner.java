@@ -7,6 +7,7 @@ import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.model.ReadName;
 import io.kha.internal.recipe.ClosedPorts;
+import io.kha.internal.recipe.NodeAdopted;
 import io.kha.internal.recipe.Outages;
 import io.kha.internal.recipe.PulledImages;
 import io.kha.internal.recipe.RemovedApis;
@@ -175,6 +176,7 @@ final class Planner {
             problems.addAll(PulledImages.warnings(told));
             problems.addAll(RemovedApis.warnings(told));
             problems.addAll(Outages.warnings(cluster, steps));
+            problems.addAll(NodeAdopted.warnings(told, steps));
         }
         problems.addAll(ClosedPorts.warnings(told));
         problems.addAll(closed);

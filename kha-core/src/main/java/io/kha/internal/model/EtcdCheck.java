@@ -42,7 +42,7 @@ final class EtcdCheck implements Check {
                     where,
                     "etcd needs an odd number of members, got " + count,
                     "add or remove a member"
-                            + (etcd.members().isEmpty()
+                            + (etcd.members().isEmpty() && !etcd.isStacked()
                                     ? ", or run etcd on other hosts: "
                                             + findings.syntax(
                                                     ".etcd(Etcd.external(a, b, c))", "etcd: {members: [a, b, c]}")
@@ -65,6 +65,10 @@ final class EtcdCheck implements Check {
                                         + findings.syntax(
                                                 ".dataDir(..), .clientPort(..), .peerPort(..) and .members(..) set what can be changed",
                                                 "the keys dataDir, clientPort, peerPort and members of etcd set what can be changed")));
+        if (etcd.isStacked()) {
+            stacked(draft, findings);
+            return;
+        }
         etcd.image().ifPresent(i -> findings.image("etcd.image", i));
         etcd.programs().ifPresent(folder -> programs(folder, findings));
         draft.effectiveRuntime().ifPresent(runtime -> withoutEffect(etcd, runtime, findings));
@@ -76,6 +80,26 @@ final class EtcdCheck implements Check {
                     "etcd",
                     "etcd in a container needs Docker, but the runtime is containerd",
                     "use " + findings.syntax("Etcd.external(e -> e.unit())", "etcd: {mode: unit}"));
+        }
+    }
+
+    private static void stacked(Draft draft, Findings findings) {
+        var etcd = draft.etcd();
+        var external = findings.syntax("use Etcd.external()", "remove stacked");
+        if (!etcd.equals(Etcd.stacked().dataDir(etcd.dataDir()).extraArgs(etcd.extraArgs()))) {
+            findings.error(
+                    "etcd",
+                    "a stacked etcd has kubeadm's members, image and ports",
+                    "set only dataDir and extraArgs, or " + external);
+        }
+        if (draft.binaries() != null) {
+            findings.error("etcd", "a stacked etcd needs kubeadm, but the definition has binaries", external);
+        }
+        if (draft.version()
+                .filter(version -> !new Release(version).stacksEtcd())
+                .isPresent()) {
+            findings.error(
+                    "etcd", "a stacked etcd needs Kubernetes 1.22 or later", "upgrade Kubernetes, or " + external);
         }
     }
 

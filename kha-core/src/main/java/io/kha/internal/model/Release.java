@@ -158,6 +158,11 @@ public record Release(Version version) {
         return since(15);
     }
 
+    /** Whether kha keeps kubeadm's own etcd. Before, kubeadm-config has a list of masters, in which those that left would stay. */
+    public boolean stacksEtcd() {
+        return since(22);
+    }
+
     /** Whether {@code kubeadm upgrade node} has preflight checks that can be ignored. */
     public boolean nodeUpgradeHasPreflight() {
         return since(19);

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.ASN1String;
 import org.bouncycastle.asn1.x500.X500Name;
@@ -111,6 +112,14 @@ public final class LeafCheck {
                 .filter(w -> !have.contains(w))
                 .findFirst()
                 .map(w -> "the certificate lacks the " + what + " " + w);
+    }
+
+    /** The DNS names and addresses in a certificate. */
+    public static List<String> names(String certificate) {
+        var leaf = Certificates.first(certificate);
+        return Stream.of(DNS_NAME, IP_ADDRESS)
+                .flatMap(kind -> sans(leaf, kind).stream())
+                .toList();
     }
 
     private static Set<String> sans(X509Certificate leaf, int kind) {

@@ -11,7 +11,6 @@ import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -26,8 +25,8 @@ final class EtcdServersCheck implements Check {
     }
 
     @Override
-    public Collection<Host> hosts(Cluster cluster) {
-        return cluster.masters();
+    public List<Host> hosts(Cluster cluster) {
+        return cluster.etcd().isStacked() ? List.of() : cluster.masters(); // there an apiserver uses its own member
     }
 
     @Override
@@ -38,7 +37,7 @@ final class EtcdServersCheck implements Check {
     @Override
     public List<Finding> findings(Fleet fleet) {
         var findings = new ArrayList<Finding>();
-        for (var master : fleet.answering(fleet.cluster().masters())) {
+        for (var master : fleet.answering(hosts(fleet.cluster()))) {
             var servers = servers(fleet.seen(master));
             if (servers.isEmpty()) {
                 continue; // no control plane, which other checks report

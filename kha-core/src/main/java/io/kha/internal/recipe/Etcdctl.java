@@ -24,6 +24,12 @@ import java.util.stream.Stream;
 record Etcdctl(Cluster cluster, List<String> program) {
     /** The etcdctl beside a running member. */
     static Etcdctl of(Cluster cluster, Inventory inventory) {
+        if (cluster.etcd().isStacked()) {
+            return new Etcdctl(
+                    cluster,
+                    Stream.concat(StackedEtcd.TOOLS.stream(), Stream.of("etcdctl"))
+                            .toList());
+        }
         return new Etcdctl(
                 cluster,
                 cluster.etcd().containers(cluster.runtime())
@@ -54,9 +60,12 @@ record Etcdctl(Cluster cluster, List<String> program) {
                         image));
     }
 
-    /** How a member's host runs any of etcd's programs with the member's folders and kha's, whether or not the member runs. */
+    /** How a member's host runs any of etcd's programs with the member's folders and kha's. Only a stacked member has to run for that. */
     static List<String> tools(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
+        if (cluster.etcd().isStacked()) {
+            return StackedEtcd.TOOLS;
+        }
         if (!cluster.etcd().containers(cluster.runtime())) {
             return List.of(
                     "env",

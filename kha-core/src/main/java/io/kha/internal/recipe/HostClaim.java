@@ -56,7 +56,7 @@ final class HostClaim implements Step {
             return Decision.refused(
                     seen.host().name(),
                     "the host belongs to a Kubernetes cluster that kha did not make",
-                    "use another host; or, to destroy everything on this one, etcd's data too, run `kubeadm reset`"
+                    "use another host; or plan with the definition that kha.adopt(master) reads; or, to destroy everything on this one, etcd's data too, run `kubeadm reset`"
                             + (member ? " and remove etcd's data in " + data : ""));
         }
         if (member && foreign(seen, fleet, mark.isFile())) {
@@ -86,6 +86,8 @@ final class HostClaim implements Step {
         var member = new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory());
         return seen.file(member.data()).exists()
                 && !seen.file(EtcdFormed.MARK).exists()
-                && !member.belongsToCluster(seen, claimed);
+                && !(fleet.cluster().etcd().isStacked()
+                        ? claimed && seen.get(StackedEtcd.MANIFEST).exists()
+                        : member.belongsToCluster(seen, claimed));
     }
 }

@@ -26,7 +26,7 @@ import java.util.Optional;
  * an hour, in a discovery file that is removed after the join. No token is made.
  */
 final class KubeadmJoin implements Step {
-    private static final String DISCOVERY = "/etc/kubernetes/kha-discovery.conf";
+    static final String DISCOVERY = "/etc/kubernetes/kha-discovery.conf";
     private static final Duration SHARED = Duration.ofMinutes(30);
     private final boolean controlPlane;
     private final KubeadmRun run;

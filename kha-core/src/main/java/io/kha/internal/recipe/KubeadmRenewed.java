@@ -61,6 +61,7 @@ final class KubeadmRenewed implements MaintenanceStep {
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<>(KubeadmRun.nodeReads());
         reads.addAll(CERTIFICATES);
+        StackedEtcd.certificates(scope.cluster()).forEach(reads::add);
         reads.add(UNFINISHED.read());
         return reads;
     }
@@ -72,7 +73,7 @@ final class KubeadmRenewed implements MaintenanceStep {
         }
         var cluster = fleet.cluster();
         var due = fleet.now().plus(Collections.min(List.of(cluster.pki().renewBefore(), EARLIEST)));
-        var end = end(seen).filter(due::isAfter);
+        var end = end(seen, cluster).filter(due::isAfter);
         var reason = UNFINISHED.or(
                 seen, end.map(time -> "a certificate ends on " + LocalDate.ofInstant(time, ZoneOffset.UTC)));
         if (reason.isEmpty()) {
@@ -84,13 +85,16 @@ final class KubeadmRenewed implements MaintenanceStep {
         // A master with ended certificates neither asks nor answers before its own turn.
         var ended = Apiservers.existing(fleet).stream()
                 .dropWhile(m -> !m.equals(seen.host()))
-                .anyMatch(m -> end(fleet.seen(m)).filter(fleet.now()::isAfter).isPresent());
+                .anyMatch(m ->
+                        end(fleet.seen(m), cluster).filter(fleet.now()::isAfter).isPresent());
         var before = ended ? List.<Op>of() : Apiservers.awaitOthers(seen.host(), fleet);
         return Decision.change(reason.get(), Apiservers.restart(seen, fleet, UNFINISHED, before, renew));
     }
 
-    private static Optional<Instant> end(Seen master) {
-        return CERTIFICATES.stream().flatMap(file -> end(master.get(file))).min(Comparator.naturalOrder());
+    private static Optional<Instant> end(Seen master, Cluster cluster) {
+        return Stream.concat(CERTIFICATES.stream(), StackedEtcd.certificates(cluster))
+                .flatMap(file -> end(master.get(file)))
+                .min(Comparator.naturalOrder());
     }
 
     private static Stream<Instant> end(String pem) {

@@ -219,6 +219,7 @@ record KubeadmRun(String verb, String mark) {
         var ignored = new TreeSet<>(cluster.kubeadm().ignorePreflight());
         if (again) {
             ignored.addAll(LEFTOVERS);
+            ignored.addAll(StackedEtcd.leftovers(cluster));
             if (release.checksPlainPorts()) {
                 ignored.addAll(List.of("Port-10251", "Port-10252"));
             }

@@ -46,7 +46,8 @@ final class MaintenanceRecipe {
     /** Changes of existing nodes, each on all hosts before the next. New hosts join afterwards, with the new version. */
     static List<Placement> changes() {
         var steps = Stream.of(
-                Placement.on(BinariesRecipe.kubeadm(Cluster::masters), new EtcdServersListed()),
+                Placement.on(StackedEtcd.only(Cluster::masters), new DeadMembersRemoved()),
+                Placement.on(StackedEtcd.unless(BinariesRecipe.kubeadm(Cluster::masters)), new EtcdServersListed()),
                 Placement.on(SettingNotes.on(Cluster::masters), new ControlPlaneSet()),
                 Placement.on(SettingNotes.on(StandardRecipe::nodes), new EndpointMoved()),
                 Placement.on(SettingNotes.on(StandardRecipe::nodes), new KubeletSet()),

@@ -42,6 +42,7 @@ record NodeStopped(String id) implements MaintenanceStep {
         }
         var ops = new ArrayList<>(NeededOps.off(seen, KubeletRuns.UNIT));
         if (Leaving.runsPods(host, fleet) && Release.of(cluster).isMaintained()) {
+            ops.addAll(0, StackedEtcd.leave(host, fleet));
             ops.add(0, DrainingStep.drain(host, cluster));
         }
         return Decision.of("the kubelet is on", ops);

@@ -92,6 +92,9 @@ record RotationAllowed(Rotation stage, Set<Key> keys) implements MaintenanceStep
                     "kha rotates authorities from Kubernetes 1.15 on, and service-account keys from 1.21 on",
                     "upgrade first, or name other keys");
         }
+        if (cluster.etcd().isStacked() && keys.contains(Key.ETCD_CA)) {
+            return Decision.refused(WHERE, "kha does not rotate the authority of a stacked etcd", "name other keys");
+        }
         if (ControlPlaneUpgraded.isDue(fleet) || seen.get(RestoreFinished.BEGUN).exists()) {
             return Decision.refused(WHERE, "an upgrade or a restore has not ended", "apply that first");
         }

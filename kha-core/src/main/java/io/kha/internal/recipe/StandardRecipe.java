@@ -19,11 +19,13 @@ public final class StandardRecipe {
     /** The recipe. The given provider adds the steps on the API. */
     public static Recipe of(@Nullable ClusterApi api) {
         var kubeadmNodes = BinariesRecipe.kubeadm(StandardRecipe::nodes);
-        var all = new ArrayList<>(MaintenanceRecipe.checks(api != null));
+        var members = StackedEtcd.unless(Cluster::etcdMembers);
+        var all = new ArrayList<>(StackedEtcd.first(api != null));
+        all.addAll(MaintenanceRecipe.checks(api != null));
         all.addAll(List.of(
                 Placement.on(Cluster::hosts, new HostFacts()),
                 Placement.on(Cluster::hosts, new HostAddress()),
-                Placement.on(Cluster::hosts, new HostClaim()).after("host/facts"),
+                Placement.on(Cluster::hosts, new HostClaim()).after("host/facts", "adopt/node"),
                 Placement.on(Cluster::hosts, new RepositoriesPlaced())));
         all.addAll(BinariesRecipe.programs());
         all.addAll(List.of(
@@ -49,8 +51,8 @@ public final class StandardRecipe {
         all.addAll(BinariesRecipe.certificates());
         all.addAll(List.of(
                 Placement.on(Cluster::masters, new ApiserverFilesPlaced()),
-                Placement.on(Cluster::masters, new EtcdClientCertificate()),
-                Placement.on(Cluster::etcdMembers, new EtcdCertificates()).after("pki/authorities"),
+                Placement.on(StackedEtcd.unless(Cluster::masters), new EtcdClientCertificate()),
+                Placement.on(members, new EtcdCertificates()).after("pki/authorities"),
                 Placement.on(kubeadmNodes, new KubernetesFiles()),
                 Placement.on(kubeadmNodes, new KubernetesPackages()),
                 Placement.on(kubeadmNodes, new KubernetesPresent()),
@@ -58,20 +60,16 @@ public final class StandardRecipe {
                 Placement.on(BinariesRecipe.kubeadm(KubeletFlags::nodes), new KubeletFlags()),
                 Placement.on(kubeadmNodes, new KubeletRuns()),
                 Placement.on(StandardRecipe::runtimes, new ImagesLoaded()),
-                Placement.on(Cluster::etcdMembers, new EtcdProgram()),
-                Placement.on(Cluster::etcdMembers, new EtcdContainerLeft()).rolling(""),
-                Placement.on(Cluster::etcdMembers, new EtcdFormed()),
-                Placement.on(Cluster::etcdMembers, new EtcdJoined())
-                        .after("etcd/formed")
-                        .rolling(""),
-                Placement.on(Cluster::etcdMembers, new EtcdRenewed())
+                Placement.on(members, new EtcdProgram()),
+                Placement.on(members, new EtcdContainerLeft()).rolling(""),
+                Placement.on(members, new EtcdFormed()),
+                Placement.on(members, new EtcdJoined()).after("etcd/formed").rolling(""),
+                Placement.on(members, new EtcdRenewed())
                         .after("etcd/formed", "etcd/joined")
                         .rolling("etcd/healthy"),
-                Placement.on(Cluster::etcdMembers, new EtcdMembersKnown()).after("etcd/formed"),
-                Placement.on(Cluster::etcdMembers, new EtcdConfigured())
-                        .after("etcd/formed")
-                        .rolling("etcd/healthy"),
-                Placement.on(Cluster::etcdMembers, new EtcdHealthy()).after("etcd/formed")));
+                Placement.on(members, new EtcdMembersKnown()).after("etcd/formed"),
+                Placement.on(members, new EtcdConfigured()).after("etcd/formed").rolling("etcd/healthy"),
+                Placement.on(members, new EtcdHealthy()).after("etcd/formed")));
         all.addAll(BinariesRecipe.flanneld());
         all.addAll(List.of(
                 Placement.on(Cluster::leaving, new VipLeft()).after("etcd/healthy"),
@@ -89,9 +87,10 @@ public final class StandardRecipe {
                         Stream.of("kubeadm/init", "kubeadm/etcd-servers", "upgrade/control-plane", "kubeadm/renewed"),
                         MaintenanceRecipe.SETTINGS.stream())
                 .toArray(String[]::new);
+        all.add(Placement.on(SettingNotes.on(StandardRecipe::nodes), new SettingsNoted())
+                .after(settled));
+        all.addAll(StackedEtcd.joins(settled));
         all.addAll(List.of(
-                Placement.on(SettingNotes.on(StandardRecipe::nodes), new SettingsNoted())
-                        .after(settled),
                 Placement.on(BinariesRecipe.kubeadm(Cluster::masters), KubeadmJoin.master())
                         .after(settled),
                 Placement.on(Cluster::masters, new KubectlUsers()),

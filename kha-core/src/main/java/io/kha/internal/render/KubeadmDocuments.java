@@ -7,6 +7,7 @@ import io.kha.internal.model.Release;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** The documents for kubeadm's {@code --config}. They contain no secrets. */
 public final class KubeadmDocuments {
@@ -87,7 +88,9 @@ public final class KubeadmDocuments {
                                 .set("podSubnet", cluster.network().podSubnet())
                                 .set("serviceSubnet", cluster.serviceSubnet())
                                 .set("dnsDomain", cluster.dnsDomain()))
-                .set("etcd", new Tree().set("external", etcd(cluster)))
+                .set(
+                        "etcd",
+                        cluster.etcd().isStacked() ? stacked(cluster, api) : new Tree().set("external", etcd(cluster)))
                 .set(
                         "apiServer",
                         component(cluster, master, api, Component.APISERVER).set("certSANs", ApiNames.of(cluster)))
@@ -105,6 +108,16 @@ public final class KubeadmDocuments {
         return cluster.etcdMembers().stream()
                 .map(m -> EtcdArguments.url(cluster, m.address(), cluster.etcd().clientPort()))
                 .toList();
+    }
+
+    private static Tree stacked(Cluster cluster, KubeadmApi api) {
+        var etcd = cluster.etcd();
+        return new Tree()
+                .set(
+                        "local",
+                        new Tree()
+                                .set("dataDir", etcd.dataDir())
+                                .setFilled("extraArgs", api.extraArgs(new TreeMap<>(etcd.extraArgs()))));
     }
 
     private static Tree etcd(Cluster cluster) {

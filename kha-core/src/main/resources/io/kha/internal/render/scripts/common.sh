@@ -59,6 +59,7 @@ guarded() {
     rm -rf $copy.new
     mkdir -m 700 $copy.new
     for file in /etc/kubernetes/{*.conf,manifests/kube-*.yaml,pki/{apiserver,apiserver-kubelet-client,front-proxy-client}.*} \
+      /etc/kubernetes/{manifests/etcd.yaml,pki/{apiserver-etcd-client,etcd/{server,peer,healthcheck-client}}.*} \
       /var/lib/kubelet/{*config.yaml,kubeadm-flags.env}; do
       [ ! -s "$file" ] || cp -p --parents "$file" $copy.new
     done

@@ -5,6 +5,8 @@ shift
 renew() {
   local name
   for name in apiserver apiserver-kubelet-client front-proxy-client admin.conf controller-manager.conf scheduler.conf; do "$@" $name; done
+  # A stacked etcd reads its certificates for each connection, and needs no restart.
+  [ ! -e /etc/kubernetes/manifests/etcd.yaml ] || for name in etcd-{server,peer,healthcheck-client} apiserver-etcd-client; do "$@" "$name"; done
 }
 guarded renew "$@"
 

@@ -1,0 +1,136 @@
+package io.kha.internal.adoption;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.InvalidClusterException;
+import io.kha.Kubeadm.Component;
+import io.kha.Problem;
+import io.kha.internal.render.ApiNames;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Compares a definition with the cluster that it is to adopt. Shows values only where they cannot be secret. */
+public final class Disagreements {
+    private Disagreements() {}
+
+    /**
+     * What speaks against noting the definition on a master.
+     *
+     * @param masters the files of the definition's masters
+     */
+    public static List<String> ofCluster(FoundCluster found, Cluster defined, List<NodeFiles> masters) {
+        var obstacles = Obstacles.of(found);
+        if (obstacles.isEmpty() && !named(found.hosts(true)).equals(named(defined.masters()))) {
+            return List.of("the cluster's masters are " + named(found.hosts(true)));
+        }
+        obstacles = obstacles.isEmpty() ? Obstacles.of(found, masters) : obstacles;
+        try {
+            return obstacles.isEmpty()
+                    ? differences(
+                            FoundDefinition.of(defined.name(), found, defined.masters(), List.of(), masters), defined)
+                    : words(obstacles);
+        } catch (InvalidClusterException e) {
+            return words(e.problems());
+        }
+    }
+
+    /** What speaks against noting the definition on any node. */
+    public static List<String> ofNode(Cluster defined, NodeFiles node, NodeFiles master) {
+        var all = new ArrayList<String>();
+        var seen = node.seen();
+        if (!seen.get(NodeFiles.AUTHORITY).equals(master.seen().get(NodeFiles.AUTHORITY))) {
+            all.add("the host has another CA than " + master.seen().host());
+        }
+        var has = node.kubeletFlags();
+        defined.kubeadm().extraArgs(Component.KUBELET).forEach((flag, value) -> {
+            if (!value.equals(has.get(flag))) {
+                all.add("the kubelet's flag " + flag + " differs");
+            }
+        });
+        return all;
+    }
+
+    /** What speaks against taking a host for a worker. */
+    public static List<String> ofWorker(Seen api, Host worker) {
+        var node = Documents.object(api, new Read.Api("/api/v1/nodes/" + worker.name()));
+        return !FoundCluster.isMaster(node) && FoundCluster.host(node).equals(worker.port(22))
+                ? List.of()
+                : List.of("the cluster has no worker " + named(List.of(worker)));
+    }
+
+    private static List<String> words(List<Problem> problems) {
+        return problems.stream()
+                .map(problem -> problem.what() + " (" + problem.where() + ")")
+                .toList();
+    }
+
+    private static String named(List<Host> hosts) {
+        return hosts.stream()
+                .map(host -> host + " at " + host.address())
+                .sorted()
+                .collect(Collectors.joining(", "));
+    }
+
+    private static List<String> differences(Cluster has, Cluster defined) {
+        var all = new ArrayList<String>();
+        Documents.differences(shown(has), shown(defined))
+                .forEach(name -> all.add(name + " is " + shown(has).get(name) + " in the cluster, not "
+                        + shown(defined).get(name)));
+        Documents.differences(unshown(has), unshown(defined)).forEach(path -> all.add(path + " differs"));
+        return all;
+    }
+
+    private static Map<String, Object> shown(Cluster cluster) {
+        var network = cluster.network();
+        return Map.of(
+                "kubernetes",
+                cluster.kubernetes(),
+                "endpoint",
+                cluster.endpoint().hostPort() + (cluster.endpoint().vip().isPresent() ? " as kha's VIP" : ""),
+                "network",
+                network.kind().name().toLowerCase(Locale.ROOT) + " " + network.podSubnet() + " /"
+                        + network.nodePrefix(),
+                "serviceSubnet",
+                cluster.serviceSubnet(),
+                "dnsDomain",
+                cluster.dnsDomain(),
+                "runtime",
+                cluster.runtime(),
+                "images.repository",
+                cluster.images().repository().orElse("kubeadm's default"),
+                "etcd.dataDir",
+                cluster.etcd().dataDir(),
+                "kubeadm.bindPort",
+                cluster.kubeadm().bindPort(),
+                "kubeadm.certSans",
+                new TreeSet<>(ApiNames.of(cluster)));
+    }
+
+    private static Map<String, Object> unshown(Cluster cluster) {
+        var kubeadm = cluster.kubeadm();
+        var all = new TreeMap<String, Object>(Map.of(
+                "etcd.extraArgs",
+                cluster.etcd().extraArgs(),
+                "kubeadm.kubelet",
+                kubeadm.kubelet(),
+                "kubeadm.kubeProxy",
+                kubeadm.kubeProxy(),
+                "kubeadm.auditPolicy",
+                kubeadm.auditPolicy(),
+                "kubeadm.encryptionKeys",
+                kubeadm.encryptionKeys().size()));
+        for (var component : List.of(Component.APISERVER, Component.CONTROLLER_MANAGER, Component.SCHEDULER)) {
+            var name = component.name().toLowerCase(Locale.ROOT);
+            all.put("kubeadm.extraArgs." + name, kubeadm.extraArgs(component));
+            all.put("kubeadm.extraVolumes." + name, kubeadm.extraVolumes(component));
+        }
+        return all;
+    }
+}

@@ -1,0 +1,106 @@
+package io.kha.internal.adoption;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Host;
+import io.kha.internal.model.Ip;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.List;
+
+/**
+ * What the API of a cluster of kubeadm says of its settings and nodes.
+ *
+ * @param settings the ClusterConfiguration
+ */
+public record FoundCluster(JsonNode settings, JsonNode kubelet, JsonNode kubeProxy, List<JsonNode> nodes) {
+    public static final Read.Api KUBE_PROXY = configMap("kube-proxy");
+
+    private static final Read.Api NODES = new Read.Api("/api/v1/nodes");
+    private static final Read.Api KUBEADM = configMap("kubeadm-config");
+    private static final Read.Api KUBELET = configMap("kubelet-config");
+
+    public static final List<Read<?>> READS = List.of(
+            NODES, KUBEADM, KUBE_PROXY, KUBELET, configMap("kubelet-config-1.22"), configMap("kubelet-config-1.23"));
+
+    private static Read.Api configMap(String name) {
+        return new Read.Api("/api/v1/namespaces/kube-system/configmaps/" + name);
+    }
+
+    public static FoundCluster of(Seen api) {
+        var settings = document(api, KUBEADM, "ClusterConfiguration");
+        var kubelet = document(api, KUBELET, "kubelet");
+        var versioned = configMap(
+                "kubelet-config-" + settings.path("kubernetesVersion").asText().replaceAll("^v|\\.\\d+$", ""));
+        return new FoundCluster(
+                settings,
+                kubelet.isMissingNode() && READS.contains(versioned) ? document(api, versioned, "kubelet") : kubelet,
+                document(api, KUBE_PROXY, "config.conf"),
+                Documents.items(Documents.object(api, NODES).path("items")).toList());
+    }
+
+    private static JsonNode document(Seen api, Read.Api configMap, String key) {
+        return Documents.first(
+                Documents.object(api, configMap).path("data").path(key).asText());
+    }
+
+    /** The masters or the workers, with SSH at port 22. */
+    public List<Host> hosts(boolean masters) {
+        return nodes.stream()
+                .filter(node -> isMaster(node) == masters)
+                .map(FoundCluster::host)
+                .toList();
+    }
+
+    static boolean isMaster(JsonNode node) {
+        return node.at("/metadata/labels").has("node-role.kubernetes.io/control-plane");
+    }
+
+    static Host host(JsonNode node) {
+        return Host.of(
+                node.at("/metadata/name").asText(),
+                Documents.items(node.at("/status/addresses"))
+                        .filter(address -> address.path("type").asText().equals("InternalIP"))
+                        .map(address -> Ip.canonical(address.path("address").asText()))
+                        .findFirst()
+                        .orElse(""));
+    }
+
+    /** The nodes' container runtimes by name. */
+    List<String> runtimes() {
+        return nodes.stream()
+                .map(node -> node.at("/status/nodeInfo/containerRuntimeVersion")
+                        .asText()
+                        .replaceFirst(":.*", ""))
+                .filter(name -> !name.isEmpty())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    String name() {
+        return settings.path("clusterName").asText("kubernetes");
+    }
+
+    String version() {
+        return settings.path("kubernetesVersion").asText().replaceFirst("^v", "");
+    }
+
+    String repository() {
+        return settings.path("imageRepository").asText("registry.k8s.io");
+    }
+
+    String network(String field) {
+        return settings.path("networking").path(field).asText();
+    }
+
+    /** The settings of one of {@link StaticPod#PROGRAMS}. */
+    JsonNode section(String program) {
+        return settings.at(
+                switch (program) {
+                    case "kube-apiserver" -> "/apiServer";
+                    case "kube-controller-manager" -> "/controllerManager";
+                    case "kube-scheduler" -> "/scheduler";
+                    default -> "/etcd/local";
+                });
+    }
+}

@@ -1,0 +1,135 @@
+package io.kha.internal.adoption;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.ContainerRuntime;
+import io.kha.Endpoint;
+import io.kha.Etcd;
+import io.kha.Host;
+import io.kha.Kubeadm;
+import io.kha.Kubeadm.Component;
+import io.kha.Programs;
+import io.kha.internal.render.ApiNames;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Makes the definition of a cluster that has no {@link Obstacles}. */
+public final class FoundDefinition {
+    private static final Pattern ENDPOINT = Pattern.compile("(?:\\[(.+)]|([^:]+)):(\\d{1,5})");
+
+    private FoundDefinition() {}
+
+    /** kubeadm's name of the cluster, as a label. */
+    public static String name(FoundCluster found) {
+        return found.name().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
+    }
+
+    /**
+     * The definition.
+     *
+     * @param nodes the nodes that have answered, a master first
+     * @throws InvalidClusterException if kha does not allow such a definition
+     */
+    public static Cluster of(
+            String name, FoundCluster found, List<Host> masters, List<Host> workers, List<NodeFiles> nodes) {
+        int port = nodes.get(0).port();
+        var manager = flags(found, "kube-controller-manager");
+        var builder = Cluster.builder(name)
+                .kubernetes(found.version())
+                .masters(masters)
+                .workers(workers)
+                .programs(Programs.present())
+                .etcd(Etcd.stacked()
+                        .dataDir(found.section("etcd").path("dataDir").asText("/var/lib/etcd"))
+                        .extraArgs(flags(found, "etcd")))
+                .network(network(found, manager))
+                .serviceSubnet(found.network("serviceSubnet"))
+                .dnsDomain(found.network("dnsDomain"))
+                .kubeadm(k -> k.bindPort(port)
+                        .extraArgs(Component.APISERVER, flags(found, "kube-apiserver"))
+                        .extraArgs(Component.CONTROLLER_MANAGER, manager)
+                        .extraArgs(Component.SCHEDULER, flags(found, "kube-scheduler"))
+                        .extraArgs(Component.KUBELET, commonFlags(nodes)));
+        Map.of(
+                        Component.APISERVER,
+                        "kube-apiserver",
+                        Component.CONTROLLER_MANAGER,
+                        "kube-controller-manager",
+                        Component.SCHEDULER,
+                        "kube-scheduler")
+                .forEach((component, program) ->
+                        builder.kubeadm(k -> k.extraVolumes(component, volumes(found, program))));
+        found.runtimes()
+                .forEach(runtime -> builder.runtime(
+                        runtime.equals("docker") ? ContainerRuntime.docker() : ContainerRuntime.containerd()));
+        endpoint(found.settings().path("controlPlaneEndpoint").asText(), port).ifPresent(builder::endpoint);
+        if (!List.of("registry.k8s.io", "k8s.gcr.io").contains(found.repository())) {
+            builder.images(i -> i.repository(found.repository()));
+        }
+        return withFields(builder.build(), found);
+    }
+
+    private static Map<String, String> flags(FoundCluster found, String program) {
+        return Documents.flags(found.section(program).path("extraArgs"));
+    }
+
+    private static List<Kubeadm.Volume> volumes(FoundCluster found, String program) {
+        return Documents.items(found.section(program).path("extraVolumes"))
+                .map(volume -> new Kubeadm.Volume(
+                        volume.path("hostPath").asText(),
+                        volume.path("mountPath").asText(),
+                        volume.path("readOnly").asBoolean()))
+                .toList();
+    }
+
+    /** Takes the size of a node's subnet out of the controller-manager's flags. */
+    private static Cni network(FoundCluster found, Map<String, String> manager) {
+        var network = Cni.none(found.network("podSubnet"));
+        for (var flag : List.copyOf(manager.keySet())) {
+            var size = manager.getOrDefault(flag, "");
+            if (flag.matches("node-cidr-mask-size(-ipv[46])?") && size.matches("\\d{1,3}")) {
+                manager.remove(flag);
+                network = size.equals(String.valueOf(network.nodePrefix()))
+                        ? network
+                        : network.nodePrefix(Integer.parseInt(size));
+            }
+        }
+        return network;
+    }
+
+    private static Optional<Endpoint> endpoint(String text, int bindPort) {
+        var parts = ENDPOINT.matcher(text);
+        if (parts.matches()) {
+            return Optional.of(
+                    Endpoint.existing(parts.group(parts.group(1) == null ? 2 : 1), Integer.parseInt(parts.group(3))));
+        }
+        return text.isEmpty() ? Optional.empty() : Optional.of(Endpoint.existing(text, bindPort));
+    }
+
+    private static Map<String, String> commonFlags(List<NodeFiles> nodes) {
+        var common = nodes.get(0).kubeletFlags();
+        common.keySet().removeAll(Set.of("node-ip", "provider-id")); // those of a single node suit no second one
+        nodes.forEach(node -> common.entrySet().retainAll(node.kubeletFlags().entrySet()));
+        return common;
+    }
+
+    /** Adds the names and fields that do not follow from the rest. */
+    private static Cluster withFields(Cluster cluster, FoundCluster found) {
+        var names = Documents.items(found.settings().at("/apiServer/certSANs"))
+                .map(JsonNode::asText)
+                .filter(name -> !ApiNames.of(cluster).contains(name))
+                .toArray(String[]::new);
+        var kubelet = KubeadmsOwn.chosen("KubeletConfiguration", found.kubelet());
+        kubelet.remove("clusterDNS", List.of(cluster.clusterDns()));
+        kubelet.remove("clusterDomain", cluster.dnsDomain());
+        var kubeProxy = KubeadmsOwn.chosen("KubeProxyConfiguration", found.kubeProxy());
+        kubeProxy.remove("clusterCIDR", found.network("podSubnet"));
+        return cluster.with(
+                c -> c.kubeadm(k -> k.certSans(names).kubelet(kubelet).kubeProxy(kubeProxy)));
+    }
+}

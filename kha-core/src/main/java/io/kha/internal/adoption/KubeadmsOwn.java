@@ -1,0 +1,32 @@
+package io.kha.internal.adoption;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.internal.render.Templates;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** What kubeadm writes without being told, by the lists of {@code kubeadm-own.yaml}. */
+final class KubeadmsOwn {
+    private static final Map<String, Pattern> LISTS =
+            Documents.first(Templates.text("kubeadm-own.yaml")).properties().stream()
+                    .collect(Collectors.toUnmodifiableMap(
+                            Map.Entry::getKey,
+                            list -> Pattern.compile(Documents.items(list.getValue())
+                                    .map(JsonNode::asText)
+                                    .collect(Collectors.joining("|")))));
+
+    private KubeadmsOwn() {}
+
+    static boolean has(String list, String word) {
+        return Objects.requireNonNull(LISTS.get(list), list).matcher(word).matches();
+    }
+
+    /** The fields of a document that somebody has chosen. */
+    static Map<String, Object> chosen(String kind, JsonNode document) {
+        return Documents.without(
+                document,
+                (path, value) -> has(kind, path + "=" + (value.isValueNode() ? value.asText() : value.toString())));
+    }
+}

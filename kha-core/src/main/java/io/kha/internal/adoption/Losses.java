@@ -1,0 +1,146 @@
+package io.kha.internal.adoption;
+
+import io.kha.Cluster;
+import io.kha.Kubeadm.Component;
+import io.kha.Problem;
+import io.kha.internal.model.Ip;
+import io.kha.internal.pki.BadPemException;
+import io.kha.internal.pki.LeafCheck;
+import io.kha.internal.render.ApiNames;
+import io.kha.step.Seen;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Warns of what a cluster has and its definition has not. Names settings without their values, which may be secret. */
+public final class Losses {
+    private final FoundCluster found;
+    private final Cluster cluster;
+    private final List<Problem> all = new ArrayList<>();
+
+    private Losses(FoundCluster found, Cluster cluster) {
+        this.found = found;
+        this.cluster = cluster;
+    }
+
+    public static List<Problem> of(FoundCluster found, Cluster cluster, List<NodeFiles> nodes) {
+        var losses = new Losses(found, cluster);
+        losses.settings();
+        for (var node : nodes) {
+            losses.kubelet(node);
+            if (cluster.masters().contains(node.seen().host())) {
+                losses.manifests(node.seen());
+                losses.names(node.seen());
+            }
+        }
+        return List.copyOf(losses.all);
+    }
+
+    private void warn(String where, String what, List<String> names, String remedy) {
+        if (!names.isEmpty()) {
+            all.add(Problem.warning(where, what + ": " + String.join(", ", names), remedy));
+        }
+    }
+
+    private void settings() {
+        var lost = new ArrayList<>(
+                Documents.differences(KubeadmsOwn.chosen("ClusterConfiguration", found.settings()), Map.of()));
+        if (found.settings().findValuesAsText("pathType").contains("FileOrCreate")) {
+            lost.add("pathType FileOrCreate");
+        } // without a type, a missing path becomes a folder
+        if (!found.name().equals(cluster.name())) {
+            lost.add("clusterName");
+        }
+        for (var program : StaticPod.PROGRAMS) {
+            var flags = found.section(program).path("extraArgs").findValuesAsText("name");
+            flags.stream()
+                    .filter(flag -> Collections.frequency(flags, flag) > 1)
+                    .distinct()
+                    .forEach(flag -> lost.add("all but the last --" + flag + " of " + program));
+        }
+        warn(
+                "kubeadm-config",
+                "these settings are not in the definition, and are lost when kha changes a setting of the cluster",
+                lost,
+                "do without them, or keep the definition's settings as they are");
+        warn(
+                "masters",
+                "these volumes and flags name files that kha does not send to new masters",
+                files(),
+                "keep copies, and give them to a new master before it joins");
+        if (found.settings().path("controlPlaneEndpoint").asText().isEmpty()) {
+            all.add(Problem.warning(
+                    "kubeadm-config",
+                    "the cluster has no controlPlaneEndpoint, so kubeadm joins no further master",
+                    "stay with one master"));
+        }
+    }
+
+    private List<String> files() {
+        var paths = new TreeSet<>(found.settings().findValuesAsText("hostPath"));
+        if (cluster.kubeadm().extraArgs(Component.APISERVER).containsKey("encryption-provider-config")) {
+            paths.add("--encryption-provider-config");
+        }
+        return List.copyOf(paths);
+    }
+
+    private void kubelet(NodeFiles node) {
+        var name = node.seen().host().name();
+        warn(
+                name,
+                "these flags of the kubelet are not in the definition, and are lost when the host joins anew",
+                Documents.differences(node.kubeletFlags(), cluster.kubeadm().extraArgs(Component.KUBELET)),
+                "move them to KUBELET_EXTRA_ARGS in /etc/default/kubelet or /etc/sysconfig/kubelet");
+        var own = KubeadmsOwn.chosen(
+                "KubeletConfiguration", Documents.first(node.seen().text(NodeFiles.KUBELET.path())));
+        var shared = KubeadmsOwn.chosen("KubeletConfiguration", found.kubelet());
+        Stream.of(own, shared)
+                .forEach(fields -> fields.remove(
+                        "resolvConf", "/run/systemd/resolve/resolv.conf")); // kubeadm decides that on each host
+        warn(
+                name,
+                NodeFiles.KUBELET.path()
+                        + " differs from the ConfigMap kubelet-config, and the next upgrade or change of settings takes this back",
+                Documents.differences(own, shared),
+                "put what all nodes should have into the ConfigMap, then adopt again");
+    }
+
+    private void manifests(Seen master) {
+        for (var program : StaticPod.PROGRAMS) {
+            warn(
+                    master.host().name(),
+                    "the manifest of " + program
+                            + " differs from the ConfigMap kubeadm-config, and the next upgrade or change of settings takes this back",
+                    StaticPod.of(master, program).edits(found),
+                    "put what should stay into the ConfigMap, then adopt again");
+        }
+    }
+
+    private void names(Seen master) {
+        var known = new ArrayList<>(ApiNames.of(cluster));
+        known.addAll(List.of(
+                "kubernetes",
+                "kubernetes.default",
+                "kubernetes.default.svc",
+                "kubernetes.default.svc." + cluster.dnsDomain()));
+        Ip.address(cluster.clusterDns())
+                .ifPresent(tenth -> known.add(Ip.canonical(tenth.increment(-9).toString())));
+        try {
+            warn(
+                    master.host().name(),
+                    "these names are only in the apiserver's certificate, and are lost when it is made anew",
+                    LeafCheck.names(master.get(NodeFiles.SERVING)).stream()
+                            .filter(name -> !known.contains(Ip.canonical(name)))
+                            .toList(),
+                    "add them to apiServer.certSANs in the ConfigMap kubeadm-config, then adopt again");
+        } catch (BadPemException e) {
+            all.add(Problem.warning(
+                    master.host().name(),
+                    "the names in " + NodeFiles.SERVING.path() + " are unknown: " + e.getMessage(),
+                    "check the file on the host"));
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package io.kha.internal.adoption;
+
+import io.kha.Problem;
+import io.kha.internal.model.Ip;
+import io.kha.internal.render.PkiFiles;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The reasons why kha cannot keep a cluster. */
+public final class Obstacles {
+    private static final String CONFIG = "kubeadm-config";
+
+    private Obstacles() {}
+
+    /** Those that the API shows. */
+    public static List<Problem> of(FoundCluster found) {
+        if (!found.settings().isObject()) {
+            return List.of(Problem.error(
+                    CONFIG,
+                    "the ConfigMap is missing or has no ClusterConfiguration",
+                    "run `kubeadm init phase upload-config all --config FILE`; kha adopts only clusters of kubeadm"));
+        }
+        var all = new ArrayList<Problem>();
+        if (found.settings().path("etcd").has("external")) {
+            all.add(Problem.error(
+                    CONFIG,
+                    "the cluster has an external etcd, and kha adopts only kubeadm's own",
+                    "use the cluster's own definition if kha made it; otherwise move the workloads to a new cluster"));
+        }
+        if (found.network("podSubnet").isEmpty()) {
+            all.add(Problem.error(
+                    CONFIG,
+                    "networking.podSubnet is not set",
+                    "set it to the pods' network, and give controllerManager the flag allocate-node-cidrs=false"));
+        }
+        if ((found.network("podSubnet") + found.network("serviceSubnet")).contains(",")) {
+            all.add(Problem.error(
+                    CONFIG,
+                    "the networks have IPv4 and IPv6, and a definition has one family",
+                    "keep this cluster with kubeadm"));
+        }
+        var folder = found.settings().path("certificatesDir").asText(PkiFiles.FOLDER);
+        if (!PkiFiles.FOLDER.equals(folder.replaceFirst("/?$", "/"))) {
+            all.add(Problem.error(
+                    CONFIG,
+                    "the certificates are in " + folder,
+                    "move them to " + PkiFiles.FOLDER + ", where kha expects them"));
+        }
+        if (found.runtimes().size() > 1 || !List.of("containerd", "docker").containsAll(found.runtimes())) {
+            all.add(Problem.error(
+                    "nodes",
+                    "the container runtimes are " + String.join(", ", found.runtimes()),
+                    "move all nodes to containerd"));
+        }
+        if (found.hosts(true).isEmpty()) {
+            all.add(Problem.error(
+                    "nodes",
+                    "no node has the label node-role.kubernetes.io/control-plane",
+                    "label the masters; kha adopts Kubernetes 1.22 or later"));
+        }
+        Stream.concat(found.hosts(true).stream(), found.hosts(false).stream())
+                .filter(host -> Ip.trouble(host.address()).isPresent())
+                .forEach(host -> all.add(Problem.error(
+                        host.name(), "the node has no usable InternalIP", "give its kubelet the flag node-ip")));
+        return all;
+    }
+
+    /** Those that the masters' files show. */
+    public static List<Problem> of(FoundCluster found, List<NodeFiles> masters) {
+        var all = new ArrayList<Problem>();
+        for (var master : masters) {
+            var host = master.seen().host();
+            var missing = StaticPod.PROGRAMS.stream()
+                    .filter(program ->
+                            StaticPod.of(master.seen(), program).flags().isEmpty())
+                    .toList();
+            if (!missing.isEmpty()) {
+                all.add(Problem.error(
+                        host.name(),
+                        "these static pods have no readable manifest: " + String.join(", ", missing),
+                        "repair the master, or remove it from the cluster"));
+                continue;
+            }
+            var advertised = master.apiserver("advertise-address");
+            if (!Ip.canonical(advertised).equals(host.address())) {
+                all.add(Problem.error(
+                        host.name(),
+                        "the node has the address " + host.address() + ", but its apiserver has " + advertised,
+                        "give its kubelet the flag node-ip=" + advertised));
+            }
+            if (StaticPod.of(master.seen(), "kube-apiserver").edits(found).contains("--encryption-provider-config")) {
+                all.add(Problem.error(
+                        host.name(),
+                        "the apiserver's --encryption-provider-config is not that of " + CONFIG
+                                + ", so an upgrade would make Secrets unreadable",
+                        "add the flag and its volume to the ConfigMap"));
+            }
+        }
+        if (masters.stream()
+                        .map(NodeFiles::port)
+                        .filter(port -> port > 0)
+                        .distinct()
+                        .count()
+                > 1) {
+            all.add(Problem.error("masters", "the apiservers have different ports", "give all the same --secure-port"));
+        }
+        return all;
+    }
+}

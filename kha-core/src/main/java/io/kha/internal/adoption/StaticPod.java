@@ -1,0 +1,83 @@
+package io.kha.internal.adoption;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The manifest of a program of the control plane, or of etcd. */
+public record StaticPod(String program, JsonNode spec) {
+    static final List<String> PROGRAMS = List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd");
+
+    static Read.File file(String program) {
+        return Read.text("/etc/kubernetes/manifests/" + program + ".yaml");
+    }
+
+    public static StaticPod of(Seen master, String program) {
+        return new StaticPod(
+                program, Documents.first(master.text(file(program).path())).path("spec"));
+    }
+
+    private JsonNode container() {
+        return spec.at("/containers/0");
+    }
+
+    private List<String> words() {
+        return Stream.of("command", "args")
+                .flatMap(field -> Documents.items(container().path(field)))
+                .map(JsonNode::asText)
+                .toList();
+    }
+
+    public Map<String, String> flags() {
+        return Documents.flags(words());
+    }
+
+    /** Names what differs from the manifest that kubeadm would write, without values, which may be secret. */
+    List<String> edits(FoundCluster found) {
+        var section = found.section(program);
+        var extra = Documents.flags(section.path("extraArgs"));
+        var has = flags();
+        var edits = new ArrayList<String>();
+        has.entrySet().removeIf(flag -> !extra.containsKey(flag.getKey()) && KubeadmsOwn.has(program, flag.toString()));
+        Documents.differences(has, extra).forEach(flag -> edits.add("--" + flag));
+        flags().keySet().stream()
+                .filter(flag -> !has.containsKey(flag)
+                        && words().stream()
+                                        .filter(word -> word.startsWith("--" + flag + "="))
+                                        .count()
+                                > 1)
+                .forEach(flag -> edits.add("a second --" + flag));
+        var mounted = section.path("extraVolumes").findValuesAsText("mountPath");
+        Documents.items(container().path("volumeMounts"))
+                .filter(mount -> !KubeadmsOwn.has("volumes", mount.path("name").asText()))
+                .map(mount -> mount.path("mountPath").asText())
+                .filter(path -> !mounted.contains(path))
+                .forEach(path -> edits.add("the volume " + path));
+        Documents.items(container().path("env"))
+                .map(variable -> variable.path("name").asText())
+                .filter(name ->
+                        !section.path("extraEnvs").findValuesAsText("name").contains(name))
+                .forEach(name -> edits.add("the variable " + name));
+        if (container().path("resources").has("limits")
+                || !container().at("/resources/requests").properties().stream()
+                        .allMatch(request -> KubeadmsOwn.has(
+                                "requests", program + " " + request.getValue().asText()))) {
+            edits.add("resources");
+        }
+        if (spec.path("containers").size() > 1 || spec.has("initContainers")) {
+            edits.add("further containers");
+        }
+        if (!program.equals("etcd")
+                && !container()
+                        .path("image")
+                        .asText()
+                        .equals(found.repository() + "/" + program + ":v" + found.version())) {
+            edits.add("the image");
+        }
+        return edits;
+    }
+}

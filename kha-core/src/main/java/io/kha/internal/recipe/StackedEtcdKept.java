@@ -1,0 +1,73 @@
+package io.kha.internal.recipe;
+
+import io.kha.internal.adoption.Documents;
+import io.kha.internal.adoption.StaticPod;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Refuses to turn a stacked etcd into an external one or back, and to give a stacked one other settings. */
+final class StackedEtcdKept implements MaintenanceStep {
+    @Override
+    public String id() {
+        return "etcd/kind";
+    }
+
+    @Override
+    public String title() {
+        return "etcd stays as it was made";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of(
+                StackedEtcd.MANIFEST, EtcdServersCheck.MANIFEST, Read.text(ControlPlane.INIT.config()), Leaving.CLAIM);
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        if (!Leaving.isOurs(seen.host(), fleet)) {
+            return Decision.satisfied();
+        }
+        var etcd = fleet.cluster().etcd();
+        if (!seen.get(StackedEtcd.MANIFEST).exists()) {
+            // An interrupted upgrade leaves a stacked member without its manifest, too.
+            var servers = EtcdServersCheck.servers(seen);
+            var own = Etcdctl.url(EtcdMember.loopback(seen.host()), fleet.cluster());
+            return etcd.isStacked() && !servers.isEmpty() && !servers.contains(own)
+                    ? otherKind(seen, "external")
+                    : Decision.satisfied();
+        }
+        if (!etcd.isStacked()) {
+            return otherKind(seen, "stacked");
+        }
+        var has = StaticPod.of(seen, "etcd").flags();
+        var wanted = new TreeMap<>(etcd.extraArgs());
+        wanted.put("data-dir", etcd.dataDir());
+        var changed = new TreeSet<>(wanted.keySet());
+        Documents.all(seen.text(ControlPlane.INIT.config()))
+                .forEach(noted -> changed.addAll(
+                        Documents.flags(noted.at("/etcd/local/extraArgs")).keySet()));
+        changed.removeIf(flag -> Objects.equals(has.get(flag), wanted.get(flag)));
+        return has.isEmpty() || changed.isEmpty()
+                ? Decision.satisfied()
+                : Decision.refused(
+                        seen.host().name(),
+                        "the definition changes flags of a stacked etcd: " + String.join(", ", changed),
+                        "keep etcd's settings; or change them by hand first, in the ConfigMap kubeadm-config and on one master after the other in "
+                                + StackedEtcd.MANIFEST.path());
+    }
+
+    private static Decision otherKind(Seen seen, String has) {
+        return Decision.refused(
+                seen.host().name(),
+                "the cluster's etcd is " + has + ", but the definition's is not",
+                "define Etcd." + has + "(); kha does not convert a running etcd");
+    }
+}

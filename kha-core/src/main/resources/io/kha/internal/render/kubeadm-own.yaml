@@ -1,0 +1,75 @@
+# What kubeadm from 1.22 on writes without being told, as regular expressions. All else in an adopted cluster is somebody's choice.
+
+# Flags
+kube-apiserver:
+  - (advertise-address|secure-port|service-cluster-ip-range)=.*
+  - (allow-privileged|enable-bootstrap-token-auth)=true
+  - authorization-mode=Node,RBAC
+  - client-ca-file=/etc/kubernetes/pki/ca.crt
+  - enable-admission-plugins=NodeRestriction
+  - etcd-cafile=/etc/kubernetes/pki/etcd/ca.crt
+  - etcd-(cert|key)file=/etc/kubernetes/pki/apiserver-etcd-client.(crt|key)
+  - etcd-servers=https://(127.0.0.1|\[::1]):2379
+  - kubelet-client-(certificate|key)=/etc/kubernetes/pki/apiserver-kubelet-client.(crt|key)
+  - kubelet-preferred-address-types=InternalIP,ExternalIP,Hostname
+  - proxy-client-(cert|key)-file=/etc/kubernetes/pki/front-proxy-client.(crt|key)
+  - requestheader-allowed-names=front-proxy-client
+  - requestheader-client-ca-file=/etc/kubernetes/pki/front-proxy-ca.crt
+  - requestheader-[a-z-]+=X-Remote-(Extra-|Group|User|Uid)
+  - service-account-issuer=https://kubernetes.default.svc\..*
+  - service-account-(signing-)?key-file=/etc/kubernetes/pki/sa.(pub|key)
+  - tls-(cert|private-key)-file=/etc/kubernetes/pki/apiserver.(crt|key)
+kube-controller-manager:
+  - (cluster-cidr|cluster-name|service-cluster-ip-range)=.*
+  - (allocate-node-cidrs|leader-elect|use-service-account-credentials)=true
+  - (authentication-|authorization-)?kubeconfig=/etc/kubernetes/controller-manager.conf
+  - (client-ca|root-ca|cluster-signing-cert|cluster-signing-key)-file=/etc/kubernetes/pki/ca.(crt|key)
+  - bind-address=127.0.0.1|port=0
+  - controllers=\*,bootstrapsigner,tokencleaner
+  - requestheader-client-ca-file=/etc/kubernetes/pki/front-proxy-ca.crt
+  - service-account-private-key-file=/etc/kubernetes/pki/sa.key
+kube-scheduler:
+  - (authentication-|authorization-)?kubeconfig=/etc/kubernetes/scheduler.conf
+  - bind-address=127.0.0.1|port=0|leader-elect=true
+etcd:
+  - (name|data-dir|initial-cluster|initial-cluster-state)=.*
+  - (advertise-client|initial-advertise-peer|listen-peer)-urls=[^,]*
+  - (peer-)?(cert|key|trusted-ca)-file=/etc/kubernetes/pki/etcd/(server|peer|ca).(crt|key)
+  - (peer-)?client-cert-auth=true
+  - (experimental-)?watch-progress-notify-interval=5s
+  - experimental-initial-corrupt-check=true|feature-gates=InitialCorruptCheck=true
+  - listen-client-urls=https://(127.0.0.1|\[::1]):2379,[^,]*
+  - listen-metrics-urls=http://(127.0.0.1|\[::1]):2381
+  - snapshot-count=10000
+kubelet:
+  - (container-runtime|container-runtime-endpoint|hostname-override|network-plugin|pod-infra-container-image)=.*
+
+# Other parts of static pods
+volumes:
+  - ca-certs|k8s-certs|kubeconfig|flexvolume-dir|etcd-(data|certs)|etc-pki(-ca-trust|-tls-certs)?|(etc|usr-share|usr-local-share)-ca-certificates
+requests:
+  - kube-apiserver 250m|kube-controller-manager 200m|kube-scheduler 100m|etcd 100(m|Mi)
+
+# Fields. The first lines of each list are those that the definition has elsewhere, or that kha finds out on the host.
+ClusterConfiguration:
+  - (apiVersion|kind|clusterName|kubernetesVersion|controlPlaneEndpoint|imageRepository|networking|apiServer.certSANs)=.*
+  - (apiServer|controllerManager|scheduler|etcd.local).extra(Args|Volumes)=.*|etcd.local.dataDir=.*
+  - apiServer.timeoutForControlPlane=.*
+  - caCertificateValidityPeriod=87600h0m0s|certificateValidityPeriod=8760h0m0s
+  - certificatesDir=/etc/kubernetes/pki
+  - encryptionAlgorithm=RSA-2048
+KubeletConfiguration:
+  - (apiVersion|kind|cgroupDriver|containerRuntimeEndpoint)=.*
+  - (authentication.webhook.|authorization.webhook.)?\w+=0s
+  - authentication.(anonymous.enabled=false|webhook.enabled=true|x509.clientCAFile=/etc/kubernetes/pki/ca.crt)
+  - authorization.mode=Webhook
+  - healthzBindAddress=127.0.0.1|healthzPort=10248
+  - logging\.[\w.]+=0
+  - rotateCertificates=true
+  - staticPodPath=/etc/kubernetes/manifests
+KubeProxyConfiguration:
+  - (apiVersion|kind)=.*
+  - bindAddress=(0.0.0.0|::)
+  - clientConnection.kubeconfig=/var/lib/kube-proxy/kubeconfig.conf
+  # Zero means "not set", except in the fields that would be null then.
+  - (?!featureGates|oomScoreAdj|conntrack.(min|maxPerCore|tcp\w+Timeout)|\w+.masqueradeBit|iptables.localhostNodePorts)[\w.]+=(0|0s|false|)

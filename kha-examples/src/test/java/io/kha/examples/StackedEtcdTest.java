@@ -1,0 +1,69 @@
+package io.kha.examples;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.kha.Backup;
+import io.kha.Cluster;
+import io.kha.Drill;
+import io.kha.Etcd;
+import io.kha.Kha;
+import io.kha.Progress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/** A cluster that kha builds with kubeadm's own etcd. On a lab of three masters. */
+@Tag("proof")
+@Tag("kept")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class StackedEtcdTest extends OnTheLab {
+    private final Cluster stacked = cluster.with(c -> c.etcd(Etcd.stacked())
+            .images(i -> i.archives(
+                    Stream.concat(i.archives().stream(), Stream.of(Path.of(lab.get("LAB_IMAGES"), "etcd.tar")))
+                            .toArray(Path[]::new))));
+    private final Cluster single = stacked.with(c -> c.masters(cluster.masters().get(0)));
+
+    @Test
+    @Order(1)
+    void isBuiltAndOutlivesItsLeader() {
+        become(stacked);
+        System.out.println(kha.run(kha.drill(stacked, d -> d.parts(Drill.ETCD))).orThrow());
+    }
+
+    @Test
+    @Order(2)
+    void aDeadMasterIsReplacedAtItsAddress() {
+        script.wipe("master-1");
+        eventually("the node is not Ready", Duration.ofMinutes(3), () -> script.ssh(
+                        "master-2",
+                        "kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout 5s get node master-1 | grep -q NotReady || echo Ready")
+                .strip());
+        kha.close();
+        kha = Kha.over(lab.ssh()); // with the new host key
+        become(stacked);
+    }
+
+    @Test
+    @Order(3)
+    void mastersLeave() {
+        become(single.with(c -> c.leaving(cluster.masters().subList(1, 3))));
+        isBare("master-3");
+    }
+
+    @Test
+    @Order(4)
+    void itsBackupIsRestoredIntoAnExternalEtcd() {
+        persistently("create", "secret", "generic", "before", "--from-literal=a=b");
+        var backup = Backup.at(file("backup"));
+        kha.backup(single, backup);
+        kha.apply(kha.resetCluster(single)).orThrow();
+        kha.apply(kha.restore(single.with(c -> c.etcd(Etcd.external())), backup), Progress.console())
+                .orThrow();
+        assertEquals("Yg==", persistently("get", "secret", "before", "-o", "jsonpath={.data.a}"));
+    }
+}

@@ -1,0 +1,204 @@
+package io.kha.k8s;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Backup;
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.Definition;
+import io.kha.Drill;
+import io.kha.Endpoint;
+import io.kha.Etcd;
+import io.kha.Host;
+import io.kha.Hosts;
+import io.kha.InvalidClusterException;
+import io.kha.Kha;
+import io.kha.KhaException;
+import io.kha.Kubeadm;
+import io.kha.Outcome;
+import io.kha.Plan;
+import io.kha.PlannedStep;
+import io.kha.Programs;
+import io.kha.Rotation;
+import io.kha.testing.Fault;
+import io.kha.testing.SimulatedFleet;
+import io.kha.testing.SimulatedHost;
+import io.kha.transport.Op;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Clusters with kubeadm's own etcd, and their adoption, on simulated hosts. */
+class AdoptedClusterTest {
+    private static final String MAPS = "/api/v1/namespaces/kube-system/configmaps/";
+    private static final String APISERVER = "/etc/kubernetes/manifests/kube-apiserver.yaml";
+
+    private final List<Host> hosts = Hosts.range("10.0.0.1", 5);
+    private final Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.35.6")
+            .masters(hosts.subList(0, 3))
+            .workers(hosts.get(4))
+            .etcd(Etcd.stacked().extraArgs(Map.of("election-timeout", "2500")))
+            .endpoint(Endpoint.vip("10.0.0.80"))
+            .network(Cni.flannel("10.244.0.0/16"))
+            .kubeadm(k -> k.kubelet(Map.of("maxPods", 50)))
+            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private final SimulatedFleet fleet = SimulatedFleet.of(cluster.with(c -> c.workers(hosts.subList(3, 5))));
+    private final Kha kha = Kha.over(fleet, o -> o.executor(Runnable::run));
+
+    @AfterEach
+    void close() {
+        kha.close();
+    }
+
+    private SimulatedHost host(int index) {
+        return fleet.host(hosts.get(index).name());
+    }
+
+    /** Builds a cluster, and takes away what shows that kha did. */
+    private void byHand(Cluster made) {
+        kha.apply(kha.plan(made)).orThrow();
+        fleet.hosts().forEach(host -> List.of(
+                        "/var/lib/kha", "/etc/kubernetes/kha-init.yaml", "/etc/kubernetes/kha-join.yaml")
+                .forEach(host::delete));
+        patch(KubeProxyEndpoint.DAEMON_SET, "{spec: {template: {metadata: {annotations: null}}}}");
+    }
+
+    private void patch(String path, String body) {
+        assertTrue(
+                fleet.ask("PATCH", path, "application/merge-patch+json", body).found());
+    }
+
+    private static void says(Object said, String... words) {
+        Stream.of(words).forEach(word -> assertTrue(said.toString().contains(word), said::toString));
+    }
+
+    private String refusal(int index) {
+        return assertThrows(KhaException.class, () -> kha.adopt(hosts.get(index)))
+                .getMessage();
+    }
+
+    private static List<String> ids(Plan plan) {
+        return plan.steps().stream().map(PlannedStep::id).distinct().toList();
+    }
+
+    @Test
+    void theFirstPlanOnlyTakesNotesAndGoesOnAfterAFailure() {
+        byHand(cluster);
+        var found = kha.adopt(hosts.get(1));
+        assertEquals(cluster.hosts(), found.hosts());
+        assertEquals(cluster.kubeadm(), found.kubeadm());
+        assertEquals(cluster.etcd(), found.etcd());
+        assertEquals(found, Definition.parse(Definition.toYaml(found)));
+        var plan = kha.plan(found);
+        assertEquals(List.of(), plan.problems());
+        assertEquals(List.of("adopt/kube-proxy", "adopt/node"), ids(plan));
+        fleet.failAt(
+                point -> point.op() instanceof Op.WriteFile file && file.path().equals("/var/lib/kha/control-plane"),
+                Fault.exit(1, "no room"));
+        assertInstanceOf(Outcome.Failed.class, kha.apply(plan));
+        kha.apply(Plan.read(found, plan.toJson())).orThrow();
+        Converged.check(kha, found);
+        assertEquals(4, kha.plan(found).executions());
+        patch(MAPS + "kube-proxy", "{data: {more: x}}");
+        says(kha.plan(found).diff(), "restart kube-proxy");
+    }
+
+    @Test
+    void aDefinitionThatDiffersAdoptsNothing() {
+        byHand(cluster);
+        var found = kha.adopt(hosts.get(0));
+        says(
+                kha.plan(cluster.with(c -> c.dnsDomain("other.local").kubeadm(Kubeadm.defaults())))
+                        .errors(),
+                "as kha's VIP",
+                "dnsDomain is cluster.local",
+                "kubeadm.kubelet.maxPods differs");
+        says(
+                kha.plan(found.with(c -> c.masters(hosts.get(0)).workers(hosts.get(1))))
+                        .errors(),
+                "the cluster's masters are",
+                "has no worker");
+        host(4).write("/etc/kubernetes/pki/ca.crt", host(0).text("/etc/kubernetes/pki/etcd/ca.crt"));
+        says(kha.plan(found).errors(), "another CA");
+    }
+
+    @Test
+    void whatTheDefinitionLacksIsNamedWithoutItsValue() {
+        byHand(cluster);
+        host(1).write(
+                        APISERVER,
+                        host(1).text(APISERVER)
+                                .replace(
+                                        "- kube-apiserver\n",
+                                        "- kube-apiserver\n        - --oidc-client-id=hidden\n        - --authorization-mode=hidden\n"));
+        host(4).write("/var/lib/kubelet/kubeadm-flags.env", "KUBELET_KUBEADM_ARGS=\"--node-labels=hidden\"\n");
+        host(4).write(
+                        "/var/lib/kubelet/config.yaml",
+                        host(4).text("/var/lib/kubelet/config.yaml") + "providerID: hidden\n");
+        var found = kha.adopt(hosts.get(0));
+        says(found.warnings(), "--authorization-mode, --oidc-client-id", "node-labels", "providerID");
+        assertFalse(found.warnings().toString().contains("hidden"));
+        assertEquals(
+                found.warnings(),
+                kha.plan(Definition.parse(Definition.toYaml(found))).problems());
+
+        host(1).write(APISERVER, host(1).text(APISERVER).replace("oidc-client-id", "encryption-provider-config"));
+        fleet.crash(host(2));
+        says(refusal(0), "Secrets unreadable", hosts.get(2).name());
+        says(refusal(4), "name a master");
+        patch(
+                MAPS + "kubeadm-config",
+                "{data: {ClusterConfiguration: '{etcd: {external: {}}, certificatesDir: /ssl}'}}");
+        says(refusal(0), "external etcd", "podSubnet is not set", "/ssl");
+    }
+
+    @Test
+    void aStackedEtcdIsKept() {
+        Converged.to(kha, cluster.with(c -> c.masters(hosts.get(0))));
+        Converged.to(kha, cluster);
+        fleet.advance(Duration.ofDays(340));
+        says(ids(Converged.to(kha, cluster)), "kubeadm/renewed");
+        var newer = cluster.with(c -> c.kubernetes("1.36.3"));
+        Converged.to(kha, newer);
+        kha.run(kha.drill(newer, d -> d.parts(Drill.ETCD))).orThrow();
+        fleet.crash(host(0));
+        fleet.advance(Duration.ofMinutes(2));
+        Converged.to(kha, newer.with(c -> c.masters(hosts.subList(1, 4)).leaving(hosts.subList(0, 1))));
+        Converged.to(kha, newer.with(c -> c.masters(hosts.get(3)).leaving(hosts.subList(1, 3))));
+    }
+
+    @Test
+    void onlyARestoreChangesTheKindOfEtcd(@TempDir Path folder) {
+        var stacked = cluster.with(c -> c.masters(hosts.get(0)));
+        var external = stacked.with(c -> c.etcd(Etcd.external()));
+        Converged.to(kha, stacked);
+        says(kha.plan(external).errors(), "etcd is stacked");
+        says(
+                kha.plan(stacked.with(c -> c.etcd(Etcd.stacked().dataDir("/srv/etcd"))))
+                        .errors(),
+                "data-dir, election-timeout");
+        says(
+                assertThrows(
+                        InvalidClusterException.class,
+                        () -> stacked.with(
+                                c -> c.kubernetes("1.21.1").etcd(Etcd.stacked().peerPort(2390)))),
+                "only dataDir",
+                "1.22");
+        says(kha.rotate(stacked, Rotation.TRUST_BOTH, Rotation.Key.ETCD_CA).errors(), "stacked etcd");
+        var backup = Backup.at(folder.resolve("backup"));
+        kha.backup(stacked, backup);
+        says(assertThrows(KhaException.class, () -> kha.restore(stacked, backup)), "Etcd.external()");
+        kha.apply(kha.resetCluster(stacked)).orThrow();
+        kha.apply(kha.restore(external, backup)).orThrow();
+        says(kha.plan(stacked).errors(), "etcd is external");
+    }
+}
