@@ -96,6 +96,9 @@ private boolean sameKeys(RotationNote note) {
                     "kha rotates authorities from Kubernetes 1.15 on, and service-account keys from 1.21 on",
                     "upgrade first, or name other keys");
         }
+        if (cluster.etcd().isStacked() && keys.contains(Key.ETCD_CA)) {
+            return Decision.refused(WHERE, "kha does not rotate the authority of a stacked etcd", "name other keys");
+        }
         if (ControlPlaneUpgraded.isDue(fleet) || seen.get(RestoreFinished.BEGUN).exists() || postponed(seen.host(), cluster).anyMatch(step -> !(step.decide(seen, fleet) instanceof Decision.Satisfied))) {
 return Decision.refused(WHERE, "an upgrade, a restore, a renewal or a change of settings is due, and could not run during the rotation", "apply that first"); }
         var flags = Stream.of(Kubeadm.Component.values())
