@@ -196,22 +196,14 @@ public final class Kha implements AutoCloseable {
         if (incomplete) { // the plan was made elsewhere, and read
             throw MissingApi.exception();
         }
-        var accepted = new HashSet<>(plan.absent());
-        accepted.addAll(HostNames.of(plan.cluster(), absent));
+        var accepted = HostNames.of(plan.cluster(), absent);
         if (plan.isEmpty() && !plan.saved()) {
             return new Outcome.Applied(0, 0);
         }
         Runnable idle = listener instanceof Screen screen ? screen::redraw : () -> {};
-        var reset = ResetRecipe.of(plan);
-        var rotation = RotationRecipe.of(plan);
-        Supplier<Outcome> run = () -> calls.run(() -> engine.apply(
-                plan,
-                reset.or(() -> rotation).orElseGet(() -> resources.restores().recipe(plan, recipe)),
-                reset.isPresent() ? Inventory.EMPTY : inventories.read(plan.cluster()),
-                rotation.isPresent() ? Set.of() : accepted,
-                this.listener.andThen(event -> listener.accept(event.event())),
-                idle,
-                cancellation));
+        var events = this.listener.andThen(event -> listener.accept(event.event()));
+var applier = new Applier(resources, recipe);
+Supplier<Outcome> run = () -> calls.run(() -> applier.apply(plan, accepted, events, idle, cancellation));
         return listener instanceof Screen screen ? screen.during(plan, run) : run.get();
     }
 

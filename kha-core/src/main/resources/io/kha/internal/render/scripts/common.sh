@@ -1,5 +1,6 @@
 # What all scripts of this folder begin with. Each can be run again after an interruption at any line.
 set -euo pipefail
+cd / # elsewhere, `cp -p --parents` of coreutils 9.1 fails
 export HOME=/run/kha LC_ALL=C # kubectl keeps a cache in the home
 # Only packages come through a proxy: kubectl would ask it for the API, and kubeadm would copy it into manifests.
 [ "${1:-}" = update ] || unset {http,https,ftp,all,no}_proxy {HTTP,HTTPS,FTP,ALL,NO}_PROXY
