@@ -18,7 +18,6 @@ import io.kha.step.StatusPart;
 import io.kha.transport.Transport;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -202,8 +201,8 @@ public final class Kha implements AutoCloseable {
         }
         Runnable idle = listener instanceof Screen screen ? screen::redraw : () -> {};
         var events = this.listener.andThen(event -> listener.accept(event.event()));
-var applier = new Applier(resources, recipe);
-Supplier<Outcome> run = () -> calls.run(() -> applier.apply(plan, accepted, events, idle, cancellation));
+        var applier = new Applier(resources, recipe);
+        Supplier<Outcome> run = () -> calls.run(() -> applier.apply(plan, accepted, events, idle, cancellation));
         return listener instanceof Screen screen ? screen.during(plan, run) : run.get();
     }
 

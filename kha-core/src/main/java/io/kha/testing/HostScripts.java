@@ -46,8 +46,13 @@ final class HostScripts implements Program {
             case "set-endpoint" -> new ChangeScripts(host).endpoint(arguments.get(0));
             case "rotate-control-plane" -> new ChangeScripts(host).rotateControlPlane(arguments.get(0));
             case "rotate-kubelet" -> new ChangeScripts(host).rotateKubelet();
-            case "set-dns", "pull-images", "rotate-tokens", "restart-pod", "rewrite-secrets", "rotate-objects", "restart-workloads" ->
-                objects(host); // these only need the API
+            case "set-dns",
+                    "pull-images",
+                    "rotate-tokens",
+                    "restart-pod",
+                    "rewrite-secrets",
+                    "rotate-objects",
+                    "restart-workloads" -> objects(host); // these only need the API
             case "reboot-if-needed" -> reboot(host);
             case "reset" -> reset(host, arguments.get(0));
             case "etcd-member" -> {

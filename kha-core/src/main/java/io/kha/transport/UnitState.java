@@ -16,8 +16,8 @@ public record UnitState(boolean exists, String enabled, String active, String di
     /** A unit that does not exist. */
     public static final UnitState ABSENT = new UnitState(false, "", "inactive", "", false);
 
-    /** Returns whether the unit runs. */
+    /** Returns whether the unit runs, also while it reloads its configuration. */
     public boolean isActive() {
-        return active.equals("active");
+        return active.equals("active") || active.equals("reloading");
     }
 }

@@ -113,7 +113,8 @@ class ChangedSettingsTest extends OnTheLab {
     private String storedAs() {
         return script.ssh(
                 "master-1",
-                "pki=/etc/kubernetes/pki/etcd; " + (docker() ? "docker exec kha-etcd " : "") + "etcdctl --cacert $pki/ca.crt --cert $pki/server.crt --key $pki/server.key get --prefix /registry/secrets/ | grep -aoE 'k8s:enc:secretbox:v1:[a-z0-9-]+|in-the-clear' | sort -u");
+                "pki=/etc/kubernetes/pki/etcd; " + (docker() ? "docker exec kha-etcd " : "")
+                        + "etcdctl --cacert $pki/ca.crt --cert $pki/server.crt --key $pki/server.key get --prefix /registry/secrets/ | grep -aoE 'k8s:enc:secretbox:v1:[a-z0-9-]+|in-the-clear' | sort -u");
     }
 
     private static Secret newKey() {

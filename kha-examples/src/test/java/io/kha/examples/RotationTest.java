@@ -109,7 +109,7 @@ class RotationTest extends OnTheLab {
                 .collect(Collectors.groupingBy(line -> line, Collectors.counting()));
         System.out.println("  from a pod, by status and curl's exit code: " + answers);
         // A connection that a restart cuts, or an apiserver that is not ready; curl's 60 would be a wrong certificate.
-long good = answers.remove("200 0");
+        long good = answers.remove("200 0");
         assertTrue(
                 answers.keySet().stream().allMatch(answer -> answer.matches("(000|503) .*") && !answer.endsWith(" 60"))
                         && answers.values().stream().mapToLong(n -> n).sum() < good / 100,

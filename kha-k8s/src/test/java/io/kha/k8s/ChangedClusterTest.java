@@ -1,11 +1,9 @@
 package io.kha.k8s;
 
-import io.kha.Backup;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
@@ -22,12 +20,14 @@ import io.kha.Rotation;
 import io.kha.Secret;
 import io.kha.step.Fleet;
 import io.kha.testing.SimulatedFleet;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Settings and keys of a running cluster, on simulated hosts with the whole recipe. */
 class ChangedClusterTest {
@@ -201,15 +201,21 @@ class ChangedClusterTest {
         Converged.to(kha, rest.with(c -> c.masters(masters.subList(1, 4))));
     }
 
-@Test void aRestoreKeepsLaterSettingsAndNeedsTheKeysOfItsTime(@TempDir Path folder) {
-var backup = Backup.at(folder.resolve("backup"));
-var encrypted = with(k -> k.encryptionKeys(OLD));
-Converged.to(kha, encrypted);
-kha.backup(encrypted, backup);
-var later = with(k -> k.encryptionKeys(NEXT, OLD).auditPolicy(POLICY));
-Converged.to(kha, later);
-refuses(kha.restore(later.with(c -> c.kubeadm(k -> k.encryptionKeys(NEXT))), backup), "keys that the definition lacks");
-kha.apply(kha.restore(later, backup)).orThrow();
-assertTrue(fleet.ask("GET", "/api/v1/namespaces/kube-system/configmaps/kubeadm-config", "", "").body().contains("audit-policy-file"));
-assertTrue(kha.plan(later).isEmpty()); }
+    @Test
+    void aRestoreKeepsLaterSettingsAndNeedsTheKeysOfItsTime(@TempDir Path folder) {
+        var backup = Backup.at(folder.resolve("backup"));
+        var encrypted = with(k -> k.encryptionKeys(OLD));
+        Converged.to(kha, encrypted);
+        kha.backup(encrypted, backup);
+        var later = with(k -> k.encryptionKeys(NEXT, OLD).auditPolicy(POLICY));
+        Converged.to(kha, later);
+        refuses(
+                kha.restore(later.with(c -> c.kubeadm(k -> k.encryptionKeys(NEXT))), backup),
+                "keys that the definition lacks");
+        kha.apply(kha.restore(later, backup)).orThrow();
+        assertTrue(fleet.ask("GET", "/api/v1/namespaces/kube-system/configmaps/kubeadm-config", "", "")
+                .body()
+                .contains("audit-policy-file"));
+        assertTrue(kha.plan(later).isEmpty());
+    }
 }

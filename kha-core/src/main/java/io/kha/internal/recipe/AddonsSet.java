@@ -1,7 +1,7 @@
 package io.kha.internal.recipe;
 
-import io.kha.step.Decision;
 import io.kha.internal.render.SettingGroup;
+import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
@@ -30,10 +30,18 @@ final class AddonsSet extends SettingsStep {
         return "kube-proxy and the DNS have their settings";
     }
 
-    @Override Optional<Decision> refusal(List<SettingGroup> due, Seen seen, Fleet fleet) {
-return StandardRecipe.nodes(fleet.cluster()).stream().filter(node -> !fleet.answers(node)).findFirst().map(node -> Decision.refused(node.name(), "the restart of kube-proxy would stop at this node, which does not answer", "make the host reachable, or name it in .leaving(..)")); }
+    @Override
+    Optional<Decision> refusal(List<SettingGroup> due, Seen seen, Fleet fleet) {
+        return StandardRecipe.nodes(fleet.cluster()).stream()
+                .filter(node -> !fleet.answers(node))
+                .findFirst()
+                .map(node -> Decision.refused(
+                        node.name(),
+                        "the restart of kube-proxy would stop at this node, which does not answer",
+                        "make the host reachable, or name it in .leaving(..)"));
+    }
 
-@Override
+    @Override
     List<Op> work(List<SettingGroup> due, Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var minutes = 5L + StandardRecipe.nodes(cluster).size();

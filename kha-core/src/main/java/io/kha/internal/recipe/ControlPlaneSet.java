@@ -1,10 +1,10 @@
 package io.kha.internal.recipe;
 
-import io.kha.internal.render.SettingLines;
 import io.kha.Kubeadm;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.SettingGroup;
+import io.kha.internal.render.SettingLines;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -59,8 +59,14 @@ final class ControlPlaneSet extends SettingsStep {
     List<Op> before(List<SettingGroup> due, Seen seen, Fleet fleet) {
         var ops = new ArrayList<Op>();
         var repository = SettingLines.of(fleet.cluster()).lines(SettingGroup.DNS);
-if (!SettingNotes.inForce(SettingGroup.DNS, seen, fleet).orElse(repository).equals(repository)) { ops.add(script("pull-images", seen, fleet.cluster()).with(List.of(fleet.cluster().runtime().toString())).detached(Duration.ofMinutes(30), Map.of())); }
-for (var program : programs(due)) {
+        if (!SettingNotes.inForce(SettingGroup.DNS, seen, fleet)
+                .orElse(repository)
+                .equals(repository)) {
+            ops.add(script("pull-images", seen, fleet.cluster())
+                    .with(List.of(fleet.cluster().runtime().toString()))
+                    .detached(Duration.ofMinutes(30), Map.of()));
+        }
+        for (var program : programs(due)) {
             var flags = fleet.cluster().kubeadm().extraArgs(Kubeadm.Component.valueOf(program.name()));
             if (!flags.isEmpty()
                     && due.contains(program)

@@ -9,7 +9,6 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
@@ -49,10 +48,15 @@ enum EncryptionStage implements MaintenanceStep {
     }
 
     /** Whether a running apiserver has other keys than the definition. */
-static boolean isDue(Fleet fleet) { var cluster = fleet.cluster();
-return !masters(cluster).isEmpty() && Apiservers.existing(fleet).stream().anyMatch(master -> !EncryptionFile.names(fleet.seen(master), cluster).equals(EncryptionConfig.names(cluster))); }
+    static boolean isDue(Fleet fleet) {
+        var cluster = fleet.cluster();
+        return !masters(cluster).isEmpty()
+                && Apiservers.existing(fleet).stream()
+                        .anyMatch(master -> !EncryptionFile.names(fleet.seen(master), cluster)
+                                .equals(EncryptionConfig.names(cluster)));
+    }
 
-private Unfinished restart() {
+    private Unfinished restart() {
         return new Unfinished(id.replace('/', '-'));
     }
 

@@ -39,9 +39,12 @@ final class KubeletSet extends SettingsStep {
         return DrainingStep.batch(cluster);
     }
 
-    @Override List<Op> before(List<SettingGroup> due, Seen seen, Fleet fleet) { return ControlPlane.INIT.marked(seen) ? Apiservers.awaitOthers(seen.host(), fleet) : List.of(); }
+    @Override
+    List<Op> before(List<SettingGroup> due, Seen seen, Fleet fleet) {
+        return ControlPlane.INIT.marked(seen) ? Apiservers.awaitOthers(seen.host(), fleet) : List.of();
+    }
 
-@Override
+    @Override
     List<Op> work(List<SettingGroup> due, Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var fields = !due.contains(SettingGroup.KUBELET)

@@ -64,7 +64,9 @@ final class MaintenanceAllowed implements MaintenanceStep {
                                         .isPresent())))
                 .map(Host::name)
                 .collect(Collectors.toSet());
-        return (upgrade || (!steps.isEmpty() && EncryptionStage.isDue(fleet)) ? masterLeftBehind(fleet, upgrade ? "an upgrade" : "a change of encryption keys") : Optional.<Decision>empty())
+        return (upgrade || (!steps.isEmpty() && EncryptionStage.isDue(fleet))
+                        ? masterLeftBehind(fleet, upgrade ? "an upgrade" : "a change of encryption keys")
+                        : Optional.<Decision>empty())
                 .or(() -> wrongHost(fleet))
                 .or(() -> drained.isEmpty() ? Optional.empty() : Budgets.refusal(fleet, drained))
                 .orElseGet(Decision::satisfied);

@@ -12,12 +12,7 @@ import java.util.stream.Stream;
 final class MaintenanceRecipe {
     /** The steps that change settings. Hosts join after them, and steps on the API come after them. */
     static final List<String> SETTINGS = List.of(
-            "settings/control-plane",
-            "settings/endpoint",
-            "settings/kubelet",
-            
-            "encryption/keys",
-            "encryption/first");
+            "settings/control-plane", "settings/endpoint", "settings/kubelet", "encryption/keys", "encryption/first");
 
     private static final DrainingStep RUNTIME = new DockerLeft();
     private static final DrainingStep KUBELET = new KubeletUpgraded();
@@ -51,7 +46,6 @@ final class MaintenanceRecipe {
                 Placement.on(SettingNotes.on(Cluster::masters), new ControlPlaneSet()),
                 Placement.on(SettingNotes.on(StandardRecipe::nodes), new EndpointMoved()),
                 Placement.on(SettingNotes.on(StandardRecipe::nodes), new KubeletSet()),
-                
                 Placement.on(DrainingStep::hosts, RUNTIME),
                 Placement.on(ControlPlaneUpgraded::masters, new ControlPlaneUpgraded()),
                 Placement.on(KubeadmRenewed::masters, new KubeadmRenewed()),
@@ -75,12 +69,18 @@ final class MaintenanceRecipe {
     }
 
     /** After lost nodes are deleted, at which the restart of a DaemonSet would stop. */
-static List<Placement> addons(boolean api) {
-var first = new ArrayList<>(SETTINGS);
-first.addAll(List.of("kubeadm/join-control-plane", "kubeadm/join", api ? "leaving/nodes" : "leaving/drained"));
-return inTurn(first, List.of(Placement.on(SettingNotes.on(Cluster::masters), new AddonsSet()).rolling(""), Placement.on(Cluster::masters, new VipReleased()).rolling(""))); }
+    static List<Placement> addons(boolean api) {
+        var first = new ArrayList<>(SETTINGS);
+        first.addAll(List.of("kubeadm/join-control-plane", "kubeadm/join", api ? "leaving/nodes" : "leaving/drained"));
+        return inTurn(
+                first,
+                List.of(
+                        Placement.on(SettingNotes.on(Cluster::masters), new AddonsSet())
+                                .rolling(""),
+                        Placement.on(Cluster::masters, new VipReleased()).rolling("")));
+    }
 
-/** The way out for leaving hosts, after new hosts have joined. */
+    /** The way out for leaving hosts, after new hosts have joined. */
     static List<Placement> leaving(boolean api) {
 
         var steps = new ArrayList<>(List.of(

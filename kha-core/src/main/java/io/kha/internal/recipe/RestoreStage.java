@@ -163,11 +163,15 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
         var servers = cluster.kubeadm()
                 .extraArgs(Kubeadm.Component.APISERVER)
                 .getOrDefault("etcd-servers", String.join(",", KubeadmDocuments.etcdEndpoints(cluster)));
-        if (!ControlPlane.INIT.marked(seen)) { return List.of(); }
-var ops = new ArrayList<>(SettingsStep.again(seen));
-if (EncryptionStage.masters(cluster).indexOf(seen.host()) == 0) { ops.add(EncryptionStage.REWRITE.begin()); }
-ops.add(HostScript.of("etcd-servers", servers, "down").detached(Duration.ofMinutes(10), ApiLists.DISTURBED));
-ops.add(Apiservers.awaitReady(seen.host(), cluster));
-return ops;
+        if (!ControlPlane.INIT.marked(seen)) {
+            return List.of();
+        }
+        var ops = new ArrayList<>(SettingsStep.again(seen));
+        if (EncryptionStage.masters(cluster).indexOf(seen.host()) == 0) {
+            ops.add(EncryptionStage.REWRITE.begin());
+        }
+        ops.add(HostScript.of("etcd-servers", servers, "down").detached(Duration.ofMinutes(10), ApiLists.DISTURBED));
+        ops.add(Apiservers.awaitReady(seen.host(), cluster));
+        return ops;
     }
 }

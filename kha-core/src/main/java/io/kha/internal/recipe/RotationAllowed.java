@@ -1,7 +1,6 @@
 package io.kha.internal.recipe;
 
 import io.kha.Cluster;
-import io.kha.step.Step;
 import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.Rotation;
@@ -11,6 +10,7 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
+import io.kha.step.Step;
 import io.kha.transport.Content;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -44,8 +44,8 @@ record RotationAllowed(Rotation stage, Set<Key> keys) implements MaintenanceStep
         var reads = new ArrayList<>(ControlPlaneUpgraded.versionReads());
         reads.addAll(List.of(Leaving.CLAIM, RestoreFinished.BEGUN));
         reads.addAll(List.of(Read.text(ControlPlane.INIT.config()), Read.text(ControlPlane.JOIN.config())));
-postponed(scope.host(), scope.cluster()).forEach(step -> reads.addAll(step.reads(scope)));
-return scope.host().equals(Fleet.API) ? List.of(ApiLists.NODES) : reads;
+        postponed(scope.host(), scope.cluster()).forEach(step -> reads.addAll(step.reads(scope)));
+        return scope.host().equals(Fleet.API) ? List.of(ApiLists.NODES) : reads;
     }
 
     @Override
@@ -53,7 +53,8 @@ return scope.host().equals(Fleet.API) ? List.of(ApiLists.NODES) : reads;
         var cluster = fleet.cluster();
         var note = RotationNote.of(fleet);
         if (seen.host().equals(Fleet.API)) { // a stage that was cut off may have to bring the API back
-            return note.map(RotationNote::done).orElse(true) ? otherNodes(fleet, note.map(RotationNote::keys).orElse(keys))
+            return note.map(RotationNote::done).orElse(true)
+                    ? otherNodes(fleet, note.map(RotationNote::keys).orElse(keys))
                     : Decision.satisfied();
         }
         if (!Leaving.isOurs(seen.host(), fleet)
@@ -75,9 +76,13 @@ return scope.host().equals(Fleet.API) ? List.of(ApiLists.NODES) : reads;
                 .orElseGet(() -> beginning(seen, fleet));
     }
 
-    private static Stream<Step> postponed(Host host, Cluster cluster) { return KubeadmRenewed.masters(cluster).contains(host) ? Stream.of(new ControlPlaneSet(), new KubeadmRenewed()) : Stream.empty(); }
+    private static Stream<Step> postponed(Host host, Cluster cluster) {
+        return KubeadmRenewed.masters(cluster).contains(host)
+                ? Stream.of(new ControlPlaneSet(), new KubeadmRenewed())
+                : Stream.empty();
+    }
 
-private boolean sameKeys(RotationNote note) {
+    private boolean sameKeys(RotationNote note) {
         return keys.isEmpty() || note.keys().containsAll(keys);
     }
 
@@ -99,8 +104,15 @@ private boolean sameKeys(RotationNote note) {
         if (cluster.etcd().isStacked() && keys.contains(Key.ETCD_CA)) {
             return Decision.refused(WHERE, "kha does not rotate the authority of a stacked etcd", "name other keys");
         }
-        if (ControlPlaneUpgraded.isDue(fleet) || seen.get(RestoreFinished.BEGUN).exists() || postponed(seen.host(), cluster).anyMatch(step -> !(step.decide(seen, fleet) instanceof Decision.Satisfied))) {
-return Decision.refused(WHERE, "an upgrade, a restore, a renewal or a change of settings is due, and could not run during the rotation", "apply that first"); }
+        if (ControlPlaneUpgraded.isDue(fleet)
+                || seen.get(RestoreFinished.BEGUN).exists()
+                || postponed(seen.host(), cluster)
+                        .anyMatch(step -> !(step.decide(seen, fleet) instanceof Decision.Satisfied))) {
+            return Decision.refused(
+                    WHERE,
+                    "an upgrade, a restore, a renewal or a change of settings is due, and could not run during the rotation",
+                    "apply that first");
+        }
         var flags = Stream.of(Kubeadm.Component.values())
                 .flatMap(component -> cluster.kubeadm().extraArgs(component).keySet().stream())
                 .filter(OWN_FILES.asMatchPredicate())
@@ -147,7 +159,8 @@ return Decision.refused(WHERE, "an upgrade, a restore, a renewal or a change of 
         var known =
                 StandardRecipe.nodes(fleet.cluster()).stream().map(Host::name).collect(Collectors.toSet());
         var others = ApiLists.items(fleet, ApiLists.NODES).stream()
-                .filter(node -> rotated.contains(Key.CLUSTER_CA) || ApiLists.isMaster(node)).map(ApiLists::name)
+                .filter(node -> rotated.contains(Key.CLUSTER_CA) || ApiLists.isMaster(node))
+                .map(ApiLists::name)
                 .filter(name -> !known.contains(name))
                 .toList();
         return others.isEmpty()

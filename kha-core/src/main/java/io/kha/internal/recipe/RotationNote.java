@@ -87,7 +87,10 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
                                     "rotation",
                                     note.state() + ", and these steps have to wait for its end: "
                                             + String.join(", ", postponed),
-                                    note.remedy() + (postponed.contains(RestoreRecipe.DONE) ? "; if etcd has lost its data, apply resetCluster, and restore onto the bare hosts" : "")))
+                                    note.remedy()
+                                            + (postponed.contains(RestoreRecipe.DONE)
+                                                    ? "; if etcd has lost its data, apply resetCluster, and restore onto the bare hosts"
+                                                    : "")))
                     .stream()
                     .toList();
         } catch (UnknownRead u) {

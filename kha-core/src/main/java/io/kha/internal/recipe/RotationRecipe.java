@@ -81,8 +81,12 @@ public final class RotationRecipe {
                             "the node has new certificates of kha's",
                             RotationWork::certificates)));
         }
-        if (stage == Rotation.DISTRUST_OLD) { all.add(Placement.on(oneMaster, new RotationStep(stage, "tokens", "Secrets have tokens of the new key", RotationWork::tokens))); }
-var state =
+        if (stage == Rotation.DISTRUST_OLD) {
+            all.add(Placement.on(
+                    oneMaster,
+                    new RotationStep(stage, "tokens", "Secrets have tokens of the new key", RotationWork::tokens)));
+        }
+        var state =
                 switch (stage) {
                     case TRUST_BOTH -> " the old and the new keys";
                     case ISSUE_NEW -> " what the new keys have signed";

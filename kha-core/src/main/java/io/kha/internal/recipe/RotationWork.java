@@ -1,6 +1,5 @@
 package io.kha.internal.recipe;
 
-import java.util.Collections;
 import io.kha.Cluster;
 import io.kha.Rotation;
 import io.kha.Rotation.Key;
@@ -20,6 +19,7 @@ import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -172,9 +172,13 @@ record RotationWork(Rotation stage, Set<Key> keys, Seen seen, Fleet fleet) {
     }
 
     /** A Secret has one valid token at a time, so these change only when the old key ends. */
-List<Op> tokens() { return keys.contains(Key.SERVICE_ACCOUNTS) ? List.of(script("rotate-tokens").detached(Duration.ofHours(1), Map.of())) : List.of(); }
+    List<Op> tokens() {
+        return keys.contains(Key.SERVICE_ACCOUNTS)
+                ? List.of(script("rotate-tokens").detached(Duration.ofHours(1), Map.of()))
+                : List.of();
+    }
 
-/** What the API tells of authorities. */
+    /** What the API tells of authorities. */
     List<Op> objects() {
         return issues() || Collections.disjoint(keys, Set.of(Key.CLUSTER_CA, Key.FRONT_PROXY_CA))
                 ? List.of()

@@ -1,7 +1,5 @@
 package io.kha.internal.recipe;
 
-import java.util.Set;
-import io.kha.Cluster;
 import io.kha.internal.model.Release;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.SettingGroup;
@@ -15,6 +13,7 @@ import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Where the founder is gone, takes the settings in force from kubeadm's ConfigMaps, before a change overwrites those. */
@@ -82,7 +81,9 @@ final class SettingsRecovered implements MaintenanceStep {
                 .orElse("");
     }
 
-    private static List<Op> notes(SettingLines stored, Seen seen, Fleet fleet) { var cluster = fleet.cluster(); var definition = SettingLines.of(cluster);
+    private static List<Op> notes(SettingLines stored, Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var definition = SettingLines.of(cluster);
         var ops = new ArrayList<Op>();
         for (var group : SettingNotes.groups(seen.host(), cluster)) {
             var wanted = definition.lines(group);
@@ -93,9 +94,13 @@ final class SettingsRecovered implements MaintenanceStep {
                     .filter(line -> named.contains(SettingLines.name(line))
                             || (!ADDED.contains(line) && (!filled || line.startsWith("imageRepository="))))
                     .collect(Collectors.toSet());
-            if (group == SettingGroup.KUBELET && lines.equals(wanted) && Apiservers.existing(fleet).stream().anyMatch(master -> SettingNotes.isNoted(group, fleet.seen(master)))) {
-lines = Set.of("fields from before the host's absence"); }
-if (group != SettingGroup.KUBELET_FLAGS && !SettingNotes.isNoted(group, seen) && !lines.equals(wanted)) {
+            if (group == SettingGroup.KUBELET
+                    && lines.equals(wanted)
+                    && Apiservers.existing(fleet).stream()
+                            .anyMatch(master -> SettingNotes.isNoted(group, fleet.seen(master)))) {
+                lines = Set.of("fields from before the host's absence");
+            }
+            if (group != SettingGroup.KUBELET_FLAGS && !SettingNotes.isNoted(group, seen) && !lines.equals(wanted)) {
                 ops.addAll(SettingNotes.write(group, lines, seen));
             }
         }

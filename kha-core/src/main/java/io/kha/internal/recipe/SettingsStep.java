@@ -39,9 +39,16 @@ abstract class SettingsStep implements MaintenanceStep {
     }
 
     /** Has a master do its changes again, because a restore brings kubeadm's earlier ConfigMaps back. */
-static List<Op> again(Seen master) { return Stream.of(SettingGroup.values()).filter(group -> group != SettingGroup.ENDPOINT && group != SettingGroup.KUBELET_FLAGS && SettingNotes.isNoted(group, master)).map(group -> unfinished(group).begin()).toList(); }
+    static List<Op> again(Seen master) {
+        return Stream.of(SettingGroup.values())
+                .filter(group -> group != SettingGroup.ENDPOINT
+                        && group != SettingGroup.KUBELET_FLAGS
+                        && SettingNotes.isNoted(group, master))
+                .map(group -> unfinished(group).begin())
+                .toList();
+    }
 
-private static Unfinished unfinished(SettingGroup group) {
+    private static Unfinished unfinished(SettingGroup group) {
         return new Unfinished("settings-" + group);
     }
 

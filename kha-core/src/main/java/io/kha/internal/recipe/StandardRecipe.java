@@ -102,7 +102,7 @@ public final class StandardRecipe {
                         .after(settled)));
 
         all.addAll(MaintenanceRecipe.leaving(api != null));
-all.addAll(MaintenanceRecipe.addons(api != null));
+        all.addAll(MaintenanceRecipe.addons(api != null));
         if (api != null) {
             api.placements().forEach(placement -> all.add(onApi(placement)));
         }
@@ -113,7 +113,8 @@ all.addAll(MaintenanceRecipe.addons(api != null));
     private static Placement onApi(Placement placement) {
         var placed = placement
                 .after("kubeadm/init", "upgrade/control-plane", BinariesRecipe.NODE)
-                .after(MaintenanceRecipe.SETTINGS.toArray(String[]::new)).after("settings/addons", "settings/former-vip");
+                .after(MaintenanceRecipe.SETTINGS.toArray(String[]::new))
+                .after("settings/addons", "settings/former-vip");
         return placement.after().contains("kubeadm/join")
                 ? placed.after("upgrade/kubelet", BinariesRecipe.NODE_SET, "runtime/docker-proxy", "upgrade/host")
                 : placed;

@@ -20,9 +20,11 @@ record Unfinished(String work) {
                 () -> seen.get(read()).exists() ? Optional.of("an earlier run did not finish") : Optional.empty());
     }
 
-    Op begin() { return new Op.WriteFile(read().path(), "0644", NeededOps.ROOT, Content.of("")); }
+    Op begin() {
+        return new Op.WriteFile(read().path(), "0644", NeededOps.ROOT, Content.of(""));
+    }
 
-List<Op> around(List<Op> ops) {
+    List<Op> around(List<Op> ops) {
         var all = new ArrayList<>(ops);
         all.add(0, begin());
         all.add(new Op.Remove(read().path()));

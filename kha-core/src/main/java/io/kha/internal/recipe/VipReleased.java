@@ -28,7 +28,9 @@ final class VipReleased implements MaintenanceStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var former = KeepalivedRuns.former(seen, fleet);
-        return !former.isEmpty() && StandardRecipe.nodes(fleet.cluster()).stream().allMatch(fleet::answers) && KeepalivedRuns.decide(seen, fleet, Map.of()) instanceof Decision.Change change
+        return !former.isEmpty()
+                        && StandardRecipe.nodes(fleet.cluster()).stream().allMatch(fleet::answers)
+                        && KeepalivedRuns.decide(seen, fleet, Map.of()) instanceof Decision.Change change
                 ? Decision.change("keepalived has " + String.join(", ", former.values()), change.ops())
                 : Decision.satisfied();
     }
