@@ -40,7 +40,7 @@ class ApiCrashTest {
             "wait until flannel is Ready on every node",
             "restart the DNS pods if all are on one node",
             "wait until the restarted DNS is Ready",
-            "wait until nothing of it is left that is not Ready");
+            "wait until all DNS pods are Ready");
 
     /**
      * Work for kha.

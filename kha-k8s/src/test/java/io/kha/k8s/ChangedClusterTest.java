@@ -218,4 +218,9 @@ class ChangedClusterTest {
                 .contains("audit-policy-file"));
         assertTrue(kha.plan(later).isEmpty());
     }
+
+@Test void thePlanOfOneFlagHasNothingElse() {
+var plan = kha.plan(with(k -> k.extraArgs(Component.SCHEDULER, Map.of("v", "2"))));
+assertEquals("prod: 3 changes on 3 hosts", plan.toString());
+assertTrue(plan.diff().contains("restart kube-scheduler with") && plan.diff().contains("+ --v=2"), plan::diff); }
 }

@@ -357,7 +357,7 @@ class StepsTest {
                         "wait until the cluster's DNS is Ready",
                         "restart the DNS pods if all are on one node",
                         "wait until the restarted DNS is Ready",
-                        "wait until nothing of it is left that is not Ready"),
+                        "wait until all DNS pods are Ready"),
                 shown);
         assertEquals("prod", cluster.name());
     }

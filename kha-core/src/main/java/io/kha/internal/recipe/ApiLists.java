@@ -28,7 +28,10 @@ final class ApiLists {
             new Read.Api("/api/v1/namespaces/kube-flannel/pods"),
             Op.Unsettled.UNSETTLED);
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    /** What a restart of a static pod changes. The apply reads the API again and waits for the pod, but the plan needs no steps for nodes and add-ons. */
+static final Map<Read<?>, Object> LEASES = Map.of(new Read.Api("/apis/coordination.k8s.io/v1/namespaces/kube-system/leases"), Op.Unsettled.UNSETTLED);
+
+private static final ObjectMapper JSON = new ObjectMapper();
 
     private ApiLists() {}
 

@@ -94,7 +94,7 @@ final class ControlPlaneSet extends SettingsStep {
         var programs = programs(due).stream().map(program -> "kube-" + program).toList();
         ops.add(script("set-control-plane", seen, fleet.cluster())
                 .with(programs)
-                .detached(Duration.ofMinutes(30), ApiLists.DISTURBED));
+                .detached(Duration.ofMinutes(30), ApiLists.LEASES));
         return ops;
     }
 }

@@ -157,7 +157,7 @@ enum EncryptionStage implements MaintenanceStep {
                         ? new Op.Unit(UnitProgram.APISERVER.unit(), Op.Unit.Action.RESTART)
                         : HostScript.of("restart-pod", "kube-apiserver")
                                 .restarting(seen.host(), fleet.cluster())
-                                .detached(Duration.ofMinutes(10), ApiLists.DISTURBED));
+                                .detached(Duration.ofMinutes(10), ApiLists.LEASES));
         return Apiservers.restart(
                 seen, fleet, restart(), Apiservers.awaitOthers(seen.host(), fleet), ops.toArray(Op[]::new));
     }

@@ -67,7 +67,7 @@ reports() {
     now=$(lease) && [[ $process != *=0 && $process = "$(systemctl show -p MainPID kubelet)" ]] || break
     [[ $turn = 1 || $now = "$was" ]] || return 0
   done
-  journalctl -u kubelet -n 40 -o cat | grep -iE '^[EF][0-9]{4}|error' | tail -n 2
+  journalctl -u kubelet -n 400 -o cat | grep -E '^([EF][0-9]{4} |Error: )' | tail -n 2
   return 1
 }
 

@@ -8,7 +8,7 @@ flags() {
   mkdir -p ${names%/*}
   printf '%s\n' $former "${@%%=*}" >>$names
   sync $names
-  read -ra words < <(sed -nE 's/^KUBELET_KUBEADM_ARGS="?//; T; s/"$//; p' $file && echo)
+  read -ra words <<<"$(sed -nE 's/^KUBELET_KUBEADM_ARGS="?//; T; s/"$//; p' $file)"
   for word in ${words[@]+"${words[@]}"}; do grep -qxF -e "${word%%=*}" $names || kept+="$word "; done
   printf 'KUBELET_KUBEADM_ARGS="%s%s"\n' "$kept" "$(sed 's/["\\]/\\&/g' <<<"$*")" | replace $file
 }
