@@ -133,7 +133,7 @@ class CertificatesTest {
         write("ip-10-0-0-3", PKI + "apiserver-etcd-client.crt", year(DAY));
         var remedies = findings().stream().collect(Collectors.toMap(Finding::host, Finding::remedy));
         assertEquals(3, remedies.size(), remedies::toString);
-        assertTrue(remedies.get("ip-10-0-0-1").contains("manual rotation of CA certificates"), remedies::toString);
+        assertTrue(remedies.get("ip-10-0-0-1").contains("kha.rotate"), remedies::toString);
         for (var host : List.of("ip-10-0-0-2", "ip-10-0-0-3")) {
             assertEquals(
                     "apply a plan; kha renews the certificate when less than 30 days are left", remedies.get(host));

@@ -61,16 +61,15 @@ class ChangedDefinitionTest {
     }
 
     @Test
-    void anotherEndpointIsRefusedWhereNothingTellsTheOtherSettings() {
+    void anotherEndpointIsNoticedWithoutTheFoundersDocument() {
         var lab = new Lab();
         lab.apply().orThrow();
         var other = lab.cluster.with(c -> c.endpoint(Endpoint.vip("10.0.0.81").on("eth0")));
-        var refused =
-                "the host is already a node, and its settings in %s differ from the definition: endpoint (10.0.0.80:8443 -> 10.0.0.81:8443)";
+        
 
         assertEquals("", problems(lab, lab.cluster));
         lab.fleet.host("ip-10-0-0-1").delete("/etc/kubernetes/kha-init.yaml");
-        assertEquals(refused.formatted("/etc/kubernetes/admin.conf"), problems(lab, other));
+        assertEquals("clients and nodes outside of the definition keep the former endpoint", problems(lab, other));
         assertEquals("", problems(lab, lab.cluster));
     }
 

@@ -159,7 +159,8 @@ class ChangedClusterTest {
     @Test
     void settingsWaitForAllMastersAndForAnUpgrade() {
         var changed = with(k -> k.certSans("api.example.org"));
-        refuses(kha.plan(changed.with(c -> c.kubernetes("1.36.3"))), "one after the other");
+        refuses(kha.plan(with(k -> k.kubelet(Map.of("clusterDomain", "other.local")))), "a running cluster keeps: clusterDomain");
+refuses(kha.plan(changed.with(c -> c.kubernetes("1.36.3"))), "one after the other");
         fleet.crash(fleet.host(masters.get(2).name()));
         refuses(kha.plan(changed, masters.get(2).name()), "needs all masters");
     }

@@ -84,7 +84,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         if (!claim.isEmpty()) {
             losses.add(Problem.warning(
                     claim,
-                    "kha keeps the cluster already, and a VIP, a network or programs of kha's are not read back",
+                    "kha keeps the cluster already, and a VIP, a network, programs, encryption keys, a proxy and logins are not read back; an apply removes the last two",
                     "use the cluster's own definition if you have it"));
         }
         var cluster = FoundDefinition.of(

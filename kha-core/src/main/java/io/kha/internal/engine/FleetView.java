@@ -1,5 +1,10 @@
 package io.kha.internal.engine;
 
+import java.util.HashMap;
+import io.kha.internal.recipe.Memo;
+import io.kha.internal.render.SettingLines;
+import java.util.Optional;
+import java.util.Map;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.step.Cells;
@@ -13,7 +18,8 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** The basis of a decision: the hosts' answers, and on top of them the changes of earlier planned steps. */
-final class FleetView implements Fleet {
+final class FleetView implements Fleet, Memo {
+private final Map<String, Optional<SettingLines>> settings = new HashMap<>();
     private final Cluster cluster;
     private final Facts facts;
 
@@ -36,7 +42,9 @@ final class FleetView implements Fleet {
         this.now = now;
     }
 
-    /** Records in these digests what the next decisions are based on. */
+    @Override public Map<String, Optional<SettingLines>> settings() { return settings; }
+
+/** Records in these digests what the next decisions are based on. */
     void follow(ReadDigests next) {
         this.digests = next;
     }

@@ -57,11 +57,11 @@ final class ApiserverCheck implements Check {
             var policy = new YAMLMapper().readTree(text);
             var rules = policy.path("rules");
             if (!policy.path("kind").asText().equals("Policy")
-                    || !policy.path("apiVersion").asText().startsWith("audit.k8s.io/")
+                    || !policy.path("apiVersion").asText().equals("audit.k8s.io/v1")
                     || rules.isEmpty()) {
                 findings.error(
                         POLICY,
-                        "the text is not an audit policy",
+                        "the text is not an audit policy of version v1",
                         "give a document with apiVersion audit.k8s.io/v1, kind Policy, and at least one rule");
             }
             for (int i = 0; i < rules.size(); i++) {

@@ -46,7 +46,9 @@ final class ControlPlaneSet extends SettingsStep {
 
     @Override
     Optional<Decision> refusal(List<SettingGroup> due, Seen seen, Fleet fleet) {
-        var kept = KubeadmDocuments.flags(fleet.cluster(), seen.host(), Kubeadm.Component.APISERVER)
+        var port = String.valueOf(fleet.cluster().kubeadm().bindPort());
+if (!fleet.cluster().kubeadm().extraArgs(Kubeadm.Component.APISERVER).getOrDefault("secure-port", port).equals(port)) { return Optional.of(Decision.refused("kubeadm", "the apiserver's flag secure-port differs from bindPort, which a running cluster keeps", "remove the flag")); }
+var kept = KubeadmDocuments.flags(fleet.cluster(), seen.host(), Kubeadm.Component.APISERVER)
                 .containsKey(EncryptionConfig.FLAG);
         return kept
                 ? Optional.empty()
@@ -58,7 +60,7 @@ final class ControlPlaneSet extends SettingsStep {
     @Override
     List<Op> before(List<SettingGroup> due, Seen seen, Fleet fleet) {
         var ops = new ArrayList<Op>();
-        var repository = SettingLines.of(fleet.cluster()).lines(SettingGroup.DNS);
+        var repository = SettingNotes.wanted(fleet).lines(SettingGroup.DNS);
         if (!SettingNotes.inForce(SettingGroup.DNS, seen, fleet)
                 .orElse(repository)
                 .equals(repository)) {

@@ -18,7 +18,7 @@ final class DeadMembersRemoved implements MaintenanceStep {
 
     @Override
     public String id() {
-        return "etcd/dead-members";
+        return "stacked/dead-members";
     }
 
     @Override

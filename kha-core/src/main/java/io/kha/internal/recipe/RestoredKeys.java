@@ -97,7 +97,7 @@ record RestoredKeys(Restore restore) implements Step {
                         seen.host().name(),
                         path + " differs from the backup's, so "
                                 + (BackupContents.PATHS.contains(path)
-                                        ? "the backup is of another cluster, or from before a rotation"
+                                        ? "the backup is of another cluster, or a rotation has changed the file"
                                         : "Secrets may be unreadable"),
                         BackupContents.PATHS.contains(path)
                                 ? "take this cluster's backup; or destroy this cluster by resetCluster, and restore onto the bare hosts"

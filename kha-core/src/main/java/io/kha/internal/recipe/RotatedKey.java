@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import io.kha.internal.pki.CertificateText;
 import io.kha.Cluster;
 import io.kha.Kubeadm;
 import io.kha.Rotation;
@@ -64,7 +65,10 @@ record RotatedKey(Rotation.Key key) {
         return fleet.seen(fleet.cluster().masters().get(0));
     }
 
-    boolean isMade(Seen master) {
+    /** Whether the definition gives another authority than the one that the rotation has put aside. */
+boolean isOtherThanGiven(Fleet fleet) { return isMade(firstMaster(fleet)) && authority().flatMap(ca -> ca.given(fleet.cluster())).filter(given -> !CaFiles.read(given).certificate().equals(after(fleet))).isPresent(); }
+
+boolean isMade(Seen master) {
         return master.file(aside("new.pem")).exists();
     }
 
@@ -86,7 +90,7 @@ record RotatedKey(Rotation.Key key) {
 
     /** The pair that a master has already, else the definition's, else a new pair. */
     private Cells.Cell<Leaf> next(Fleet fleet) {
-        return new Cells.Cell<>("rotation/" + this, "the new " + this, making -> {
+        return new Cells.Cell<>("rotation/" + this, authority().flatMap(ca -> ca.given(fleet.cluster())).map(given -> "the definition's authority " + CertificateText.read(CaFiles.read(given).certificate()).get(0).getSubjectX500Principal()).orElse("made by kha for this rotation"), making -> {
             for (var master : fleet.cluster().masters()) {
                 var seen = fleet.seen(master);
                 if (isMade(seen)) {

@@ -4,7 +4,6 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.Rotation;
-import io.kha.Rotation.Key;
 import io.kha.internal.model.Release;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -22,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Refuses a stage out of turn, and a rotation that would cut a node or a program off. */
-record RotationAllowed(Rotation stage, Set<Key> keys) implements MaintenanceStep {
+record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements MaintenanceStep {
     private static final String WHERE = "rotation";
 
     /** Flags that replace the files which a rotation changes. */
@@ -66,7 +65,9 @@ record RotationAllowed(Rotation stage, Set<Key> keys) implements MaintenanceStep
                             ? "apply the definition first"
                             : "leave the host out of the definition until the rotation has ended");
         }
-        if (note.isPresent() && note.get().stage() == stage && sameKeys(note.get())) {
+        var other = note.stream().flatMap(now -> now.keys().stream()).filter(key -> new RotatedKey(key).isOtherThanGiven(fleet)).toList();
+if (!other.isEmpty()) { return Decision.refused(WHERE, "the definition gives another authority than the rotation has begun with: " + other, "end this rotation with the definition of its first stage, then rotate again"); }
+if (note.isPresent() && note.get().stage() == stage && sameKeys(note.get())) {
             return Decision.satisfied();
         }
         if (note.isPresent() && (note.get().next() != stage || !sameKeys(note.get()))) {
@@ -92,16 +93,16 @@ record RotationAllowed(Rotation stage, Set<Key> keys) implements MaintenanceStep
         if (stage != Rotation.TRUST_BOTH || keys.isEmpty()) {
             return Decision.refused(
                     WHERE,
-                    "no rotation is under way",
+                    "no rotation is under way; any earlier rotation has ended",
                     "begin with kha.rotate(cluster, Rotation.TRUST_BOTH, keys), and name at least one key");
         }
-        if (!release.isMaintained() || (keys.contains(Key.SERVICE_ACCOUNTS) && !release.bindsTokens())) {
+        if (!release.isMaintained() || (keys.contains(Rotation.Key.SERVICE_ACCOUNTS) && !release.bindsTokens())) {
             return Decision.refused(
                     WHERE,
                     "kha rotates authorities from Kubernetes 1.15 on, and service-account keys from 1.21 on",
                     "upgrade first, or name other keys");
         }
-        if (cluster.etcd().isStacked() && keys.contains(Key.ETCD_CA)) {
+        if (cluster.etcd().isStacked() && keys.contains(Rotation.Key.ETCD_CA)) {
             return Decision.refused(WHERE, "kha does not rotate the authority of a stacked etcd", "name other keys");
         }
         if (ControlPlaneUpgraded.isDue(fleet)
@@ -155,11 +156,11 @@ record RotationAllowed(Rotation stage, Set<Key> keys) implements MaintenanceStep
                         "give the new authority in the definition; or none, and kha makes one"));
     }
 
-    private static Decision otherNodes(Fleet fleet, Set<Key> rotated) {
+    private static Decision otherNodes(Fleet fleet, Set<Rotation.Key> rotated) {
         var known =
                 StandardRecipe.nodes(fleet.cluster()).stream().map(Host::name).collect(Collectors.toSet());
         var others = ApiLists.items(fleet, ApiLists.NODES).stream()
-                .filter(node -> rotated.contains(Key.CLUSTER_CA) || ApiLists.isMaster(node))
+                .filter(node -> rotated.contains(Rotation.Key.CLUSTER_CA) || ApiLists.isMaster(node))
                 .map(ApiLists::name)
                 .filter(name -> !known.contains(name))
                 .toList();

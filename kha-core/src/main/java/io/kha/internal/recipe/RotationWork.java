@@ -2,7 +2,6 @@ package io.kha.internal.recipe;
 
 import io.kha.Cluster;
 import io.kha.Rotation;
-import io.kha.Rotation.Key;
 import io.kha.Secret;
 import io.kha.internal.model.Release;
 import io.kha.internal.pki.Leaf;
@@ -28,7 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What a stage of a rotation does on a host. Each method gives no operations if the keys do not concern its programs. */
-record RotationWork(Rotation stage, Set<Key> keys, Seen seen, Fleet fleet) {
+record RotationWork(Rotation stage, Set<Rotation.Key> keys, Seen seen, Fleet fleet) {
     static final Unfinished UNFINISHED = new Unfinished("rotation");
 
     private Cluster cluster() {
@@ -76,11 +75,11 @@ record RotationWork(Rotation stage, Set<Key> keys, Seen seen, Fleet fleet) {
 
     /** etcd reads its authority when it starts, and its certificates for every connection. */
     List<Op> etcd() {
-        if (!keys.contains(Key.ETCD_CA)) {
+        if (!keys.contains(Rotation.Key.ETCD_CA)) {
             return List.of();
         }
         var member = new EtcdMember(cluster(), seen.host(), fleet.inventory());
-        var ops = trust(Stream.of(new RotatedKey(Key.ETCD_CA)));
+        var ops = trust(Stream.of(new RotatedKey(Rotation.Key.ETCD_CA)));
         ops.addAll(issue(EtcdCertificates.leaves(seen.host())));
         if (!issues()) {
             ops.addAll(0, member.awaitOthers(seen));
@@ -102,9 +101,9 @@ record RotationWork(Rotation stage, Set<Key> keys, Seen seen, Fleet fleet) {
         var ops = trust(issues() ? Stream.empty() : rotated());
         var programs = UnitProgram.CONTROL_PLANE.subList(
                 0,
-                keys.contains(Key.CLUSTER_CA)
+                keys.contains(Rotation.Key.CLUSTER_CA)
                         ? 3
-                        : keys.contains(Key.FRONT_PROXY_CA) || (issues() && keys.contains(Key.SERVICE_ACCOUNTS))
+                        : keys.contains(Rotation.Key.FRONT_PROXY_CA) || (issues() && keys.contains(Rotation.Key.SERVICE_ACCOUNTS))
                                 ? 2
                                 : 1);
         if (cluster().binaries().isPresent()) {
@@ -125,10 +124,10 @@ record RotationWork(Rotation stage, Set<Key> keys, Seen seen, Fleet fleet) {
     /** A kubelet that starts also fetches new tokens for its pods. */
     List<Op> node() {
         var ops = trust(cluster().masters().contains(seen.host()) ? Stream.empty() : rotated());
-        if (keys.contains(Key.ETCD_CA) && Flanneld.isUsed(cluster())) {
+        if (keys.contains(Rotation.Key.ETCD_CA) && Flanneld.isUsed(cluster())) {
             ops.addAll(restart(List.of(UnitProgram.FLANNELD)));
         }
-        if (!keys.contains(Key.CLUSTER_CA) && !(issues() && keys.contains(Key.SERVICE_ACCOUNTS))) {
+        if (!keys.contains(Rotation.Key.CLUSTER_CA) && !(issues() && keys.contains(Rotation.Key.SERVICE_ACCOUNTS))) {
             return ops;
         }
         if (cluster().binaries().isPresent()) {
@@ -136,7 +135,7 @@ record RotationWork(Rotation stage, Set<Key> keys, Seen seen, Fleet fleet) {
             ops.add(new UnitHealth(UnitProgram.KUBELET, seen.host(), cluster()).awaitNode());
             return ops;
         }
-        if (issues() && keys.contains(Key.CLUSTER_CA)) {
+        if (issues() && keys.contains(Rotation.Key.CLUSTER_CA)) {
             var user = "system:node:" + seen.host().name();
             ops.add(kubelet("client", LeafRequest.client(user, "system:nodes")));
             if (seen.file("/var/lib/kubelet/pki/kubelet-server-current.pem").exists()) {
@@ -173,21 +172,21 @@ record RotationWork(Rotation stage, Set<Key> keys, Seen seen, Fleet fleet) {
 
     /** A Secret has one valid token at a time, so these change only when the old key ends. */
     List<Op> tokens() {
-        return keys.contains(Key.SERVICE_ACCOUNTS)
+        return keys.contains(Rotation.Key.SERVICE_ACCOUNTS)
                 ? List.of(script("rotate-tokens").detached(Duration.ofHours(1), Map.of()))
                 : List.of();
     }
 
     /** What the API tells of authorities. */
     List<Op> objects() {
-        return issues() || Collections.disjoint(keys, Set.of(Key.CLUSTER_CA, Key.FRONT_PROXY_CA))
+        return issues() || Collections.disjoint(keys, Set.of(Rotation.Key.CLUSTER_CA, Rotation.Key.FRONT_PROXY_CA))
                 ? List.of()
                 : List.of(run(script("rotate-objects"), Duration.ofHours(1)));
     }
 
     /** Most programs read the authority only when they start, and some also their token. */
     List<Op> pods() {
-        return !keys.contains(issues() ? Key.SERVICE_ACCOUNTS : Key.CLUSTER_CA)
+        return !keys.contains(issues() ? Rotation.Key.SERVICE_ACCOUNTS : Rotation.Key.CLUSTER_CA)
                 ? List.of()
                 : List.of(HostScript.of(
                                 "restart-workloads",
@@ -201,7 +200,7 @@ record RotationWork(Rotation stage, Set<Key> keys, Seen seen, Fleet fleet) {
 
     private List<Op> restart(List<UnitProgram> programs) {
         var ops = new ArrayList<>(
-                keys.contains(Key.CLUSTER_CA) ? KubeconfigsWritten.all(seen.host(), cluster()) : List.<Op>of());
+                keys.contains(Rotation.Key.CLUSTER_CA) ? KubeconfigsWritten.all(seen.host(), cluster()) : List.<Op>of());
         for (var unit : HostUnit.of(programs, seen.host(), fleet)) {
             var restart = List.of(
                     new Op.Unit(unit.program().unit(), Op.Unit.Action.RESTART),

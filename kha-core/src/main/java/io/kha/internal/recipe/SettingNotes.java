@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import java.util.function.Supplier;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Release;
@@ -51,11 +52,16 @@ final class SettingNotes {
             return Optional.of(seen.text(path(group)).lines().collect(Collectors.toSet()));
         }
         return Settled.of(() -> document(group, seen, fleet))
-                .flatMap(text -> SettingLines.in(text, fleet.cluster()))
+                .flatMap(text -> once(text, fleet, () -> SettingLines.in(text, fleet.cluster())))
                 .map(settings -> settings.lines(group));
     }
 
-    private static String document(SettingGroup group, Seen seen, Fleet fleet) {
+    /** What the definition says. */
+static SettingLines wanted(Fleet fleet) { return once("the definition", fleet, () -> Optional.of(SettingLines.of(fleet.cluster()))).orElseThrow(); }
+
+private static Optional<SettingLines> once(String key, Fleet fleet, Supplier<Optional<SettingLines>> reading) { return fleet instanceof Memo memo ? memo.settings().computeIfAbsent(key, k -> reading.get()) : reading.get(); }
+
+private static String document(SettingGroup group, Seen seen, Fleet fleet) {
         if (group != SettingGroup.KUBELET_FLAGS) {
             return KubeadmInit.founder(fleet)
                     .map(founder -> fleet.seen(founder).text(ControlPlane.INIT.config()))

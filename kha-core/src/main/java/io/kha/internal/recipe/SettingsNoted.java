@@ -36,7 +36,7 @@ final class SettingsNoted implements MaintenanceStep {
                                 masters.stream().anyMatch(master -> SettingNotes.isNoted(group, fleet.seen(master))))
                         .flatMap(group ->
                                 SettingNotes.write(
-                                        group, SettingLines.of(fleet.cluster()).lines(group), seen)
+                                        group, SettingNotes.wanted(fleet).lines(group), seen)
                                         .stream())
                         .toList());
     }

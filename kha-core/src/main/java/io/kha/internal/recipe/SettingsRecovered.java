@@ -83,7 +83,7 @@ final class SettingsRecovered implements MaintenanceStep {
 
     private static List<Op> notes(SettingLines stored, Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        var definition = SettingLines.of(cluster);
+        var definition = SettingNotes.wanted(fleet);
         var ops = new ArrayList<Op>();
         for (var group : SettingNotes.groups(seen.host(), cluster)) {
             var wanted = definition.lines(group);

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import java.util.regex.MatchResult;
 import io.kha.Cluster;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.SettingGroup;
@@ -20,7 +21,8 @@ import java.util.stream.Stream;
 /** Puts changed groups of settings in force on a node of kubeadm, and notes them there. */
 abstract class SettingsStep implements MaintenanceStep {
     private static final Pattern DRIVER = Pattern.compile("(?m)^cgroupDriver: \"?(\\w+)");
-    private final List<SettingGroup> groups;
+    private static final Pattern LASTING = Pattern.compile("--(service-cluster-ip-range|cluster-cidr|cluster-domain|hostname-override|advertise-address|etcd-prefix)\\b|\\bclusterDomain\\b");
+private final List<SettingGroup> groups;
 
     SettingsStep(SettingGroup... groups) {
         this.groups = List.of(groups);
@@ -65,7 +67,7 @@ abstract class SettingsStep implements MaintenanceStep {
         if (!KubeadmRun.node(seen)) {
             return Decision.satisfied();
         }
-        var wanted = SettingLines.of(fleet.cluster());
+        var wanted = SettingNotes.wanted(fleet);
         var reasons = new EnumMap<SettingGroup, String>(SettingGroup.class);
         for (var group : groups) {
             var changed = SettingNotes.inForce(group, seen, fleet)
@@ -78,7 +80,9 @@ abstract class SettingsStep implements MaintenanceStep {
         }
         var due = List.copyOf(reasons.keySet());
         var reason = "changes of " + String.join(", ", reasons.values());
-        if (!ControlPlane.allAnswer(fleet)) {
+        var lasting = LASTING.matcher(reason).results().map(MatchResult::group).distinct().toList();
+if (!lasting.isEmpty()) { return Decision.refused("kubeadm", "the definition changes a network, a domain or a name that a running cluster keeps: " + String.join(", ", lasting), "keep these flags and fields as they were"); }
+if (!ControlPlane.allAnswer(fleet)) {
             return ControlPlane.needsAll("a change of settings");
         }
         if (ControlPlaneUpgraded.isDue(fleet)) {

@@ -45,7 +45,7 @@ final class StackedEtcd {
         return List.of(
                 Placement.on(only(Cluster::masters), new StackedJoin())
                         .after(settled)
-                        .after("etcd/dead-members")
+                        .after("stacked/dead-members")
                         .rolling(""),
                 Placement.on(only(Cluster::masters), new StackedEtcdHealthy()).after("kubeadm/join-stacked"));
     }

@@ -13,7 +13,7 @@ final class StackedEtcdHealthy implements MaintenanceStep {
 
     @Override
     public String id() {
-        return "etcd/stacked-healthy";
+        return "stacked/healthy";
     }
 
     @Override

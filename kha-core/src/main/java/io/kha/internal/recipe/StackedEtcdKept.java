@@ -16,7 +16,7 @@ import java.util.TreeSet;
 final class StackedEtcdKept implements MaintenanceStep {
     @Override
     public String id() {
-        return "etcd/kind";
+        return "stacked/kind";
     }
 
     @Override
