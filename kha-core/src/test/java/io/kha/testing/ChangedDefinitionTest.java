@@ -65,7 +65,6 @@ class ChangedDefinitionTest {
         var lab = new Lab();
         lab.apply().orThrow();
         var other = lab.cluster.with(c -> c.endpoint(Endpoint.vip("10.0.0.81").on("eth0")));
-        
 
         assertEquals("", problems(lab, lab.cluster));
         lab.fleet.host("ip-10-0-0-1").delete("/etc/kubernetes/kha-init.yaml");

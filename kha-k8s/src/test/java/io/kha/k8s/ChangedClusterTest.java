@@ -159,8 +159,10 @@ class ChangedClusterTest {
     @Test
     void settingsWaitForAllMastersAndForAnUpgrade() {
         var changed = with(k -> k.certSans("api.example.org"));
-        refuses(kha.plan(with(k -> k.kubelet(Map.of("clusterDomain", "other.local")))), "a running cluster keeps: clusterDomain");
-refuses(kha.plan(changed.with(c -> c.kubernetes("1.36.3"))), "one after the other");
+        refuses(
+                kha.plan(with(k -> k.kubelet(Map.of("clusterDomain", "other.local")))),
+                "a running cluster keeps: clusterDomain");
+        refuses(kha.plan(changed.with(c -> c.kubernetes("1.36.3"))), "one after the other");
         fleet.crash(fleet.host(masters.get(2).name()));
         refuses(kha.plan(changed, masters.get(2).name()), "needs all masters");
     }
@@ -220,8 +222,13 @@ refuses(kha.plan(changed.with(c -> c.kubernetes("1.36.3"))), "one after the othe
         assertTrue(kha.plan(later).isEmpty());
     }
 
-@Test void thePlanOfOneFlagHasNothingElse() {
-var plan = kha.plan(with(k -> k.extraArgs(Component.SCHEDULER, Map.of("v", "2"))));
-assertEquals("prod: 3 changes on 3 hosts", plan.toString());
-assertTrue(plan.diff().contains("restart kube-scheduler with") && plan.diff().contains("+ --v=2"), plan::diff); }
+    @Test
+    void thePlanOfOneFlagHasNothingElse() {
+        var plan = kha.plan(with(k -> k.extraArgs(Component.SCHEDULER, Map.of("v", "2"))));
+        assertEquals("prod: 3 changes on 3 hosts", plan.toString());
+        assertTrue(
+                plan.diff().contains("restart kube-scheduler with")
+                        && plan.diff().contains("+ --v=2"),
+                plan::diff);
+    }
 }

@@ -1,12 +1,9 @@
 package io.kha.internal.engine;
 
-import java.util.HashMap;
-import io.kha.internal.recipe.Memo;
-import io.kha.internal.render.SettingLines;
-import java.util.Optional;
-import java.util.Map;
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.recipe.Memo;
+import io.kha.internal.render.SettingLines;
 import io.kha.step.Cells;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -15,11 +12,14 @@ import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The basis of a decision: the hosts' answers, and on top of them the changes of earlier planned steps. */
 final class FleetView implements Fleet, Memo {
-private final Map<String, Optional<SettingLines>> settings = new HashMap<>();
+    private final Map<String, Optional<SettingLines>> settings = new HashMap<>();
     private final Cluster cluster;
     private final Facts facts;
 
@@ -42,9 +42,12 @@ private final Map<String, Optional<SettingLines>> settings = new HashMap<>();
         this.now = now;
     }
 
-    @Override public Map<String, Optional<SettingLines>> settings() { return settings; }
+    @Override
+    public Map<String, Optional<SettingLines>> settings() {
+        return settings;
+    }
 
-/** Records in these digests what the next decisions are based on. */
+    /** Records in these digests what the next decisions are based on. */
     void follow(ReadDigests next) {
         this.digests = next;
     }

@@ -29,9 +29,10 @@ final class ApiLists {
             Op.Unsettled.UNSETTLED);
 
     /** What a restart of a static pod changes. The apply reads the API again and waits for the pod, but the plan needs no steps for nodes and add-ons. */
-static final Map<Read<?>, Object> LEASES = Map.of(new Read.Api("/apis/coordination.k8s.io/v1/namespaces/kube-system/leases"), Op.Unsettled.UNSETTLED);
+    static final Map<Read<?>, Object> LEASES =
+            Map.of(new Read.Api("/apis/coordination.k8s.io/v1/namespaces/kube-system/leases"), Op.Unsettled.UNSETTLED);
 
-private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     private ApiLists() {}
 

@@ -52,13 +52,17 @@ final class AuthoritiesPlaced implements Step {
                 present.putIfAbsent(Content.of(CaFiles.read(g).certificate()).sha256(), seen.host());
             });
             if (present.size() > 1 && RotationNote.of(fleet).isEmpty()) {
-if (given.isPresent() && ca.present(fleet).size() == 1) { return Decision.refused("pki", "the given CA is not the cluster's " + ca.certificate(), "go over to the given CA by kha.rotate, or remove the CA from the definition; a restore needs the backup's CA or none"); }
+                if (given.isPresent() && ca.present(fleet).size() == 1) {
+                    return Decision.refused(
+                            "pki",
+                            "the given CA is not the cluster's " + ca.certificate(),
+                            "go over to the given CA by kha.rotate, or remove the CA from the definition; a restore needs the backup's CA or none");
+                }
                 return Decision.refused(
                         seen.host().name(),
                         "different CAs exist as " + ca.certificate() + ", on " + present.values()
                                 + (given.isPresent() ? ", including the given CA" : ""),
-                        "find out which CA the cluster uses, and remove the other with its key; kha never overwrites a CA"
-                                );
+                        "find out which CA the cluster uses, and remove the other with its key; kha never overwrites a CA");
             }
             if (given.isEmpty() && !present.isEmpty() && ca.masterWithKey(fleet).isEmpty()) {
                 return Decision.refused(

@@ -4,7 +4,6 @@ import io.kha.Kubeadm;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.SettingGroup;
-import io.kha.internal.render.SettingLines;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -47,8 +46,17 @@ final class ControlPlaneSet extends SettingsStep {
     @Override
     Optional<Decision> refusal(List<SettingGroup> due, Seen seen, Fleet fleet) {
         var port = String.valueOf(fleet.cluster().kubeadm().bindPort());
-if (!fleet.cluster().kubeadm().extraArgs(Kubeadm.Component.APISERVER).getOrDefault("secure-port", port).equals(port)) { return Optional.of(Decision.refused("kubeadm", "the apiserver's flag secure-port differs from bindPort, which a running cluster keeps", "remove the flag")); }
-var kept = KubeadmDocuments.flags(fleet.cluster(), seen.host(), Kubeadm.Component.APISERVER)
+        if (!fleet.cluster()
+                .kubeadm()
+                .extraArgs(Kubeadm.Component.APISERVER)
+                .getOrDefault("secure-port", port)
+                .equals(port)) {
+            return Optional.of(Decision.refused(
+                    "kubeadm",
+                    "the apiserver's flag secure-port differs from bindPort, which a running cluster keeps",
+                    "remove the flag"));
+        }
+        var kept = KubeadmDocuments.flags(fleet.cluster(), seen.host(), Kubeadm.Component.APISERVER)
                 .containsKey(EncryptionConfig.FLAG);
         return kept
                 ? Optional.empty()

@@ -1,9 +1,9 @@
 package io.kha.internal.recipe;
 
-import io.kha.internal.pki.CertificateText;
 import io.kha.Cluster;
 import io.kha.Kubeadm;
 import io.kha.Rotation;
+import io.kha.internal.pki.CertificateText;
 import io.kha.internal.pki.Leaf;
 import io.kha.internal.pki.ServiceAccountKeys;
 import io.kha.internal.render.PkiFiles;
@@ -66,9 +66,15 @@ record RotatedKey(Rotation.Key key) {
     }
 
     /** Whether the definition gives another authority than the one that the rotation has put aside. */
-boolean isOtherThanGiven(Fleet fleet) { return isMade(firstMaster(fleet)) && authority().flatMap(ca -> ca.given(fleet.cluster())).filter(given -> !CaFiles.read(given).certificate().equals(after(fleet))).isPresent(); }
+    boolean isOtherThanGiven(Fleet fleet) {
+        return isMade(firstMaster(fleet))
+                && authority()
+                        .flatMap(ca -> ca.given(fleet.cluster()))
+                        .filter(given -> !CaFiles.read(given).certificate().equals(after(fleet)))
+                        .isPresent();
+    }
 
-boolean isMade(Seen master) {
+    boolean isMade(Seen master) {
         return master.file(aside("new.pem")).exists();
     }
 
@@ -90,24 +96,34 @@ boolean isMade(Seen master) {
 
     /** The pair that a master has already, else the definition's, else a new pair. */
     private Cells.Cell<Leaf> next(Fleet fleet) {
-        return new Cells.Cell<>("rotation/" + this, authority().flatMap(ca -> ca.given(fleet.cluster())).map(given -> "the definition's authority " + CertificateText.read(CaFiles.read(given).certificate()).get(0).getSubjectX500Principal()).orElse("made by kha for this rotation"), making -> {
-            for (var master : fleet.cluster().masters()) {
-                var seen = fleet.seen(master);
-                if (isMade(seen)) {
-                    return new Leaf(
-                            seen.text(aside("new.pem")),
-                            Objects.requireNonNull(
-                                    seen.get(Read.secret(aside("new.key"))).secret(),
-                                    master + " has lost " + aside("new.key")));
-                }
-            }
-            if (authority().isEmpty()) {
-                var keys = ServiceAccountKeys.make(making::rsa);
-                return new Leaf(keys.publicKey(), keys.privateKey());
-            }
-            var ca = authority().get().next(making, fleet.cluster());
-            return new Leaf(ca.certificate(), ca.key());
-        });
+        return new Cells.Cell<>(
+                "rotation/" + this,
+                authority()
+                        .flatMap(ca -> ca.given(fleet.cluster()))
+                        .map(given -> "the definition's authority "
+                                + CertificateText.read(CaFiles.read(given).certificate())
+                                        .get(0)
+                                        .getSubjectX500Principal())
+                        .orElse("made by kha for this rotation"),
+                making -> {
+                    for (var master : fleet.cluster().masters()) {
+                        var seen = fleet.seen(master);
+                        if (isMade(seen)) {
+                            return new Leaf(
+                                    seen.text(aside("new.pem")),
+                                    Objects.requireNonNull(
+                                            seen.get(Read.secret(aside("new.key")))
+                                                    .secret(),
+                                            master + " has lost " + aside("new.key")));
+                        }
+                    }
+                    if (authority().isEmpty()) {
+                        var keys = ServiceAccountKeys.make(making::rsa);
+                        return new Leaf(keys.publicKey(), keys.privateKey());
+                    }
+                    var ca = authority().get().next(making, fleet.cluster());
+                    return new Leaf(ca.certificate(), ca.key());
+                });
     }
 
     /** Has a master sign with the new key. */

@@ -65,9 +65,17 @@ record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements Mainte
                             ? "apply the definition first"
                             : "leave the host out of the definition until the rotation has ended");
         }
-        var other = note.stream().flatMap(now -> now.keys().stream()).filter(key -> new RotatedKey(key).isOtherThanGiven(fleet)).toList();
-if (!other.isEmpty()) { return Decision.refused(WHERE, "the definition gives another authority than the rotation has begun with: " + other, "end this rotation with the definition of its first stage, then rotate again"); }
-if (note.isPresent() && note.get().stage() == stage && sameKeys(note.get())) {
+        var other = note.stream()
+                .flatMap(now -> now.keys().stream())
+                .filter(key -> new RotatedKey(key).isOtherThanGiven(fleet))
+                .toList();
+        if (!other.isEmpty()) {
+            return Decision.refused(
+                    WHERE,
+                    "the definition gives another authority than the rotation has begun with: " + other,
+                    "end this rotation with the definition of its first stage, then rotate again");
+        }
+        if (note.isPresent() && note.get().stage() == stage && sameKeys(note.get())) {
             return Decision.satisfied();
         }
         if (note.isPresent() && (note.get().next() != stage || !sameKeys(note.get()))) {

@@ -103,7 +103,8 @@ record RotationWork(Rotation stage, Set<Rotation.Key> keys, Seen seen, Fleet fle
                 0,
                 keys.contains(Rotation.Key.CLUSTER_CA)
                         ? 3
-                        : keys.contains(Rotation.Key.FRONT_PROXY_CA) || (issues() && keys.contains(Rotation.Key.SERVICE_ACCOUNTS))
+                        : keys.contains(Rotation.Key.FRONT_PROXY_CA)
+                                        || (issues() && keys.contains(Rotation.Key.SERVICE_ACCOUNTS))
                                 ? 2
                                 : 1);
         if (cluster().binaries().isPresent()) {
@@ -200,7 +201,9 @@ record RotationWork(Rotation stage, Set<Rotation.Key> keys, Seen seen, Fleet fle
 
     private List<Op> restart(List<UnitProgram> programs) {
         var ops = new ArrayList<>(
-                keys.contains(Rotation.Key.CLUSTER_CA) ? KubeconfigsWritten.all(seen.host(), cluster()) : List.<Op>of());
+                keys.contains(Rotation.Key.CLUSTER_CA)
+                        ? KubeconfigsWritten.all(seen.host(), cluster())
+                        : List.<Op>of());
         for (var unit : HostUnit.of(programs, seen.host(), fleet)) {
             var restart = List.of(
                     new Op.Unit(unit.program().unit(), Op.Unit.Action.RESTART),

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe;
 
-import java.util.function.Supplier;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Release;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The settings that a node of kubeadm runs with. A group gets a note on the node when it first changes; until then the documents of init and join tell. */
@@ -57,11 +57,16 @@ final class SettingNotes {
     }
 
     /** What the definition says. */
-static SettingLines wanted(Fleet fleet) { return once("the definition", fleet, () -> Optional.of(SettingLines.of(fleet.cluster()))).orElseThrow(); }
+    static SettingLines wanted(Fleet fleet) {
+        return once("the definition", fleet, () -> Optional.of(SettingLines.of(fleet.cluster())))
+                .orElseThrow();
+    }
 
-private static Optional<SettingLines> once(String key, Fleet fleet, Supplier<Optional<SettingLines>> reading) { return fleet instanceof Memo memo ? memo.settings().computeIfAbsent(key, k -> reading.get()) : reading.get(); }
+    private static Optional<SettingLines> once(String key, Fleet fleet, Supplier<Optional<SettingLines>> reading) {
+        return fleet instanceof Memo memo ? memo.settings().computeIfAbsent(key, k -> reading.get()) : reading.get();
+    }
 
-private static String document(SettingGroup group, Seen seen, Fleet fleet) {
+    private static String document(SettingGroup group, Seen seen, Fleet fleet) {
         if (group != SettingGroup.KUBELET_FLAGS) {
             return KubeadmInit.founder(fleet)
                     .map(founder -> fleet.seen(founder).text(ControlPlane.INIT.config()))

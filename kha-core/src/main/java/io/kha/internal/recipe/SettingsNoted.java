@@ -1,7 +1,6 @@
 package io.kha.internal.recipe;
 
 import io.kha.Host;
-import io.kha.internal.render.SettingLines;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;

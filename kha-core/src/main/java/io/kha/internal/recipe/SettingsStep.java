@@ -1,6 +1,5 @@
 package io.kha.internal.recipe;
 
-import java.util.regex.MatchResult;
 import io.kha.Cluster;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.SettingGroup;
@@ -15,14 +14,16 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Puts changed groups of settings in force on a node of kubeadm, and notes them there. */
 abstract class SettingsStep implements MaintenanceStep {
     private static final Pattern DRIVER = Pattern.compile("(?m)^cgroupDriver: \"?(\\w+)");
-    private static final Pattern LASTING = Pattern.compile("--(service-cluster-ip-range|cluster-cidr|cluster-domain|hostname-override|advertise-address|etcd-prefix)\\b|\\bclusterDomain\\b");
-private final List<SettingGroup> groups;
+    private static final Pattern LASTING = Pattern.compile(
+            "--(service-cluster-ip-range|cluster-cidr|cluster-domain|hostname-override|advertise-address|etcd-prefix)\\b|\\bclusterDomain\\b");
+    private final List<SettingGroup> groups;
 
     SettingsStep(SettingGroup... groups) {
         this.groups = List.of(groups);
@@ -80,9 +81,19 @@ private final List<SettingGroup> groups;
         }
         var due = List.copyOf(reasons.keySet());
         var reason = "changes of " + String.join(", ", reasons.values());
-        var lasting = LASTING.matcher(reason).results().map(MatchResult::group).distinct().toList();
-if (!lasting.isEmpty()) { return Decision.refused("kubeadm", "the definition changes a network, a domain or a name that a running cluster keeps: " + String.join(", ", lasting), "keep these flags and fields as they were"); }
-if (!ControlPlane.allAnswer(fleet)) {
+        var lasting = LASTING.matcher(reason)
+                .results()
+                .map(MatchResult::group)
+                .distinct()
+                .toList();
+        if (!lasting.isEmpty()) {
+            return Decision.refused(
+                    "kubeadm",
+                    "the definition changes a network, a domain or a name that a running cluster keeps: "
+                            + String.join(", ", lasting),
+                    "keep these flags and fields as they were");
+        }
+        if (!ControlPlane.allAnswer(fleet)) {
             return ControlPlane.needsAll("a change of settings");
         }
         if (ControlPlaneUpgraded.isDue(fleet)) {
