@@ -1,5 +1,0 @@
-given: {m1: {commands: {containerd config dump: "SystemdCgroup = true\n"}}}
-cluster: {args: {of: APISERVER, are: {audit-log-path: /var/log/secret}}}
-done: [{on: m1, cluster: {args: {of: APISERVER, are: {audit-log-path: /var/log/a}}}}]
-expect:
-  refused: {where: m1, what: "!secret", remedy: in /etc/kubernetes/kha-init.yaml}

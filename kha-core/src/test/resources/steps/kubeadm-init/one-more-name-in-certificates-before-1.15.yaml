@@ -1,0 +1,5 @@
+given: {m1: {commands: {"docker info --format {{.CgroupDriver}}": systemd}}}
+cluster: {kubernetes: 1.14.10, cert-sans: {api.example.org: ""}}
+done: [{on: m1, cluster: {kubernetes: 1.14.10}}]
+expect:
+  refused: {where: m1, what: "differ from the definition: api.example.org", remedy: in /etc/kubernetes/kha-init.yaml}

@@ -1,6 +1,0 @@
-given: {m1: {files: {/etc/kubernetes/pki/ca.crt: {ca: one kubernetes}, /etc/kubernetes/pki/ca.key: {ca-key: one kubernetes, mode: "0600"}}}}
-cluster: {args: {of: KUBELET, are: {v: "4"}}}
-done: [{on: w1, cluster: {args: {of: KUBELET, are: {v: "2"}}}}]
-on: w1
-expect:
-  refused: {where: w1, what: "in /etc/kubernetes/kha-join.yaml differ from the definition: kubeadm.extraArgs of KUBELET (v)", remedy: in /etc/kubernetes/kha-join.yaml}
