@@ -81,7 +81,11 @@ record KubeadmRun(String verb, String mark) {
                 seen.host().name(),
                 "the host is already a node, and its settings in " + said + " differ from the definition: "
                         + String.join(", ", changed),
-                "keep the cluster's settings; kha does not change them on nodes" + (changed.stream().anyMatch(name -> name.matches(".*[eE]ndpoint.*")) ? "" : "; or change them by hand on all hosts, as in Kubernetes' documentation, and then in " + said));
+                "keep the cluster's settings; kha does not change them on nodes"
+                        + (changed.stream().anyMatch(name -> name.matches(".*[eE]ndpoint.*"))
+                                ? ""
+                                : "; or change them by hand on all hosts, as in Kubernetes' documentation, and then in "
+                                        + said));
     }
 
     String id() {

@@ -61,7 +61,7 @@ class InjectionTest {
                     + " Builder.workers address, Builder.workers name, Cluster.name, Cni.backend, Cni.bridge, Cni.flannel,"
                     + " Cni.image, Cni.manifest, Cni.none, Cni.pluginImage, Cni.podSubnet, Endpoint.existing, Endpoint.vip, Etcd.dataDir, Etcd.external, Etcd.extraArgs key,"
                     + " Etcd.extraArgs value, Etcd.image, Etcd.members, Etcd.members address, Etcd.members name,"
-                    + " Images.mirror, Images.repository, Kubeadm.certSans, Kubeadm.extraArgs key, Kubeadm.extraArgs value,"
+                    + " Images.login, Images.mirror, Images.repository, Kubeadm.auditPolicy, Kubeadm.certSans, Kubeadm.extraArgs key, Kubeadm.extraArgs value,"
                     + " Kubeadm.ignorePreflight, Kubeadm.kubeProxy key, Kubeadm.kubeProxy value, Kubeadm.kubectlUsers, Kubeadm.kubelet key,"
                     + " Kubeadm.kubelet value, Nginx.image, OperatingSystem.repository, Pki.clusterCa, Pki.etcdCa, Pki.frontProxyCa, Vip.on]";
 
@@ -75,6 +75,8 @@ class InjectionTest {
             "three numbers, for a cluster with Docker and flannel: BinariesTest",
             "Images.mirror",
             "a registry and an address, which one text is not: InvalidClusterTest",
+            "Kubeadm.auditPolicy",
+            "a whole document, which is a file of its own: ChangedClusterTest",
             "Kubeadm.kubectlUsers",
             "the name of a user whom the host is asked for: KubectlUsersTest",
             "OperatingSystem.repository",
@@ -159,6 +161,13 @@ class InjectionTest {
                 continue;
             }
             taken.merge(place.name(), 1, Integer::sum);
+            // A blank policy is none. A login arrives in base64, which no replacement matches; BehindProxyTest has
+            // awkward ones.
+            if ((place.name().equals("Kubeadm.auditPolicy")
+                            && text.replace('\ufeff', ' ').isBlank())
+                    || place.name().equals("Images.login")) {
+                continue;
+            }
             if (before == null) {
                 wrong.putIfAbsent(place.name() + " needs a harmless text", text);
             } else if (!text.isBlank()
