@@ -107,8 +107,8 @@ class BehindProxyTest extends OnTheLab {
                     .endpoint(base.endpoint().vip().orElseThrow().nginx(n -> n.image(repository + "/nginx:1"))));
         }
         var mirror = "https://" + PrivateRegistry.MIRROR; // the hosts' own containerd names the sandbox image
-        return base.with(
-                c -> c.images(i -> images.mirror("registry.k8s.io", mirror).mirror("kha.lab", mirror)));
+        var sandbox = lab.version().atLeast(1, 25) ? "registry.k8s.io" : "k8s.gcr.io";
+        return base.with(c -> c.images(i -> images.mirror(sandbox, mirror).mirror("kha.lab", mirror)));
     }
 
     private Secret password(String word) {
