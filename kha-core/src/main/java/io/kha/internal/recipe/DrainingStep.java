@@ -14,10 +14,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Work on a host while its node is drained: masters and etcd members one at a time, then a first worker, then workers in batches. */
-abstract class DrainingStep implements MaintenanceStep {
+abstract class DrainingStep implements BatchedStep {
     private final Unfinished unfinished;
 
     DrainingStep(String work) {
@@ -33,31 +32,6 @@ abstract class DrainingStep implements MaintenanceStep {
     /** All hosts in the order of their turns. */
     static List<Host> hosts(Cluster cluster) {
         return Release.of(cluster).isMaintained() ? cluster.hosts() : List.of();
-    }
-
-    @Override
-    public int alone(Cluster cluster) {
-        return singly(cluster);
-    }
-
-    /** How many hosts go one at a time. */
-    static int singly(Cluster cluster) {
-        return (int) Stream.concat(cluster.masters().stream(), cluster.etcdMembers().stream())
-                        .distinct()
-                        .count()
-                + 1;
-    }
-
-    @Override
-    public int atOnce(Cluster cluster) {
-        return batch(cluster);
-    }
-
-    /** How many of the other workers go at once. */
-    static int batch(Cluster cluster) {
-        var most = cluster.maintenance().maxUnavailable();
-        int number = Integer.parseInt(most.replace("%", "").strip());
-        return most.endsWith("%") ? Math.max(1, cluster.workers().size() * number / 100) : number;
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe;
 
-import io.kha.Cluster;
 import io.kha.internal.render.Keepalived;
 import io.kha.internal.render.SettingGroup;
 import io.kha.step.Decision;
@@ -14,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Points a node's kubeconfigs at another endpoint, while the former endpoint still answers. */
-final class EndpointMoved extends SettingsStep {
+final class EndpointMoved extends SettingsStep implements BatchedStep {
     EndpointMoved() {
         super(SettingGroup.ENDPOINT);
     }
@@ -27,16 +26,6 @@ final class EndpointMoved extends SettingsStep {
     @Override
     public String title() {
         return "the node uses the endpoint";
-    }
-
-    @Override
-    public int alone(Cluster cluster) {
-        return DrainingStep.singly(cluster);
-    }
-
-    @Override
-    public int atOnce(Cluster cluster) {
-        return DrainingStep.batch(cluster);
     }
 
     private static Stream<String> inUse(Seen seen, Fleet fleet) {

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe;
 
-import io.kha.Cluster;
 import io.kha.Kubeadm;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.SettingGroup;
@@ -14,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Restarts kubelets with other fields or flags.  Masters come first, and write the ConfigMap from which all nodes take the fields. */
-final class KubeletSet extends SettingsStep {
+final class KubeletSet extends SettingsStep implements BatchedStep {
     KubeletSet() {
         super(SettingGroup.KUBELET, SettingGroup.KUBELET_FLAGS);
     }
@@ -27,16 +26,6 @@ final class KubeletSet extends SettingsStep {
     @Override
     public String title() {
         return "the kubelet has its settings";
-    }
-
-    @Override
-    public int alone(Cluster cluster) {
-        return DrainingStep.singly(cluster);
-    }
-
-    @Override
-    public int atOnce(Cluster cluster) {
-        return DrainingStep.batch(cluster);
     }
 
     @Override

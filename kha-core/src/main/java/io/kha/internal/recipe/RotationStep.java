@@ -1,6 +1,5 @@
 package io.kha.internal.recipe;
 
-import io.kha.Cluster;
 import io.kha.Rotation;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -15,22 +14,12 @@ import java.util.stream.Stream;
 
 /** Work of a stage that is done once on a host. A marker file tells the last stage for which it was done. */
 record RotationStep(Rotation stage, String name, String title, Function<RotationWork, List<Op>> work)
-        implements MaintenanceStep {
+        implements BatchedStep {
     static final String MARKERS = RotationNote.READ.path() + "-";
 
     @Override
     public String id() {
         return RotationRecipe.word(stage) + "/" + name;
-    }
-
-    @Override
-    public int alone(Cluster cluster) {
-        return DrainingStep.singly(cluster);
-    }
-
-    @Override
-    public int atOnce(Cluster cluster) {
-        return DrainingStep.batch(cluster);
     }
 
     @Override

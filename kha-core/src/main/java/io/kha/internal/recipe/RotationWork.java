@@ -192,7 +192,7 @@ record RotationWork(Rotation stage, Set<Rotation.Key> keys, Seen seen, Fleet fle
                 : List.of(HostScript.of(
                                 "restart-workloads",
                                 RotationStep.MARKERS + RotationRecipe.word(stage),
-                                String.valueOf(DrainingStep.batch(cluster())),
+                                String.valueOf(BatchedStep.batch(cluster())),
                                 String.valueOf(
                                         cluster().maintenance().drainTimeout().toSeconds()))
                         .restarting(seen.host(), cluster())

@@ -23,12 +23,12 @@ final class StackedEtcd {
 
     /** Selects hosts only if etcd is stacked. */
     static Function<Cluster, List<Host>> only(Function<Cluster, List<Host>> hosts) {
-        return cluster -> cluster.etcd().isStacked() ? hosts.apply(cluster) : List.of();
+        return BinariesRecipe.when(cluster -> cluster.etcd().isStacked(), hosts);
     }
 
     /** Selects hosts unless etcd is stacked. */
     static Function<Cluster, List<Host>> unless(Function<Cluster, List<Host>> hosts) {
-        return cluster -> cluster.etcd().isStacked() ? List.of() : hosts.apply(cluster);
+        return BinariesRecipe.when(cluster -> !cluster.etcd().isStacked(), hosts);
     }
 
     /** The steps before all others, which would take the nodes of a cluster that is being adopted for bare hosts. */

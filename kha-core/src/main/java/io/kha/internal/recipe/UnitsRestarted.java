@@ -1,6 +1,5 @@
 package io.kha.internal.recipe;
 
-import io.kha.Cluster;
 import io.kha.internal.render.UnitProgram;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -18,16 +17,7 @@ import java.util.stream.Stream;
  * Restarts the programs whose version, settings or certificates have changed, host by host. The step is done on a host only when the
  * programs are well, so a setting with which they do not start stays on one host, also after an interruption.
  */
-record UnitsRestarted(String id, String title, List<UnitProgram> programs) implements MaintenanceStep {
-    @Override
-    public int alone(Cluster cluster) {
-        return DrainingStep.singly(cluster);
-    }
-
-    @Override
-    public int atOnce(Cluster cluster) {
-        return DrainingStep.batch(cluster);
-    }
+record UnitsRestarted(String id, String title, List<UnitProgram> programs) implements BatchedStep {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
