@@ -42,6 +42,12 @@ record ChangeScripts(SimulatedHost host) {
         KUBECONFIGS.subList(0, 3).forEach(this::trust);
     }
 
+    void rotateEtcd(String stage) {
+        if (stage.equals("issue-new")) {
+            new KubeadmCertificates(host).etcd();
+        }
+    }
+
     void rotateKubelet() {
         var issued = host.text(Kubelet.CERTIFICATE.replace("current", "kha"));
         if (!issued.isEmpty()) {

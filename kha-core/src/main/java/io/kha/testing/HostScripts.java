@@ -45,6 +45,7 @@ final class HostScripts implements Program {
             case "set-names" -> KubeadmCertificates.renew(host, List.of("renew", "apiserver"));
             case "set-endpoint" -> new ChangeScripts(host).endpoint(arguments.get(0));
             case "rotate-control-plane" -> new ChangeScripts(host).rotateControlPlane(arguments.get(0));
+            case "rotate-etcd" -> new ChangeScripts(host).rotateEtcd(arguments.get(0));
             case "rotate-kubelet" -> new ChangeScripts(host).rotateKubelet();
             case "set-dns",
                     "pull-images",
@@ -59,8 +60,9 @@ final class HostScripts implements Program {
                 return member(host, arguments.get(0), arguments.get(1), new String(input, StandardCharsets.UTF_8));
             }
             case "check-flags",
+                    "check-fields",
                     "check-etcd",
-                    "update" -> {} // simulated programs take all flags and data, and have no updates
+                    "update" -> {} // simulated programs take all flags, fields and data, and have no updates
             default -> Defaults.unknown(argv);
         }
         return Program.ok("");

@@ -3,7 +3,7 @@ package io.kha.testing;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.kha.internal.adoption.Documents;
+import io.kha.internal.render.KubeadmSettings;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -132,7 +132,7 @@ final class KubeadmConfig {
 
     /** A program's further flags, as the last lines of its manifest. */
     static String extraArgs(JsonNode program) {
-        return Documents.flags(program.path("extraArgs")).entrySet().stream()
+        return KubeadmSettings.arguments(program.path("extraArgs")).entrySet().stream()
                 .map(flag -> "        - " + new TextNode("--" + flag) + "\n")
                 .collect(Collectors.joining());
     }

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cluster;
 import io.kha.Endpoint;
+import io.kha.Kubeadm;
 import io.kha.Kubeadm.Component;
+import io.kha.PlannedStep;
 import io.kha.Secret;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -86,9 +89,11 @@ class ChangedSettingsTest extends OnTheLab {
     @Test
     @Order(1)
     void oneFlagRestartsOneProgram() {
+        Consumer<Cluster.Builder> flag = c -> c.kubeadm(k -> k.extraArgs(Component.SCHEDULER, Map.of("v", "2")));
         assertEquals(
-                Set.of("kube-scheduler"),
-                change(c -> c.kubeadm(k -> k.extraArgs(Component.SCHEDULER, Map.of("v", "2")))));
+                Set.of("settings/control-plane"),
+                kha.plan(now.with(flag)).steps().stream().map(PlannedStep::id).collect(Collectors.toSet()));
+        assertEquals(Set.of("kube-scheduler"), change(flag));
         masters()
                 .forEach(master ->
                         assertTrue(script.ssh(master, "pgrep -a kube-scheduler").contains("--v=2")));
@@ -170,6 +175,13 @@ class ChangedSettingsTest extends OnTheLab {
                 .toString();
         System.out.println(wrong);
         assertTrue(wrong.contains("no-such-flag") && wrong.contains("earlier settings"), wrong);
+        for (var misspelt : List.<UnaryOperator<Kubeadm>>of(
+                k -> k.kubelet(and(k.kubelet(), "maxPod", 77)), k -> k.kubeProxy(and(k.kubeProxy(), "maxPod", 77)))) {
+            var refused =
+                    kha.apply(kha.plan(now.with(c -> c.kubeadm(misspelt)))).toString();
+            System.out.println(refused);
+            assertTrue(refused.contains("no such fields: \"maxPod\""), refused);
+        }
         assertEquals(
                 Set.of("kubelet", "kube-proxy"),
                 change(c -> c.kubeadm(k -> k.kubelet(and(k.kubelet(), "maxPods", 77))

@@ -81,12 +81,12 @@ final class Load implements AutoCloseable {
         }
     }
 
-    /** Asserts that no answer was an error and no certificate wrong, and that at most one request in a hundred was late, cut off, or met an apiserver that was ending (503). */
+    /** Asserts that no answer was an error and no certificate wrong, and that at most one request in a hundred was late or cut off. */
     void assertOnlyReconnects() {
         System.out.println("  through the endpoint: " + this);
         assertTrue(
                 failures() <= 0.01
-                        && failed.stream().noneMatch(failure -> failure.matches(".*(HTTP/1\\.. (?!200|503)|PKIX).*")),
+                        && failed.stream().noneMatch(failure -> failure.matches(".*(HTTP/1\\.. (?!200)|PKIX).*")),
                 this::toString);
     }
 

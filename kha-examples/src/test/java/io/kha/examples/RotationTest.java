@@ -108,10 +108,10 @@ class RotationTest extends OnTheLab {
                 .lines()
                 .collect(Collectors.groupingBy(line -> line, Collectors.counting()));
         System.out.println("  from a pod, by status and curl's exit code: " + answers);
-        // A connection that a restart cuts, or an apiserver that is not ready; curl's 60 would be a wrong certificate.
+        // A connection that a restart cuts; curl's 60 would be a wrong certificate.
         long good = answers.remove("200 0");
         assertTrue(
-                answers.keySet().stream().allMatch(answer -> answer.matches("(000|503) .*") && !answer.endsWith(" 60"))
+                answers.keySet().stream().allMatch(answer -> answer.startsWith("000 ") && !answer.endsWith(" 60"))
                         && answers.values().stream().mapToLong(n -> n).sum() < good / 100,
                 answers::toString);
     }

@@ -8,6 +8,7 @@ import io.kha.Drill;
 import io.kha.Etcd;
 import io.kha.Kha;
 import io.kha.Progress;
+import io.kha.Rotation;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
@@ -37,6 +38,41 @@ class StackedEtcdTest extends OnTheLab {
 
     @Test
     @Order(2)
+    void itsAuthorityIsRotated() throws Exception {
+        var asOld =
+                "curl -sko /dev/null -w '%{http_code}' --cert old/apiserver-etcd-client.crt --key old/apiserver-etcd-client.key https://127.0.0.1:2379/version; true";
+        assertEquals("200", script.ssh("master-1", "cp -r /etc/kubernetes/pki old; " + asOld));
+        try (var load = Load.onApi(stacked, script.ssh("master-1", "cat /etc/kubernetes/pki/ca.crt"))) {
+            for (var stage : Rotation.values()) {
+                kha.apply(kha.rotate(stacked, stage, Rotation.Key.ETCD_CA), Progress.console())
+                        .orThrow();
+            }
+            load.assertOnlyReconnects();
+        }
+        assertEquals("000", script.ssh("master-1", asOld));
+        become(stacked);
+    }
+
+    @Test
+    @Order(3)
+    void itIsRestoredWithOneMasterLostAndOneWithoutData() {
+        persistently("create", "secret", "generic", "kept", "--from-literal=a=b");
+        var backup = Backup.at(file("whole"));
+        kha.backup(stacked, backup);
+        persistently("delete", "secret", "kept");
+        script.wipe("master-1");
+        script.ssh("master-2", "rm -rf /var/lib/etcd/member; pkill -KILL '^etcd' || true");
+        kha.close();
+        kha = Kha.over(lab.ssh()); // with the new host key
+        var plan = kha.restore(stacked, backup);
+        System.out.print(plan.summary());
+        kha.apply(plan, Progress.console()).orThrow();
+        assertEquals("Yg==", persistently("get", "secret", "kept", "-o", "jsonpath={.data.a}"));
+        become(stacked);
+    }
+
+    @Test
+    @Order(4)
     void aDeadMasterIsReplacedAtItsAddress() {
         script.wipe("master-1");
         eventually("the node is not Ready", Duration.ofMinutes(3), () -> script.ssh(
@@ -49,14 +85,14 @@ class StackedEtcdTest extends OnTheLab {
     }
 
     @Test
-    @Order(3)
+    @Order(5)
     void mastersLeave() {
         become(single.with(c -> c.leaving(cluster.masters().subList(1, 3))));
         isBare("master-3");
     }
 
     @Test
-    @Order(4)
+    @Order(6)
     void itsBackupIsRestoredIntoAnExternalEtcd() {
         persistently("create", "secret", "generic", "before", "--from-literal=a=b");
         var backup = Backup.at(file("backup"));

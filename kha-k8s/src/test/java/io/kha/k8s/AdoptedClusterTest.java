@@ -23,7 +23,6 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Programs;
-import io.kha.Rotation;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
@@ -49,7 +48,8 @@ class AdoptedClusterTest {
             .etcd(Etcd.stacked().extraArgs(Map.of("election-timeout", "2500")))
             .endpoint(Endpoint.vip("10.0.0.80"))
             .network(Cni.flannel("10.244.0.0/16"))
-            .kubeadm(k -> k.kubelet(Map.of("maxPods", 50)))
+            .kubeadm(k -> k.kubelet(Map.of("maxPods", 50))
+                    .extraArgs(Kubeadm.Component.APISERVER, Map.of("shutdown-delay-duration", "9s")))
             .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     private final SimulatedFleet fleet = SimulatedFleet.of(cluster.with(c -> c.workers(hosts.subList(3, 5))));
     private final Kha kha = Kha.over(fleet, o -> o.executor(Runnable::run));
@@ -177,6 +177,41 @@ class AdoptedClusterTest {
     }
 
     @Test
+    void aStackedEtcdGetsAnotherAuthority() {
+        Converged.to(kha, cluster);
+        Converged.rotated(kha, fleet, cluster);
+    }
+
+    @Test
+    void aStackedEtcdIsRestoredOnTheMastersThatAreLeft(@TempDir Path folder) {
+        Converged.to(kha, cluster);
+        var backup = Backup.at(folder.resolve("backup"));
+        kha.backup(cluster, backup);
+        var later = MAPS + "later";
+        for (var lost : List.of(false, true)) {
+            assertEquals(
+                    201,
+                    fleet.ask(
+                                    "POST",
+                                    MAPS.replaceFirst("/$", ""),
+                                    "application/json",
+                                    "{\"apiVersion\": \"v1\", \"kind\": \"ConfigMap\", \"metadata\": {\"name\": \"later\"}}")
+                            .status());
+            var wanted = lost ? cluster.with(c -> c.masters(hosts.get(3), hosts.get(1), hosts.get(2))) : cluster;
+            if (lost) {
+                fleet.crash(host(0));
+                List.of(host(1), host(2)).forEach(host -> {
+                    host.stop("kubelet.service");
+                    host.delete("/var/lib/etcd/member");
+                });
+            }
+            Converged.stumbling(kha, fleet, kha.restore(wanted, backup), () -> {});
+            assertEquals(404, fleet.ask("GET", later, "", "").status());
+            Converged.check(kha, wanted);
+        }
+    }
+
+    @Test
     void onlyARestoreChangesTheKindOfEtcd(@TempDir Path folder) {
         var stacked = cluster.with(c -> c.masters(hosts.get(0)));
         var external = stacked.with(c -> c.etcd(Etcd.external()));
@@ -193,11 +228,10 @@ class AdoptedClusterTest {
                                 c -> c.kubernetes("1.21.1").etcd(Etcd.stacked().peerPort(2390)))),
                 "only dataDir",
                 "1.22");
-        says(kha.rotate(stacked, Rotation.TRUST_BOTH, Rotation.Key.ETCD_CA).errors(), "stacked etcd");
         var backup = Backup.at(folder.resolve("backup"));
         kha.backup(stacked, backup);
-        says(assertThrows(KhaException.class, () -> kha.restore(stacked, backup)), "Etcd.external()");
         kha.apply(kha.resetCluster(stacked)).orThrow();
+        says(kha.restore(stacked, backup).errors(), "Etcd.external()");
         kha.apply(kha.restore(external, backup)).orThrow();
         says(kha.plan(stacked).errors(), "etcd is external");
     }

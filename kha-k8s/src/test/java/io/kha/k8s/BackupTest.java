@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -58,7 +59,9 @@ class BackupTest {
     Path folder;
 
     private void bareHosts() {
-        fleet = SimulatedFleet.of(cluster);
+        fleet = SimulatedFleet.of(
+                cluster.with(c -> c.workers(Stream.concat(cluster.workers().stream(), Stream.of(Host.of("10.0.0.4")))
+                        .toList())));
         kha = Kha.over(fleet, o -> o.executor(Runnable::run));
     }
 
@@ -132,6 +135,17 @@ class BackupTest {
         assertFalse(moved.toJson().contains("PRIVATE KEY") || moved.toJson().contains("Secrets' keys"));
         kha.apply(moved).orThrow();
         assertEquals("the Secrets' keys", fleet.hosts().get(1).text(KEYS));
+        isRestored();
+    }
+
+    @Test
+    void aBareHostTakesThePlaceOfALostMaster() {
+        var backup = backedUp();
+        fleet.crash(fleet.hosts().get(0));
+        cluster = cluster.with(c -> c.masters(Hosts.range("10.0.0.2", 3)));
+        var plan = kha.restore(cluster, backup);
+        assertFalse(plan.summary().contains("leaving"), plan::summary);
+        kha.apply(plan).orThrow();
         isRestored();
     }
 

@@ -223,6 +223,24 @@ class ChangedClusterTest {
     }
 
     @Test
+    void kubeadmConfigGetsALaterDefaultOnlyTogetherWithTheApiserver() {
+        var manifest = "/etc/kubernetes/manifests/kube-apiserver.yaml";
+        var delay = "shutdown-delay-duration";
+        cluster.masters().stream().map(master -> fleet.host(master.name())).forEach(master -> {
+            assertTrue(master.text(manifest).contains(delay));
+            master.write(manifest, master.text(manifest).replaceFirst(".*" + delay + ".*\n", ""));
+        });
+        for (var component : List.of(Component.SCHEDULER, Component.APISERVER)) {
+            Converged.to(kha, with(k -> k.extraArgs(component, Map.of("v", "2"))));
+            assertEquals(
+                    component == Component.APISERVER,
+                    fleet.ask("GET", "/api/v1/namespaces/kube-system/configmaps/kubeadm-config", "", "")
+                            .body()
+                            .contains(delay));
+        }
+    }
+
+    @Test
     void thePlanOfOneFlagHasNothingElse() {
         var plan = kha.plan(with(k -> k.extraArgs(Component.SCHEDULER, Map.of("v", "2"))));
         assertEquals("prod: 3 changes on 3 hosts", plan.toString());

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cluster;
+import io.kha.Finding;
 import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Plan;
@@ -69,7 +70,11 @@ final class Converged {
         var before = keys(fleet);
         for (var stage : Rotation.values()) {
             stumbling(kha, fleet, kha.rotate(cluster, stage, Rotation.Key.values()), () -> {});
-            check(kha, cluster);
+            var again = kha.plan(cluster);
+            assertTrue(again.isEmpty() && again.errors().isEmpty(), again::diff);
+            assertEquals(
+                    stage == Rotation.DISTRUST_OLD ? List.of() : List.of("pki/rotation"),
+                    kha.verify(cluster).findings().stream().map(Finding::check).toList());
         }
         var after = keys(fleet);
         assertEquals(before.keySet(), after.keySet());

@@ -54,20 +54,6 @@ public final class Documents {
         }
     }
 
-    /** Further flags by name, from the form of any version of kubeadm. Of repeated flags the last counts. */
-    public static Map<String, String> flags(JsonNode extraArgs) {
-        var named = new TreeMap<String, String>();
-        if (extraArgs.isArray()) {
-            extraArgs.forEach(flag ->
-                    named.put(flag.path("name").asText(), flag.path("value").asText()));
-        } else {
-            extraArgs
-                    .properties()
-                    .forEach(flag -> named.put(flag.getKey(), flag.getValue().asText()));
-        }
-        return named;
-    }
-
     /** The flags of a command line by name. */
     static Map<String, String> flags(List<String> words) {
         var named = new TreeMap<String, String>();

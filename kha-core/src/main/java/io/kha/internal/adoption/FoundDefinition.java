@@ -11,6 +11,7 @@ import io.kha.Kubeadm;
 import io.kha.Kubeadm.Component;
 import io.kha.Programs;
 import io.kha.internal.render.ApiNames;
+import io.kha.internal.render.KubeadmSettings;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -75,7 +76,7 @@ public final class FoundDefinition {
     }
 
     private static Map<String, String> flags(FoundCluster found, String program) {
-        return Documents.flags(found.section(program).path("extraArgs"));
+        return KubeadmSettings.arguments(found.section(program).path("extraArgs"));
     }
 
     private static List<Kubeadm.Volume> volumes(FoundCluster found, String program) {

@@ -1,6 +1,7 @@
 package io.kha.internal.adoption;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.internal.render.KubeadmSettings;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -25,6 +26,10 @@ public record StaticPod(String program, JsonNode spec) {
         return spec.at("/containers/0");
     }
 
+    public String image() {
+        return container().path("image").asText();
+    }
+
     private List<String> words() {
         return Stream.of("command", "args")
                 .flatMap(field -> Documents.items(container().path(field)))
@@ -39,7 +44,7 @@ public record StaticPod(String program, JsonNode spec) {
     /** Names what differs from the manifest that kubeadm would write, without values, which may be secret. */
     List<String> edits(FoundCluster found) {
         var section = found.section(program);
-        var extra = Documents.flags(section.path("extraArgs"));
+        var extra = KubeadmSettings.arguments(section.path("extraArgs"));
         var has = flags();
         var edits = new ArrayList<String>();
         has.entrySet().removeIf(flag -> !extra.containsKey(flag.getKey()) && KubeadmsOwn.has(program, flag.toString()));
@@ -71,11 +76,7 @@ public record StaticPod(String program, JsonNode spec) {
         if (spec.path("containers").size() > 1 || spec.has("initContainers")) {
             edits.add("further containers");
         }
-        if (!program.equals("etcd")
-                && !container()
-                        .path("image")
-                        .asText()
-                        .equals(found.repository() + "/" + program + ":v" + found.version())) {
+        if (!program.equals("etcd") && !image().equals(found.repository() + "/" + program + ":v" + found.version())) {
             edits.add("the image");
         }
         return edits;

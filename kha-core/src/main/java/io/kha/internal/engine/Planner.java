@@ -172,7 +172,7 @@ final class Planner {
         }
         // An error may say the same in other words.
         if (problems.stream().allMatch(p -> p.severity() == Problem.Severity.WARNING)) {
-            problems.addAll(RemovedHosts.warnings(told));
+            problems.addAll(RemovedHosts.warnings(told, steps));
             problems.addAll(PulledImages.warnings(told));
             problems.addAll(RemovedApis.warnings(told));
             problems.addAll(Outages.warnings(cluster, steps));

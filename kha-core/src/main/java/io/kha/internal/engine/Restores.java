@@ -28,10 +28,6 @@ public final class Restores implements AutoCloseable {
     public Plan plan(Engine engine, Cluster cluster, Recipe recipe, Inventory inventory, Backup backup)
             throws InterruptedException {
         close();
-        if (cluster.etcd().isStacked()) {
-            throw new KhaException(
-                    "a stacked etcd cannot be restored in place: restore the backup with Etcd.external() in the definition, onto bare hosts or after resetCluster");
-        }
         if (!Files.isRegularFile(backup.file())) {
             throw new KhaException(backup.file() + " is not a file: give the path of a backup");
         }

@@ -228,6 +228,11 @@ public record Release(Version version) {
                 : since(9) ? Map.of("endpoint-reconciler-type", "lease") : Map.of("etcd-quorum-read", "true");
     }
 
+    /** Flags with which an apiserver serves on for a while after its /readyz has failed, so that load balancers let go first. */
+    public Map<String, String> gentleEnd() {
+        return since(16) ? Map.of("shutdown-delay-duration", "5s") : Map.of();
+    }
+
     /** The path at which an apiserver tells whether it is ready. */
     public String readiness() {
         return since(16) ? "/readyz" : "/healthz";

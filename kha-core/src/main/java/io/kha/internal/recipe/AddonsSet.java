@@ -42,6 +42,14 @@ final class AddonsSet extends SettingsStep {
     }
 
     @Override
+    List<Op> before(List<SettingGroup> due, Seen seen, Fleet fleet) {
+        return due.contains(SettingGroup.KUBE_PROXY)
+                ? checkFields(
+                        "KubeProxyConfiguration", fleet.cluster().kubeadm().kubeProxy(), seen, fleet)
+                : List.of();
+    }
+
+    @Override
     List<Op> work(List<SettingGroup> due, Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var minutes = 5L + StandardRecipe.nodes(cluster).size();

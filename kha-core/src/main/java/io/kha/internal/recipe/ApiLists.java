@@ -1,8 +1,7 @@
 package io.kha.internal.recipe;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kha.internal.adoption.Documents;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
@@ -32,8 +31,6 @@ final class ApiLists {
     static final Map<Read<?>, Object> LEASES =
             Map.of(new Read.Api("/apis/coordination.k8s.io/v1/namespaces/kube-system/leases"), Op.Unsettled.UNSETTLED);
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private ApiLists() {}
 
     /** {@link #DISTURBED}, and further reads that only the apply will tell. */
@@ -49,25 +46,14 @@ final class ApiLists {
      * @throws UnknownRead if the answer is no list
      */
     static List<JsonNode> items(Fleet fleet, Read.Api list) {
-        return StreamSupport.stream(json(fleet, list).path("items").spliterator(), false)
-                .toList();
+        var found = object(fleet, list)
+                .orElseThrow(() -> new UnknownRead(Fleet.API, list, UnknownRead.Why.UNANSWERED, "HTTP 404"));
+        return StreamSupport.stream(found.path("items").spliterator(), false).toList();
     }
 
     /** An object; empty if it does not exist. */
     static Optional<JsonNode> object(Fleet fleet, Read.Api path) {
-        return fleet.seen(Fleet.API).get(path).status() == 404 ? Optional.empty() : Optional.of(json(fleet, path));
-    }
-
-    private static JsonNode json(Fleet fleet, Read.Api path) {
-        var answer = fleet.seen(Fleet.API).get(path);
-        if (!answer.found()) {
-            throw new UnknownRead(Fleet.API, path, UnknownRead.Why.UNANSWERED, "HTTP " + answer.status());
-        }
-        try {
-            return JSON.readTree(answer.body());
-        } catch (JsonProcessingException e) {
-            throw new UnknownRead(Fleet.API, path, UnknownRead.Why.UNANSWERED, "the answer is not JSON");
-        }
+        return Optional.of(Documents.object(fleet.seen(Fleet.API), path)).filter(found -> !found.isMissingNode());
     }
 
     static String name(JsonNode object) {

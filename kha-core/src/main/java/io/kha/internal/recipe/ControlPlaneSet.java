@@ -1,6 +1,7 @@
 package io.kha.internal.recipe;
 
 import io.kha.Kubeadm;
+import io.kha.internal.adoption.StaticPod;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.SettingGroup;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Has kubeadm write the manifests of changed programs and the apiserver's certificate, one master at a time. */
@@ -102,7 +104,11 @@ final class ControlPlaneSet extends SettingsStep {
                     .attached(Duration.ofMinutes(3), Map.of()));
         }
         var programs = programs(due).stream().map(program -> "kube-" + program).toList();
-        ops.add(script("set-control-plane", seen, fleet.cluster())
+        // kubeadm-config has to agree with the manifest of an apiserver that is left alone.
+        Predicate<String> running = programs(due).contains(SettingGroup.APISERVER)
+                ? flag -> true
+                : StaticPod.of(seen, "kube-apiserver").flags()::containsKey;
+        ops.add(script("set-control-plane", seen, fleet.cluster(), running)
                 .with(programs)
                 .detached(Duration.ofMinutes(30), ApiLists.LEASES));
         return ops;

@@ -65,7 +65,7 @@ final class DockerLeft extends DrainingStep {
         var access = RuntimeAccess.of(cluster);
         var ops = new ArrayList<>(access.configuration(seen, configuration));
         ops.addAll(access.proxyFiles(seen));
-        ops.addAll(PasswordFiles.removed(seen, ProxyFiles.dropInPath(ContainerRuntime.docker())));
+        ops.addAll(NeededOps.removed(seen, ProxyFiles.dropInPath(ContainerRuntime.docker())));
         ops.addAll(new DockerLogins(cluster).removed(seen));
         var socket = cluster.runtime().criSocket(cluster.kubernetes());
         ops.add(HostScript.of(

@@ -69,6 +69,6 @@ record DockerLogins(Cluster cluster) {
     }
 
     List<Op> removed(Seen seen) {
-        return seen.file(CLIENT).exists() ? PasswordFiles.removed(seen, kubelet(), CLIENT) : List.of();
+        return seen.file(CLIENT).exists() ? NeededOps.removed(seen, kubelet(), CLIENT) : List.of();
     }
 }

@@ -20,8 +20,10 @@ import java.util.Optional;
 /**
  * Runs keepalived on every master, so that the VIP is on a master whose load balancer answers. After a restart, waits until this master
  * can take the VIP again before the next one restarts. Otherwise no master could have the VIP for some seconds.
+ *
+ * @param keepsPeers whether hosts that are no longer masters may still run keepalived; in a restore they are switched off
  */
-final class KeepalivedRuns implements Step {
+record KeepalivedRuns(boolean keepsPeers) implements Step {
     private static final String UNIT = Keepalived.UNIT;
     private static final PackageUnit PACKAGES = new PackageUnit("keepalived.service");
 
@@ -105,8 +107,8 @@ final class KeepalivedRuns implements Step {
      * Refuses a new master while keepalived runs with peers that are no longer masters. A new master does not hear them, so both could have
      * the VIP.
      */
-    private static Optional<Decision> retiredPeers(Seen seen, Fleet fleet) {
-        if (Keepalived.ours(present(seen))) {
+    private Optional<Decision> retiredPeers(Seen seen, Fleet fleet) {
+        if (!keepsPeers || Keepalived.ours(present(seen))) {
             return Optional.empty();
         }
         for (var master : fleet.answering(fleet.cluster().masters())) {
@@ -138,7 +140,7 @@ final class KeepalivedRuns implements Step {
                 .orElse(Map.of());
     }
 
-    static Decision decide(Seen seen, Fleet fleet, Map<Integer, String> former) {
+    Decision decide(Seen seen, Fleet fleet, Map<Integer, String> former) {
         var vip = fleet.cluster().endpoint().vip();
         if (vip.isEmpty()) {
             return Decision.satisfied();
@@ -177,7 +179,7 @@ final class KeepalivedRuns implements Step {
         }
         var ops = withPackages(
                 seen,
-                service(fleet.cluster(), seen.host(), device.get(), present(seen), former)
+                service(fleet.cluster(), seen.host(), device.get(), keepsPeers ? present(seen) : "", former)
                         .ops(seen));
         if (runs(seen) && ops.contains(new Op.Unit(UNIT, Op.Unit.Action.RESTART))) {
             ops.add(CAN_TAKE_VIP);

@@ -8,11 +8,12 @@ import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Restarts kubelets with other fields or flags.  Masters come first, and write the ConfigMap from which all nodes take the fields. */
+/** Restarts kubelets with other fields or flags. Masters come first, and write the ConfigMap from which all nodes take the fields. */
 final class KubeletSet extends SettingsStep implements BatchedStep {
     KubeletSet() {
         super(SettingGroup.KUBELET, SettingGroup.KUBELET_FLAGS);
@@ -30,7 +31,15 @@ final class KubeletSet extends SettingsStep implements BatchedStep {
 
     @Override
     List<Op> before(List<SettingGroup> due, Seen seen, Fleet fleet) {
-        return ControlPlane.INIT.marked(seen) ? Apiservers.awaitOthers(seen.host(), fleet) : List.of();
+        var ops = new ArrayList<Op>();
+        if (due.contains(SettingGroup.KUBELET)) {
+            ops.addAll(checkFields(
+                    "KubeletConfiguration", fleet.cluster().kubeadm().kubelet(), seen, fleet));
+        }
+        if (ControlPlane.INIT.marked(seen)) {
+            ops.addAll(Apiservers.awaitOthers(seen.host(), fleet));
+        }
+        return ops;
     }
 
     @Override

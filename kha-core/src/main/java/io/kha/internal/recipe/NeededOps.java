@@ -43,6 +43,14 @@ final class NeededOps {
                 path, now.isFile() ? now.mode() : "0644", now.isFile() ? now.owner() : ROOT, Content.of(text));
     }
 
+    /** Removes those of the files that exist. */
+    static List<Op> removed(Seen seen, String... paths) {
+        return Stream.of(paths)
+                .filter(path -> seen.file(path).exists())
+                .<Op>map(Op.Remove::new)
+                .toList();
+    }
+
     /** Makes a service read its configuration again without a restart. */
     static Op reloaded(String unit) {
         return new Op.Exec(List.of("systemctl", "reload", unit), null, null, Duration.ofMinutes(1), Map.of());

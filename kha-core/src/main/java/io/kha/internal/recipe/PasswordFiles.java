@@ -6,7 +6,6 @@ import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Files that hold passwords of the definition. */
 final class PasswordFiles {
@@ -23,13 +22,5 @@ final class PasswordFiles {
     /** Writes a file for root alone, unless the host has it. The old text is never read, so no diff has it. */
     static List<Op> written(Seen seen, String path, Secret content) {
         return NeededOps.file(seen, path, "0600", Content.of(content));
-    }
-
-    /** Removes those of the files that exist. */
-    static List<Op> removed(Seen seen, String... paths) {
-        return Stream.of(paths)
-                .filter(path -> seen.file(path).exists())
-                .<Op>map(Op.Remove::new)
-                .toList();
     }
 }

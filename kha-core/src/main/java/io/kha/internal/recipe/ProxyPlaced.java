@@ -33,8 +33,7 @@ final class ProxyPlaced implements MaintenanceStep {
         var proxy = fleet.cluster().system().proxy();
         if (proxy.isEmpty()) {
             return Decision.of(
-                    "the definition has no proxy",
-                    PasswordFiles.removed(seen, ProxyFiles.PACKAGES, ProxyFiles.EXCEPTIONS));
+                    "the definition has no proxy", NeededOps.removed(seen, ProxyFiles.PACKAGES, ProxyFiles.EXCEPTIONS));
         }
         var ops = new ArrayList<>(
                 NeededOps.text(seen, ProxyFiles.EXCEPTIONS, ProxyFiles.exceptions(proxy.get(), fleet.cluster())));

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.render.Keepalived;
 import io.kha.step.Fleet;
@@ -22,8 +23,11 @@ public final class RemovedHosts {
 
     private RemovedHosts() {}
 
-    /** A warning for each kind of leftover, with the way out. */
-    public static List<Problem> warnings(Fleet fleet) {
+    /** A warning for each kind of leftover, with the way out. A restore removes lost hosts itself. */
+    public static List<Problem> warnings(Fleet fleet, List<PlannedStep> steps) {
+        if (steps.stream().anyMatch(step -> step.id().equals(RestoreRecipe.DONE))) {
+            return List.of();
+        }
         var all = new ArrayList<Problem>();
         all.addAll(known(() -> nodes(fleet)));
         all.addAll(members(fleet));

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe;
 
 import io.kha.Cluster;
+import io.kha.Host;
 import io.kha.Plan;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.step.Decision;
@@ -67,7 +68,20 @@ public record Restore(String id, BackupContents contents, Content.Local snapshot
 
     /** What {@link #of} needs of members. */
     public static List<Read<?>> reads(Cluster cluster) {
-        return List.of(NOTE, data(cluster));
+        return List.of(NOTE, data(cluster), StackedEtcd.MANIFEST);
+    }
+
+    /** The hosts that get the backup's data. Bare masters of a stacked etcd join these afterwards. */
+    static List<Host> members(Fleet fleet) {
+        return fleet.cluster().etcdMembers().stream()
+                .filter(host -> isMember(fleet.seen(host), fleet.cluster()))
+                .toList();
+    }
+
+    static boolean isMember(Seen seen, Cluster cluster) {
+        return cluster.etcdMembers().contains(seen.host())
+                && (!cluster.etcd().isStacked()
+                        || seen.get(StackedEtcd.MANIFEST).exists());
     }
 
     private static Read.File data(Cluster cluster) {
@@ -84,6 +98,7 @@ public record Restore(String id, BackupContents contents, Content.Local snapshot
                         && members.stream()
                                 .anyMatch(seen -> !reached(Stage.STOPPED, seen)
                                         || reached(Stage.SWAPPED, seen)
+                                                && isMember(seen, fleet.cluster())
                                                 && !seen.get(data(fleet.cluster()))
                                                         .exists());
     }

@@ -29,6 +29,7 @@ public final class RestoreRecipe {
                 KUBELET,
                 "etcd/formed",
                 "kubeadm/init",
+                "kubeadm/join-stacked",
                 "kubeadm/join-control-plane",
                 "kubeadm/join");
         if (!ids.containsAll(needed)) {
@@ -51,21 +52,32 @@ public final class RestoreRecipe {
                                     Placement.on(Cluster::etcdMembers, new RestoreStage(restore, Stage.SWAPPED))
                                             .after("restore/stopped"),
                                     placement.after(SWAPPED));
+                        case "endpoint/keepalived" ->
+                            List.of(new Placement(
+                                    placement.step() instanceof KeepalivedRuns
+                                            ? new KeepalivedRuns(false)
+                                            : placement.step(),
+                                    placement.where(),
+                                    placement.after(),
+                                    placement.rolling(),
+                                    placement.gate()));
                         case "kubeadm/init" ->
                             List.of(
                                     recipe.placements()
                                             .get(ids.indexOf(KUBELET))
-                                            .after("etcd/healthy"),
+                                            .after(SWAPPED, "etcd/healthy"),
                                     Placement.on(
                                             BinariesRecipe.kubeadm(Cluster::masters),
                                             new RestoreStage(restore, Stage.SERVING)),
                                     placement);
-                        case "kubeadm/join-control-plane" ->
+                        // The restored etcd has only members that live.
+                        case "stacked/dead-members" -> List.of(Placement.on(cluster -> List.of(), placement.step()));
+                        case "kubeadm/join-stacked" ->
                             List.of(
                                     Placement.onApi(new RestoredNodesDeleted(restore))
                                             .after("kubeadm/init", BinariesRecipe.NODE),
                                     placement.after("restore/nodes"));
-                        case "kubeadm/join" -> List.of(placement.after("restore/nodes"));
+                        case "kubeadm/join-control-plane", "kubeadm/join" -> List.of(placement.after("restore/nodes"));
                         default -> List.of(placement);
                     });
         }

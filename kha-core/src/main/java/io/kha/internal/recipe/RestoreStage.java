@@ -58,7 +58,11 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
         units(scope.host(), scope.cluster()).forEach(unit -> reads.add(new Read.Unit(unit)));
         if (scope.cluster().etcdMembers().contains(scope.host())) {
             reads.addAll(EtcdMember.of(scope).reads());
-            reads.addAll(List.of(EtcdMember.of(scope).healthRead(), Read.file(ETCDUTL), Read.text(EtcdFormed.MARK)));
+            reads.addAll(List.of(
+                    EtcdMember.of(scope).healthRead(),
+                    Read.file(ETCDUTL),
+                    Read.text(EtcdFormed.MARK),
+                    StackedEtcd.MANIFEST));
         }
         return reads;
     }
@@ -71,6 +75,12 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
                     "the plan is out of date: a later restore has begun, or a member has lost its data",
                     "make a new plan by kha.restore(cluster, backup)");
         }
+        if (stage == Restore.Stage.PREPARED && Restore.members(fleet).isEmpty()) {
+            return Decision.refused(
+                    "etcd",
+                    "the definition has a stacked etcd, but no master has its static pod",
+                    "define Etcd.external() for a restore onto bare hosts");
+        }
         if (stage == Restore.Stage.STOPPED
                 && restore.reached(stage, seen)
                 && !fleet.cluster().etcdMembers().stream()
@@ -78,9 +88,9 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
             return Decision.of("the programs run again, as after a reboot", stop(seen, fleet, false));
         }
         return restore.upTo(stage, seen, () -> switch (stage) {
-            case PREPARED -> prepare(seen, fleet);
+            case PREPARED -> Restore.isMember(seen, fleet.cluster()) ? prepare(seen, fleet) : List.of();
             case STOPPED -> stop(seen, fleet, true);
-            case SWAPPED -> swap(seen, fleet.cluster());
+            case SWAPPED -> Restore.isMember(seen, fleet.cluster()) ? swap(seen, fleet.cluster()) : List.of();
             case SERVING -> serve(seen, fleet.cluster());
             case DONE ->
                 seen.get(RestoreFinished.BEGUN).exists()
@@ -96,7 +106,9 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
             ops.add(new Op.Remove(Restore.NOTE.path())); // the data that another restore has prepared is about to go
         }
         var etcdutl = fleet.inventory().programs().get("etcdutl");
-        if (etcdutl != null && !cluster.etcd().containers(cluster.runtime())) {
+        if (etcdutl != null
+                && !cluster.etcd().containers(cluster.runtime())
+                && !cluster.etcd().isStacked()) {
             ops.addAll(NeededOps.file(seen, ETCDUTL, "0755", etcdutl));
         }
         ops.add(new Op.MakeDirectory(cluster.etcd().dataDir(), "0700", NeededOps.ROOT));
@@ -110,12 +122,14 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
                         "--name=" + seen.host().name(),
                         "--initial-advertise-peer-urls=" + EtcdMembership.peer(seen.host(), cluster),
                         "--initial-cluster="
-                                + EtcdArguments.of(cluster, seen.host(), cluster.etcdMembers(), false)
+                                + EtcdArguments.of(cluster, seen.host(), Restore.members(fleet), false)
                                         .members(),
                         "--initial-cluster-token=kha-" + restore.id(),
                         "--bump-revision=" + restore.bump(),
                         "--mark-compacted")
-                .defining("tool", Etcdctl.tools(seen, fleet))
+                .defining(
+                        "tool",
+                        cluster.etcd().isStacked() ? StackedEtcd.apart(seen, cluster) : Etcdctl.tools(seen, fleet))
                 .attached(Duration.ofHours(1), Map.of()));
         return ops;
     }
@@ -132,10 +146,12 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
                                 .contains(seen.unit(unit).active()))
                 .toList();
         if (ControlPlane.INIT.marked(seen) && cluster.binaries().isEmpty() && (first || !running.isEmpty())) {
-            ops.add(HostScript.of("end-control-plane").detached(Duration.ofMinutes(2), ApiLists.DISTURBED));
+            ops.add(HostScript.of("end-control-plane", "kube-scheduler", "kube-controller-manager", "kube-apiserver")
+                    .with(cluster.etcd().isStacked() ? List.of("etcd") : List.of())
+                    .detached(Duration.ofMinutes(2), ApiLists.DISTURBED));
         }
         running.forEach(unit -> ops.add(new Op.Unit(unit, Op.Unit.Action.STOP)));
-        if (cluster.etcdMembers().contains(seen.host())) {
+        if (cluster.etcdMembers().contains(seen.host()) && !cluster.etcd().isStacked()) {
             if (cluster.etcd().containers(cluster.runtime())) {
                 ops.addAll(
                         seen.get(EtcdContainer.READ).exists()
@@ -170,7 +186,10 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
         if (EncryptionStage.masters(cluster).indexOf(seen.host()) == 0) {
             ops.add(EncryptionStage.REWRITE.begin());
         }
-        ops.add(HostScript.of("etcd-servers", servers, "down").detached(Duration.ofMinutes(10), ApiLists.DISTURBED));
+        if (!cluster.etcd().isStacked()) {
+            ops.add(HostScript.of("etcd-servers", servers, "down")
+                    .detached(Duration.ofMinutes(10), ApiLists.DISTURBED));
+        }
         ops.add(Apiservers.awaitReady(seen.host(), cluster));
         return ops;
     }

@@ -110,9 +110,6 @@ record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements Mainte
                     "kha rotates authorities from Kubernetes 1.15 on, and service-account keys from 1.21 on",
                     "upgrade first, or name other keys");
         }
-        if (cluster.etcd().isStacked() && keys.contains(Rotation.Key.ETCD_CA)) {
-            return Decision.refused(WHERE, "kha does not rotate the authority of a stacked etcd", "name other keys");
-        }
         if (ControlPlaneUpgraded.isDue(fleet)
                 || seen.get(RestoreFinished.BEGUN).exists()
                 || postponed(seen.host(), cluster)

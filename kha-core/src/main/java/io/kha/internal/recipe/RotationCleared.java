@@ -5,7 +5,6 @@ import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.Step;
-import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.List;
 
@@ -20,10 +19,6 @@ record RotationCleared(String id, String title, List<String> paths) implements S
     public Decision decide(Seen seen, Fleet fleet) {
         var over = RotationNote.of(fleet).filter(RotationNote::isOver).isPresent();
         return Decision.of(
-                "the rotation is over",
-                paths.stream()
-                        .filter(path -> over && seen.file(path).exists())
-                        .<Op>map(Op.Remove::new)
-                        .toList());
+                "the rotation is over", over ? NeededOps.removed(seen, paths.toArray(String[]::new)) : List.of());
     }
 }

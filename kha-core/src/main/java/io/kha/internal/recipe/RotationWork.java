@@ -67,7 +67,7 @@ record RotationWork(Rotation stage, Set<Rotation.Key> keys, Seen seen, Fleet fle
     List<Op> certificates() {
         var leaves = new ArrayList<>(
                 cluster().binaries().isPresent() ? Identities.own(seen.host(), cluster()) : List.<LeafFiles>of());
-        if (cluster().masters().contains(seen.host())) {
+        if (cluster().masters().contains(seen.host()) && !cluster().etcd().isStacked()) {
             leaves.add(EtcdClientCertificate.LEAF);
         }
         return issue(leaves);
@@ -80,6 +80,9 @@ record RotationWork(Rotation stage, Set<Rotation.Key> keys, Seen seen, Fleet fle
         }
         var member = new EtcdMember(cluster(), seen.host(), fleet.inventory());
         var ops = trust(Stream.of(new RotatedKey(Rotation.Key.ETCD_CA)));
+        if (cluster().etcd().isStacked()) {
+            return stackedEtcd(member, ops);
+        }
         ops.addAll(issue(EtcdCertificates.leaves(seen.host())));
         if (!issues()) {
             ops.addAll(0, member.awaitOthers(seen));
@@ -97,6 +100,23 @@ record RotationWork(Rotation stage, Set<Rotation.Key> keys, Seen seen, Fleet fle
         return ops;
     }
 
+    /** The apiserver beside a stacked member restarts with it. */
+    private List<Op> stackedEtcd(EtcdMember member, List<Op> ops) {
+        ops.add(run(renewing(script("rotate-etcd")), Duration.ofMinutes(10)));
+        ops.add(member.awaitHealthy());
+        if (issues()) {
+            return ops;
+        }
+        var others = new ArrayList<>(member.awaitOthers(seen));
+        others.addAll(Apiservers.awaitOthers(seen.host(), fleet));
+        return Apiservers.restart(seen, fleet, UNFINISHED, others, ops.toArray(Op[]::new));
+    }
+
+    private HostScript renewing(HostScript script) {
+        return script.defining(
+                "renew", List.of(Release.of(cluster()).renewCertificate().split(" ")));
+    }
+
     List<Op> controlPlane() {
         var ops = trust(issues() ? Stream.empty() : rotated());
         var programs = UnitProgram.CONTROL_PLANE.subList(
@@ -112,11 +132,7 @@ record RotationWork(Rotation stage, Set<Rotation.Key> keys, Seen seen, Fleet fle
         } else {
             var script = script("rotate-control-plane")
                     .with(programs.stream().map(UnitProgram::toString).toList());
-            ops.add(run(
-                    script.defining(
-                            "renew",
-                            List.of(Release.of(cluster()).renewCertificate().split(" "))),
-                    Duration.ofMinutes(20)));
+            ops.add(run(renewing(script), Duration.ofMinutes(20)));
         }
         return Apiservers.restart(
                 seen, fleet, UNFINISHED, Apiservers.awaitOthers(seen.host(), fleet), ops.toArray(Op[]::new));

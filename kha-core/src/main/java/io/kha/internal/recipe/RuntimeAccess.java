@@ -93,7 +93,7 @@ record RuntimeAccess(ContainerRuntime runtime, Optional<HttpProxy> proxy, Map<St
     List<Op> proxyFiles(Seen seen) {
         var dropIn = ProxyFiles.dropInPath(runtime);
         if (proxy.isEmpty()) {
-            return PasswordFiles.removed(seen, dropIn, ProxyFiles.RUNTIME);
+            return NeededOps.removed(seen, dropIn, ProxyFiles.RUNTIME);
         }
         var ops = new ArrayList<>(PasswordFiles.written(
                 seen, ProxyFiles.RUNTIME, ProxyFiles.address(proxy.get(), PasswordFiles.salt(seen))));

@@ -18,9 +18,12 @@ import java.util.stream.Collectors;
 
 /** Where the founder is gone, takes the settings in force from kubeadm's ConfigMaps, before a change overwrites those. */
 final class SettingsRecovered implements MaintenanceStep {
-    /** What kubeadm adds when it stores the configuration. */
-    private static final List<String> ADDED =
-            List.of("--authorization-mode=Node,RBAC", "imageRepository=registry.k8s.io", "imageRepository=k8s.gcr.io");
+    /** What kubeadm and kha add to the definition's settings. */
+    private static final List<String> ADDED = List.of(
+            "--authorization-mode=Node,RBAC",
+            "--shutdown-delay-duration=5s",
+            "imageRepository=registry.k8s.io",
+            "imageRepository=k8s.gcr.io");
 
     @Override
     public String id() {

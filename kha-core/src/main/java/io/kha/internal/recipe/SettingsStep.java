@@ -10,10 +10,13 @@ import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -32,7 +35,7 @@ abstract class SettingsStep implements MaintenanceStep {
     /** The work for the groups that are due. After an interruption it is done again from the start. */
     abstract List<Op> work(List<SettingGroup> due, Seen seen, Fleet fleet);
 
-    /** What has to hold first.  */
+    /** What has to hold first. */
     List<Op> before(List<SettingGroup> due, Seen seen, Fleet fleet) {
         return List.of();
     }
@@ -49,6 +52,15 @@ abstract class SettingsStep implements MaintenanceStep {
                         && SettingNotes.isNoted(group, master))
                 .map(group -> unfinished(group).begin())
                 .toList();
+    }
+
+    /** Has the first master ask kubeadm whether it knows the definition's fields of a kind of document. kubeadm would drop others. */
+    static List<Op> checkFields(String kind, Map<String, Object> fields, Seen seen, Fleet fleet) {
+        return fields.isEmpty() || !ControlPlane.existing(fleet).equals(Optional.of(seen.host()))
+                ? List.of()
+                : List.of(script("check-fields", seen, fleet.cluster())
+                        .with(List.of(kind))
+                        .attached(Duration.ofMinutes(2), Map.of()));
     }
 
     private static Unfinished unfinished(SettingGroup group) {
@@ -121,6 +133,11 @@ abstract class SettingsStep implements MaintenanceStep {
 
     /** A script in which {@code phase} runs a phase of {@code kubeadm init} with the documents of a definition. */
     static HostScript script(String name, Seen seen, Cluster cluster) {
+        return script(name, seen, cluster, flag -> true);
+    }
+
+    /** The same with only those of kha's default flags that the apiserver runs with. */
+    static HostScript script(String name, Seen seen, Cluster cluster, Predicate<String> running) {
         var driver = DRIVER.matcher(seen.text("/var/lib/kubelet/config.yaml"))
                 .results()
                 .map(found -> found.group(1))
@@ -128,6 +145,8 @@ abstract class SettingsStep implements MaintenanceStep {
                 .orElse("");
         return HostScript.of(name)
                 .restarting(seen.host(), cluster)
-                .defining("documents", List.of("printf", "%s", KubeadmDocuments.init(cluster, seen.host(), driver)));
+                .defining(
+                        "documents",
+                        List.of("printf", "%s", KubeadmDocuments.init(cluster, seen.host(), driver, running)));
     }
 }

@@ -2,6 +2,7 @@ package io.kha.internal.recipe;
 
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.adoption.StaticPod;
+import io.kha.internal.render.KubeadmSettings;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -52,8 +53,8 @@ final class StackedEtcdKept implements MaintenanceStep {
         wanted.put("data-dir", etcd.dataDir());
         var changed = new TreeSet<>(wanted.keySet());
         Documents.all(seen.text(ControlPlane.INIT.config()))
-                .forEach(noted -> changed.addAll(
-                        Documents.flags(noted.at("/etcd/local/extraArgs")).keySet()));
+                .forEach(noted -> changed.addAll(KubeadmSettings.arguments(noted.at("/etcd/local/extraArgs"))
+                        .keySet()));
         changed.removeIf(flag -> Objects.equals(has.get(flag), wanted.get(flag)));
         return has.isEmpty() || changed.isEmpty()
                 ? Decision.satisfied()

@@ -81,7 +81,7 @@ public final class StandardRecipe {
                         .after("leaving/vip")
                         .rolling("endpoint/keepalived"),
                 Placement.on(Cluster::masters, new ReadyApiserversListed()),
-                Placement.on(Cluster::masters, new KeepalivedRuns()),
+                Placement.on(Cluster::masters, new KeepalivedRuns(true)),
                 Placement.on(StandardRecipe::nodes, new BridgeNetwork()),
                 Placement.on(BinariesRecipe.kubeadm(Cluster::masters), new KubeadmInit())
                         .after("etcd/healthy", "endpoint/keepalived")));
@@ -133,7 +133,8 @@ public final class StandardRecipe {
                 new UnitsCheck(),
                 new ControllerManagerCheck(),
                 new FlannelLeasesCheck(),
-                new CertificatesCheck());
+                new CertificatesCheck(),
+                new RotationCheck());
     }
 
     /** The parts of a status that need no Kubernetes API. */

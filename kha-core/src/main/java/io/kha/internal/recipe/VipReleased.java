@@ -22,7 +22,7 @@ final class VipReleased implements MaintenanceStep {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return new KeepalivedRuns().reads(scope);
+        return new KeepalivedRuns(true).reads(scope);
     }
 
     @Override
@@ -30,7 +30,7 @@ final class VipReleased implements MaintenanceStep {
         var former = KeepalivedRuns.former(seen, fleet);
         return !former.isEmpty()
                         && StandardRecipe.nodes(fleet.cluster()).stream().allMatch(fleet::answers)
-                        && KeepalivedRuns.decide(seen, fleet, Map.of()) instanceof Decision.Change change
+                        && new KeepalivedRuns(true).decide(seen, fleet, Map.of()) instanceof Decision.Change change
                 ? Decision.change("keepalived has " + String.join(", ", former.values()), change.ops())
                 : Decision.satisfied();
     }

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** The documents for kubeadm's {@code --config}. They contain no secrets. */
 public final class KubeadmDocuments {
@@ -19,6 +20,15 @@ public final class KubeadmDocuments {
      * @param cgroupDriver the container runtime's driver, {@code systemd} or {@code cgroupfs}
      */
     public static String init(Cluster cluster, Host master, String cgroupDriver) {
+        return init(cluster, master, cgroupDriver, flag -> true);
+    }
+
+    /**
+     * The documents for a master whose apiserver runs on as it is. That may lack flags which became kha's defaults later.
+     *
+     * @param running whether the apiserver has a flag
+     */
+    public static String init(Cluster cluster, Host master, String cgroupDriver, Predicate<String> running) {
         var api = KubeadmApi.of(cluster);
         var init = api.document("InitConfiguration")
                 .set("bootstrapTokens", List.of(spentToken().fields()))
@@ -27,7 +37,7 @@ public final class KubeadmDocuments {
         return KubeadmDefaults.note(cluster, master)
                 + Yaml.write(
                         init,
-                        clusterConfiguration(cluster, master, api),
+                        clusterConfiguration(cluster, master, api, running),
                         kubelet(cluster, cgroupDriver),
                         kubeProxy(cluster));
     }
@@ -76,7 +86,11 @@ public final class KubeadmDocuments {
                                 : List.of());
     }
 
-    private static Tree clusterConfiguration(Cluster cluster, Host master, KubeadmApi api) {
+    private static Tree clusterConfiguration(Cluster cluster, Host master, KubeadmApi api, Predicate<String> running) {
+        var apiserver = flags(cluster, master, Component.APISERVER);
+        KubeadmDefaults.flags(cluster, master, Component.APISERVER).keySet().stream()
+                .filter(running.negate())
+                .forEach(apiserver::remove);
         return api.document("ClusterConfiguration")
                 .set("clusterName", cluster.name())
                 .set("kubernetesVersion", "v" + cluster.kubernetes())
@@ -93,9 +107,17 @@ public final class KubeadmDocuments {
                         cluster.etcd().isStacked() ? stacked(cluster, api) : new Tree().set("external", etcd(cluster)))
                 .set(
                         "apiServer",
-                        component(cluster, master, api, Component.APISERVER).set("certSANs", ApiNames.of(cluster)))
-                .set("controllerManager", component(cluster, master, api, Component.CONTROLLER_MANAGER))
-                .set("scheduler", component(cluster, master, api, Component.SCHEDULER));
+                        component(cluster, api, Component.APISERVER, apiserver).set("certSANs", ApiNames.of(cluster)))
+                .set(
+                        "controllerManager",
+                        component(
+                                cluster,
+                                api,
+                                Component.CONTROLLER_MANAGER,
+                                flags(cluster, master, Component.CONTROLLER_MANAGER)))
+                .set(
+                        "scheduler",
+                        component(cluster, api, Component.SCHEDULER, flags(cluster, master, Component.SCHEDULER)));
     }
 
     /** Whether kubelets take the cgroup driver only from the container runtime, which then must be able to report it. */
@@ -128,9 +150,9 @@ public final class KubeadmDocuments {
                 .set("keyFile", PkiFiles.ETCD_CLIENT + PkiFiles.KEY);
     }
 
-    private static Tree component(Cluster cluster, Host master, KubeadmApi api, Component which) {
+    private static Tree component(Cluster cluster, KubeadmApi api, Component which, Map<String, String> flags) {
         return new Tree()
-                .setFilled("extraArgs", api.extraArgs(flags(cluster, master, which)))
+                .setFilled("extraArgs", api.extraArgs(flags))
                 .setFilled("extraVolumes", Extras.volumes(cluster, which));
     }
 

@@ -147,8 +147,8 @@ public final class KubeadmSettings {
         return shares.allocated() ? "Kubernetes" : "kha";
     }
 
-    /** Extra flags by name, from the form of any kubeadm version. */
-    static Map<String, String> arguments(JsonNode flags) {
+    /** Extra flags by name, from the form of any version of kubeadm. Of repeated flags the last counts. */
+    public static Map<String, String> arguments(JsonNode flags) {
         var named = new TreeMap<String, String>();
         if (flags.isArray()) {
             flags.forEach(

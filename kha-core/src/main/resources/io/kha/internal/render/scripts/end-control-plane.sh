@@ -1,3 +1,3 @@
-# plan: stop the kubelet, and end scheduler, controller-manager and apiserver
+# plan: stop the kubelet, and end $1..
 systemctl stop kubelet
-for program in kube-scheduler kube-controller-manager kube-apiserver; do end $program; done
+for program; do end "$program"; done

@@ -11,7 +11,8 @@ for program in etcdutl etcdctl; do
   help=$(tool $program snapshot restore --help 2>&1) || true
   [[ $help != *--initial-cluster* ]] || break
 done
-[[ $help = *--initial-cluster* ]] || fail "the host has no etcdutl, which etcd 3.6 and later restore with: put it beside etcd in the definition's folder"
+[[ $help = *--initial-cluster* ]] || fail "the host has no etcdutl, which etcd 3.6 and later restore with: put it beside etcd in the definition's folder
+${help##*$'\n'}"
 # With a revision that goes back, watches would miss changes (kubernetes#107457). The time makes each restore's revision higher than the last one's.
 [[ $help = *--bump-revision* ]] || set -- "${@:1:$#-2}"
 tool $program snapshot restore "$data/restored.db" "--data-dir=$data/restored" "$@"
