@@ -51,6 +51,7 @@ final class HostScripts implements Program {
                     "pull-images",
                     "rotate-tokens",
                     "restart-pod",
+                    "restore-config",
                     "rewrite-secrets",
                     "rotate-objects",
                     "restart-workloads" -> objects(host); // these only need the API

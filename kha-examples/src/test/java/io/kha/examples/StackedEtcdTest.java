@@ -1,6 +1,7 @@
 package io.kha.examples;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Backup;
 import io.kha.Cluster;
@@ -93,13 +94,24 @@ class StackedEtcdTest extends OnTheLab {
 
     @Test
     @Order(6)
-    void itsBackupIsRestoredIntoAnExternalEtcd() {
+    void itsBackupIsRestoredOntoBareHostsAndIntoAnExternalEtcd() {
         persistently("create", "secret", "generic", "before", "--from-literal=a=b");
         var backup = Backup.at(file("backup"));
         kha.backup(single, backup);
         kha.apply(kha.resetCluster(single)).orThrow();
-        kha.apply(kha.restore(single.with(c -> c.etcd(Etcd.external())), backup), Progress.console())
-                .orThrow();
+        var moved = stacked.with(c -> c.masters(cluster.masters().get(1)));
+        restore(moved, backup);
+        become(moved);
+        kha.apply(kha.resetCluster(moved)).orThrow();
+        var external = single.with(c -> c.etcd(Etcd.external()));
+        restore(external, backup);
+        restore(external, backup); // in place, where no kubeadm init writes the ConfigMap
+        assertTrue(persistently("-n", "kube-system", "get", "cm", "kubeadm-config", "-o", "yaml")
+                .contains("external:"));
+    }
+
+    private void restore(Cluster defined, Backup backup) {
+        kha.apply(kha.restore(defined, backup), Progress.console()).orThrow();
         assertEquals("Yg==", persistently("get", "secret", "before", "-o", "jsonpath={.data.a}"));
     }
 }

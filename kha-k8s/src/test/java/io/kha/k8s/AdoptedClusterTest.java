@@ -23,6 +23,8 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Programs;
+import io.kha.Rotation;
+import io.kha.Secret;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
@@ -179,6 +181,10 @@ class AdoptedClusterTest {
     @Test
     void aStackedEtcdGetsAnotherAuthority() {
         Converged.to(kha, cluster);
+        says(
+                kha.rotate(cluster.with(c -> c.masters(hosts.get(0))), Rotation.TRUST_BOTH, Rotation.Key.ETCD_CA)
+                        .errors(),
+                "count for the quorum");
         Converged.rotated(kha, fleet, cluster);
     }
 
@@ -212,6 +218,23 @@ class AdoptedClusterTest {
     }
 
     @Test
+    void aStackedEtcdIsRestoredOntoBareHostsWithItsSecretsEncrypted(@TempDir Path folder) {
+        Converged.to(kha, cluster);
+        var backup = Backup.at(folder.resolve("backup"));
+        kha.backup(cluster, backup);
+        var manifest = "/etc/kubernetes/manifests/etcd.yaml";
+        host(1).write(manifest, host(1).text(manifest).replace(" path: /var/lib/etcd", " path: /var/lib/restored"));
+        host(2).delete(manifest);
+        says(kha.restore(cluster, backup).errors(), "data is in /var/lib/restored", "lacks " + manifest);
+        kha.apply(kha.resetCluster(cluster)).orThrow();
+        var encrypted = cluster.with(c -> c.kubeadm(k -> k.encryptionKeys(Secret.of("A".repeat(43) + "="))));
+        var plan = kha.restore(encrypted, backup);
+        says(ids(plan), "encryption/rewritten");
+        Converged.stumbling(kha, fleet, plan, () -> {});
+        Converged.check(kha, encrypted);
+    }
+
+    @Test
     void onlyARestoreChangesTheKindOfEtcd(@TempDir Path folder) {
         var stacked = cluster.with(c -> c.masters(hosts.get(0)));
         var external = stacked.with(c -> c.etcd(Etcd.external()));
@@ -231,7 +254,6 @@ class AdoptedClusterTest {
         var backup = Backup.at(folder.resolve("backup"));
         kha.backup(stacked, backup);
         kha.apply(kha.resetCluster(stacked)).orThrow();
-        says(kha.restore(stacked, backup).errors(), "Etcd.external()");
         kha.apply(kha.restore(external, backup)).orThrow();
         says(kha.plan(stacked).errors(), "etcd is external");
     }

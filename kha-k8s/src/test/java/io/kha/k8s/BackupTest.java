@@ -139,12 +139,25 @@ class BackupTest {
     }
 
     @Test
+    void theKeysOfSecretsAreFoundThroughTheirVolume() {
+        cluster = cluster.with(c -> c.kubeadm(k -> k.extraArgs(
+                        Kubeadm.Component.APISERVER, Map.of("encryption-provider-config", "/keys/encryption.yaml"))
+                .extraVolumes(
+                        Kubeadm.Component.APISERVER,
+                        List.of(new Kubeadm.Volume("/etc/kubernetes/pki/", "/keys", true)))));
+        var backup = backedUp();
+        fleet.hosts().get(0).delete(KEYS);
+        kha.apply(kha.restore(cluster, backup)).orThrow();
+        assertEquals("the Secrets' keys", fleet.hosts().get(0).text(KEYS));
+    }
+
+    @Test
     void aBareHostTakesThePlaceOfALostMaster() {
         var backup = backedUp();
         fleet.crash(fleet.hosts().get(0));
         cluster = cluster.with(c -> c.masters(Hosts.range("10.0.0.2", 3)));
         var plan = kha.restore(cluster, backup);
-        assertFalse(plan.summary().contains("leaving"), plan::summary);
+        assertTrue(plan.summary().matches("(?s).*peers 10.0.0.1\\b.*switch them off.*"), plan::summary);
         kha.apply(plan).orThrow();
         isRestored();
     }

@@ -7,6 +7,7 @@ import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The manifest of a program of the control plane, or of etcd. */
@@ -26,8 +27,20 @@ public record StaticPod(String program, JsonNode spec) {
         return spec.at("/containers/0");
     }
 
-    public String image() {
+    private String image() {
         return container().path("image").asText();
+    }
+
+    /** The folder of the host that is mounted at a path. */
+    public Optional<String> hostPath(String mountPath) {
+        var names = Documents.items(container().path("volumeMounts"))
+                .filter(mount -> mount.path("mountPath").asText().equals(mountPath))
+                .map(mount -> mount.path("name"))
+                .toList();
+        return Documents.items(spec.path("volumes"))
+                .filter(volume -> names.contains(volume.path("name")))
+                .map(volume -> volume.at("/hostPath/path").asText())
+                .findFirst();
     }
 
     private List<String> words() {

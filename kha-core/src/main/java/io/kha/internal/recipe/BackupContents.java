@@ -11,6 +11,7 @@ import io.kha.internal.render.PkiFiles;
 import io.kha.step.Fleet;
 import io.kha.transport.Read;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,10 +41,25 @@ public record BackupContents(
         var encryption = cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER).entrySet().stream()
                 .filter(flag -> flag.getKey().endsWith("encryption-provider-config")
                         && flag.getValue().startsWith("/"))
-                .map(Map.Entry::getValue);
+                .map(flag -> onHost(flag.getValue(), cluster));
         return Stream.concat(
                         PATHS.stream().filter(path -> !Signed.outside(cluster) || !path.endsWith("ca.key")), encryption)
                 .toList();
+    }
+
+    /** Where the host has a file of the apiserver's pod. */
+    private static String onHost(String path, Cluster cluster) {
+        return cluster.kubeadm().extraVolumes(Kubeadm.Component.APISERVER).stream()
+                .filter(volume ->
+                        cluster.binaries().isEmpty() && (path + "/").startsWith(folder(volume.mountPath()) + "/"))
+                .max(Comparator.comparing(volume -> volume.mountPath().length()))
+                .map(volume -> folder(volume.hostPath())
+                        + path.substring(folder(volume.mountPath()).length()))
+                .orElse(path);
+    }
+
+    private static String folder(String path) {
+        return path.replaceFirst("/+$", "");
     }
 
     static List<Read<?>> reads(Cluster cluster) {

@@ -59,7 +59,7 @@ final class DockerProxyChanged extends DrainingStep {
     /** The member of etcd that a restart of the host's runtime stops. */
     private static Optional<EtcdMember> member(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        return cluster.etcd().containers(cluster.runtime())
+        return (cluster.etcd().containers(cluster.runtime()) || cluster.etcd().isStacked())
                         && cluster.etcdMembers().contains(seen.host())
                         && seen.file(EtcdFormed.MARK).exists()
                 ? Optional.of(new EtcdMember(cluster, seen.host(), fleet.inventory()))

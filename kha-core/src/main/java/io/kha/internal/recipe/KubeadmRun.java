@@ -175,7 +175,11 @@ record KubeadmRun(String verb, String mark) {
             // A node that has its certificate does not get a second one: kubeadm would refuse its name. A kubelet that
             // boots in the middle of a join fetches it by itself, maybe between plan and apply.
             var joined = exec(cluster, options, true, true).partOf(again);
-            var next = !started(seen)
+            // A restore gives the first master etcd's data before kubeadm runs.
+            var restored = verb.equals("init")
+                    && cluster.etcd().isStacked()
+                    && seen.file(EtcdFormed.MARK).exists();
+            var next = !started(seen) && !restored
                     ? first
                     : verb.equals("join")
                                     && seen.get(KUBELET).exists()

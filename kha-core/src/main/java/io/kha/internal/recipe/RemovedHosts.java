@@ -23,15 +23,19 @@ public final class RemovedHosts {
 
     private RemovedHosts() {}
 
-    /** A warning for each kind of leftover, with the way out. A restore removes lost hosts itself. */
+    /** A warning for each kind of leftover, with the way out. */
     public static List<Problem> warnings(Fleet fleet, List<PlannedStep> steps) {
-        if (steps.stream().anyMatch(step -> step.id().equals(RestoreRecipe.DONE))) {
-            return List.of();
-        }
         var all = new ArrayList<Problem>();
         all.addAll(known(() -> nodes(fleet)));
         all.addAll(members(fleet));
         all.addAll(peers(fleet));
+        if (steps.stream().anyMatch(step -> step.id().equals(RestoreRecipe.DONE))) {
+            all.replaceAll(
+                    warning -> Problem.warning(
+                            warning.where(),
+                            warning.what(),
+                            "add them to the definition, or switch them off before the apply; else they go on as a second cluster"));
+        }
         return all;
     }
 

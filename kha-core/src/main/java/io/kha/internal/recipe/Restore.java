@@ -63,25 +63,24 @@ public record Restore(String id, BackupContents contents, Content.Local snapshot
                 .reduce(fleet.now().getEpochSecond(), Math::max);
         return begun.map(id -> new Restore(id, contents, snapshot, bytes))
                 .filter(restore -> !restore.isVoid(fleet))
+                // The prepared data of a stacked etcd names the masters that had a member then.
+                .filter(restore -> !cluster.etcd().isStacked()
+                        || fleet.answering(cluster.masters()).stream()
+                                .anyMatch(master -> restore.reached(Stage.SWAPPED, fleet.seen(master))))
                 .orElseGet(() -> new Restore(prefix + second, contents, snapshot, bytes));
     }
 
     /** What {@link #of} needs of members. */
     public static List<Read<?>> reads(Cluster cluster) {
-        return List.of(NOTE, data(cluster), StackedEtcd.MANIFEST);
-    }
-
-    /** The hosts that get the backup's data. Bare masters of a stacked etcd join these afterwards. */
-    static List<Host> members(Fleet fleet) {
-        return fleet.cluster().etcdMembers().stream()
-                .filter(host -> isMember(fleet.seen(host), fleet.cluster()))
+        return Stream.concat(Stream.of(NOTE, data(cluster)), StackedRestore.reads().stream())
                 .toList();
     }
 
-    static boolean isMember(Seen seen, Cluster cluster) {
-        return cluster.etcdMembers().contains(seen.host())
-                && (!cluster.etcd().isStacked()
-                        || seen.get(StackedEtcd.MANIFEST).exists());
+    /** The hosts that get the backup's data. */
+    static List<Host> members(Fleet fleet) {
+        return fleet.cluster().etcd().isStacked()
+                ? StackedRestore.members(fleet)
+                : fleet.cluster().etcdMembers();
     }
 
     private static Read.File data(Cluster cluster) {
@@ -98,7 +97,7 @@ public record Restore(String id, BackupContents contents, Content.Local snapshot
                         && members.stream()
                                 .anyMatch(seen -> !reached(Stage.STOPPED, seen)
                                         || reached(Stage.SWAPPED, seen)
-                                                && isMember(seen, fleet.cluster())
+                                                && members(fleet).contains(seen.host())
                                                 && !seen.get(data(fleet.cluster()))
                                                         .exists());
     }

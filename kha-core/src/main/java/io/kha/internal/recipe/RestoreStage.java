@@ -3,6 +3,7 @@ package io.kha.internal.recipe;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
+import io.kha.internal.model.Release;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.KubeadmDocuments;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /** One stage of a restore on a host. Each ends on all hosts before the next begins. */
 record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
@@ -58,11 +60,8 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
         units(scope.host(), scope.cluster()).forEach(unit -> reads.add(new Read.Unit(unit)));
         if (scope.cluster().etcdMembers().contains(scope.host())) {
             reads.addAll(EtcdMember.of(scope).reads());
-            reads.addAll(List.of(
-                    EtcdMember.of(scope).healthRead(),
-                    Read.file(ETCDUTL),
-                    Read.text(EtcdFormed.MARK),
-                    StackedEtcd.MANIFEST));
+            reads.addAll(List.of(EtcdMember.of(scope).healthRead(), Read.file(ETCDUTL), Read.text(EtcdFormed.MARK)));
+            reads.addAll(StackedRestore.reads());
         }
         return reads;
     }
@@ -75,11 +74,11 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
                     "the plan is out of date: a later restore has begun, or a member has lost its data",
                     "make a new plan by kha.restore(cluster, backup)");
         }
-        if (stage == Restore.Stage.PREPARED && Restore.members(fleet).isEmpty()) {
-            return Decision.refused(
-                    "etcd",
-                    "the definition has a stacked etcd, but no master has its static pod",
-                    "define Etcd.external() for a restore onto bare hosts");
+        if (stage == Restore.Stage.PREPARED && fleet.cluster().etcd().isStacked() && !restore.reached(stage, seen)) {
+            var refusal = StackedRestore.refusal(seen);
+            if (refusal.isPresent()) {
+                return refusal.get();
+            }
         }
         if (stage == Restore.Stage.STOPPED
                 && restore.reached(stage, seen)
@@ -88,10 +87,10 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
             return Decision.of("the programs run again, as after a reboot", stop(seen, fleet, false));
         }
         return restore.upTo(stage, seen, () -> switch (stage) {
-            case PREPARED -> Restore.isMember(seen, fleet.cluster()) ? prepare(seen, fleet) : List.of();
+            case PREPARED -> Restore.members(fleet).contains(seen.host()) ? prepare(seen, fleet) : List.of();
             case STOPPED -> stop(seen, fleet, true);
-            case SWAPPED -> Restore.isMember(seen, fleet.cluster()) ? swap(seen, fleet.cluster()) : List.of();
-            case SERVING -> serve(seen, fleet.cluster());
+            case SWAPPED -> Restore.members(fleet).contains(seen.host()) ? swap(seen, fleet.cluster()) : List.of();
+            case SERVING -> serve(seen, fleet);
             case DONE ->
                 seen.get(RestoreFinished.BEGUN).exists()
                         ? List.of(new Op.Remove(RestoreFinished.BEGUN.path()))
@@ -106,9 +105,7 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
             ops.add(new Op.Remove(Restore.NOTE.path())); // the data that another restore has prepared is about to go
         }
         var etcdutl = fleet.inventory().programs().get("etcdutl");
-        if (etcdutl != null
-                && !cluster.etcd().containers(cluster.runtime())
-                && !cluster.etcd().isStacked()) {
+        if (etcdutl != null && !cluster.etcd().containers(cluster.runtime())) {
             ops.addAll(NeededOps.file(seen, ETCDUTL, "0755", etcdutl));
         }
         ops.add(new Op.MakeDirectory(cluster.etcd().dataDir(), "0700", NeededOps.ROOT));
@@ -128,8 +125,7 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
                         "--bump-revision=" + restore.bump(),
                         "--mark-compacted")
                 .defining(
-                        "tool",
-                        cluster.etcd().isStacked() ? StackedEtcd.apart(seen, cluster) : Etcdctl.tools(seen, fleet))
+                        "tool", cluster.etcd().isStacked() ? StackedRestore.tools(cluster) : Etcdctl.tools(seen, fleet))
                 .attached(Duration.ofHours(1), Map.of()));
         return ops;
     }
@@ -140,6 +136,14 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
         if (cluster.etcdMembers().contains(seen.host())) {
             ops.addAll(NeededOps.text(seen, RestoreFinished.BEGUN.path(), ""));
         }
+        // The backup may have Secrets in the clear, or with an earlier key.
+        if (first
+                && !EncryptionStage.masters(cluster).isEmpty()
+                && ControlPlane.existing(fleet)
+                        .or(() -> ControlPlane.firstMaster(fleet))
+                        .equals(Optional.of(seen.host()))) {
+            ops.add(EncryptionStage.REWRITE.begin());
+        }
         var running = units(seen.host(), cluster).stream()
                 .filter(unit -> KubeadmRun.node(seen)
                         && !List.of("inactive", "failed")
@@ -148,7 +152,7 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
         if (ControlPlane.INIT.marked(seen) && cluster.binaries().isEmpty() && (first || !running.isEmpty())) {
             ops.add(HostScript.of("end-control-plane", "kube-scheduler", "kube-controller-manager", "kube-apiserver")
                     .with(cluster.etcd().isStacked() ? List.of("etcd") : List.of())
-                    .detached(Duration.ofMinutes(2), ApiLists.DISTURBED));
+                    .detached(Duration.ofMinutes(5), ApiLists.DISTURBED));
         }
         running.forEach(unit -> ops.add(new Op.Unit(unit, Op.Unit.Action.STOP)));
         if (cluster.etcdMembers().contains(seen.host()) && !cluster.etcd().isStacked()) {
@@ -175,7 +179,8 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
     }
 
     /** The restored kubeadm-config may name members that are gone, and the next upgrade would use them (kubernetes#93161). */
-    private static List<Op> serve(Seen seen, Cluster cluster) {
+    private static List<Op> serve(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
         var servers = cluster.kubeadm()
                 .extraArgs(Kubeadm.Component.APISERVER)
                 .getOrDefault("etcd-servers", String.join(",", KubeadmDocuments.etcdEndpoints(cluster)));
@@ -183,14 +188,16 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
             return List.of();
         }
         var ops = new ArrayList<>(SettingsStep.again(seen));
-        if (EncryptionStage.masters(cluster).indexOf(seen.host()) == 0) {
-            ops.add(EncryptionStage.REWRITE.begin());
-        }
         if (!cluster.etcd().isStacked()) {
             ops.add(HostScript.of("etcd-servers", servers, "down")
                     .detached(Duration.ofMinutes(10), ApiLists.DISTURBED));
         }
         ops.add(Apiservers.awaitReady(seen.host(), cluster));
+        if (Release.of(cluster).stacksEtcd() && ControlPlane.existing(fleet).equals(Optional.of(seen.host()))) {
+            ops.add(SettingsStep.script("restore-config", seen, cluster)
+                    .with(List.of(cluster.etcd().isStacked() ? "local" : "external"))
+                    .attached(Duration.ofMinutes(6), Map.of()));
+        }
         return ops;
     }
 }

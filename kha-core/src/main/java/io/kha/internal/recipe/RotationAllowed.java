@@ -43,6 +43,9 @@ record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements Mainte
         var reads = new ArrayList<>(ControlPlaneUpgraded.versionReads());
         reads.addAll(List.of(Leaving.CLAIM, RestoreFinished.BEGUN));
         reads.addAll(List.of(Read.text(ControlPlane.INIT.config()), Read.text(ControlPlane.JOIN.config())));
+        if (scope.cluster().etcdMembers().contains(scope.host())) {
+            reads.add(EtcdMember.of(scope).membersRead());
+        }
         postponed(scope.host(), scope.cluster()).forEach(step -> reads.addAll(step.reads(scope)));
         return scope.host().equals(Fleet.API) ? List.of(ApiLists.NODES) : reads;
     }
@@ -74,6 +77,13 @@ record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements Mainte
                     WHERE,
                     "the definition gives another authority than the rotation has begun with: " + other,
                     "end this rotation with the definition of its first stage, then rotate again");
+        }
+        if (note.map(RotationNote::keys).orElse(keys).contains(Rotation.Key.ETCD_CA)
+                && cluster.etcdMembers().contains(seen.host())) {
+            var strangers = new EtcdMember(cluster, seen.host(), fleet.inventory()).strangers(seen);
+            if (strangers.isPresent()) {
+                return strangers.get();
+            }
         }
         if (note.isPresent() && note.get().stage() == stage && sameKeys(note.get())) {
             return Decision.satisfied();

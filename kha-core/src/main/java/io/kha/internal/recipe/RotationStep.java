@@ -27,7 +27,9 @@ record RotationStep(Rotation stage, String name, String title, Function<Rotation
         var reads = new ArrayList<>(new RotationProven(stage).reads(scope));
         reads.addAll(List.of(Read.text(MARKERS + name), RotationWork.UNFINISHED.read()));
         if (name.equals("etcd")) {
-            reads.add(EtcdMember.of(scope).membersRead());
+            reads.addAll(List.of(
+                    EtcdMember.of(scope).membersRead(), EtcdMember.of(scope).healthRead()));
+            reads.addAll(EtcdMember.of(scope).reads());
         }
         if (scope.cluster().binaries().isPresent()) {
             reads.addAll(HostUnit.reads(HostUnit.programs(scope.host(), scope.cluster()), scope));

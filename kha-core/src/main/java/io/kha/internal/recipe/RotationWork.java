@@ -107,9 +107,15 @@ record RotationWork(Rotation stage, Set<Rotation.Key> keys, Seen seen, Fleet fle
         if (issues()) {
             return ops;
         }
-        var others = new ArrayList<>(member.awaitOthers(seen));
-        others.addAll(Apiservers.awaitOthers(seen.host(), fleet));
-        return Apiservers.restart(seen, fleet, UNFINISHED, others, ops.toArray(Op[]::new));
+        // Only a running member can ask the others. After an interruption it may be down, and then its restart costs no
+        // quorum.
+        var all = new ArrayList<>(
+                seen.get(UNFINISHED.read()).exists() && !member.mayServe(seen)
+                        ? List.<Op>of()
+                        : member.awaitOthers(seen));
+        all.addAll(Apiservers.restart(
+                seen, fleet, UNFINISHED, Apiservers.awaitOthers(seen.host(), fleet), ops.toArray(Op[]::new)));
+        return all;
     }
 
     private HostScript renewing(HostScript script) {

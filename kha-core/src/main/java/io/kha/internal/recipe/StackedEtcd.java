@@ -2,13 +2,10 @@ package io.kha.internal.recipe;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.internal.adoption.StaticPod;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.render.Templates;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
-import io.kha.step.Seen;
-import io.kha.transport.Engine;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.List;
@@ -23,28 +20,6 @@ final class StackedEtcd {
     static final List<String> TOOLS = List.of("sh", "-c", Templates.text("etcd-pod"), "etcd-pod");
 
     private StackedEtcd() {}
-
-    /** The same in a container of its own with the member's folder, for a member that may not run. */
-    static List<String> apart(Seen master, Cluster cluster) {
-        var image = StaticPod.of(master, "etcd").image();
-        var data = cluster.etcd().dataDir();
-        return cluster.runtime().engine() == Engine.DOCKER
-                ? List.of(
-                        "docker",
-                        "run",
-                        "--rm",
-                        "--network=none",
-                        "--entrypoint=",
-                        "--volume=" + data + ":" + data,
-                        image)
-                : List.of(
-                        "sh",
-                        "-c",
-                        "mount=$1 image=$2; shift 2; exec ctr -n k8s.io run --rm --mount \"$mount\" \"$image\" \"kha-etcd-$$\" \"$@\"",
-                        "etcd-image",
-                        "type=bind,src=" + data + ",dst=" + data + ",options=rbind:rw",
-                        image);
-    }
 
     /** Selects hosts only if etcd is stacked. */
     static Function<Cluster, List<Host>> only(Function<Cluster, List<Host>> hosts) {

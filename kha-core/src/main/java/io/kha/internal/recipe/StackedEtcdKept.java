@@ -48,7 +48,20 @@ final class StackedEtcdKept implements MaintenanceStep {
         if (!etcd.isStacked()) {
             return otherKind(seen, "stacked");
         }
-        var has = StaticPod.of(seen, "etcd").flags();
+        var pod = StaticPod.of(seen, "etcd");
+        var folder = pod.hostPath(etcd.dataDir()).orElse(etcd.dataDir());
+        if (!(folder + "/")
+                .replaceAll("/+", "/")
+                .equals((etcd.dataDir() + "/")
+                        .replaceAll("/+", "/"))) { // as after a restore by Kubernetes' documentation
+            return Decision.refused(
+                    seen.host().name(),
+                    "etcd's data is in " + folder + ", but an upgrade or a restore would use " + etcd.dataDir(),
+                    "on one master after the other: move " + StackedEtcd.MANIFEST.path()
+                            + " away, put the data in the place of " + etcd.dataDir()
+                            + ", and put the manifest back with this hostPath");
+        }
+        var has = pod.flags();
         var wanted = new TreeMap<>(etcd.extraArgs());
         wanted.put("data-dir", etcd.dataDir());
         var changed = new TreeSet<>(wanted.keySet());

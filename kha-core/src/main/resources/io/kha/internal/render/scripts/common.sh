@@ -41,13 +41,21 @@ process() {
   return 1
 }
 
+# ended PROCESS SECONDS: kills a process that has not ended so long after its shutdown-delay-duration.
+ended() {
+  local delay=0
+  [[ ! $(tr '\0' ' ' 2>/dev/null <"/proc/$1/cmdline") =~ --shutdown-delay-duration=(([0-9]+)m)?(([0-9]+)s)?\  ]] ||
+    delay=$((10#${BASH_REMATCH[2]:-0} * 60 + 10#${BASH_REMATCH[4]:-0}))
+  timeout $(($2 + delay)) tail --pid "$1" -f /dev/null || kill -KILL "$1" || true
+}
+
 # end PROGRAM: ends a program of the control plane, if it runs.
 end() {
   local old
   old=$(process "$1") || return 0
   kill "$old" || true
   # Requests under way end meanwhile, and load balancers notice. Watches would keep an apiserver for a minute.
-  timeout 8 tail --pid "$old" -f /dev/null || kill -KILL "$old" || true
+  ended "$old" 8
   sleep 1
 }
 

@@ -52,7 +52,7 @@ replace_pod() {
   [ "$was" != "$(grep -v '^ *#' "$manifest")" ] ||
     edit "$manifest" "/io.kha.restarted:/d; s|^( *)component: .*|&\n\1io.kha/restarted: \"$(date +%s%N)\"|"
   # Requests under way end meanwhile. Watches would keep an apiserver for half a minute.
-  [[ -z $old || $1 != kube-apiserver ]] || timeout 12 tail --pid "$old" -f /dev/null || kill -KILL "$old" || true
+  [[ -z $old || $1 != kube-apiserver ]] || ended "$old" 12
   within 240 "$1 does not work after its restart" replaced "$1" "$pod"
 }
 
