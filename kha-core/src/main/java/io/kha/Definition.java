@@ -76,7 +76,7 @@ public final class Definition {
      * Returns a cluster as YAML, without the settings that have their default.
      *
      * @param references returns the reference to write instead of the private key of a setting such as {@code pki.clusterCa.key}:
-     *     {@code Map.of("file", "ca.key")}, or the same with {@code "env"} or {@code "secret"}
+     *     {@code Map.of("file", setting)}, or the same with {@code "env"} or {@code "secret"}
      */
     public static String toYaml(Cluster cluster, Function<String, Map<String, String>> references) {
         return DefinitionText.yaml(cluster.draft, references::apply);

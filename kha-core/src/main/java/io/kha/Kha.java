@@ -375,7 +375,7 @@ public final class Kha implements AutoCloseable {
     /**
      * Returns the plan for a stage of a rotation, which needs all hosts. After an interruption, call this again with the same stage.
      *
-     * @param keys what to replace; only the first stage needs them. An authority becomes the definition's, or else a new one
+     * @param keys what to replace; later stages need none, and take no others. An authority becomes the definition's, or else a new one
      */
     public synchronized Plan rotate(Cluster cluster, Rotation stage, Rotation.Key... keys) {
         return planned(() -> engine.plan(cluster, RotationRecipe.of(stage, keys), inventories.read(cluster), Set.of()));

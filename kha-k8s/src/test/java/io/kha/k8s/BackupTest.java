@@ -155,6 +155,7 @@ class BackupTest {
     void aBareHostTakesThePlaceOfALostMaster() {
         var backup = backedUp();
         fleet.crash(fleet.hosts().get(0));
+        assertTrue(kha.restore(cluster, backup).errors().toString().contains("a bare host in its place"));
         cluster = cluster.with(c -> c.masters(Hosts.range("10.0.0.2", 3)));
         var plan = kha.restore(cluster, backup);
         assertTrue(plan.summary().matches("(?s).*peers 10.0.0.1\\b.*switch them off.*"), plan::summary);
@@ -210,7 +211,7 @@ class BackupTest {
         kha.backup(cluster, secret);
         assertFalse(Files.readString(secret.file(), StandardCharsets.ISO_8859_1).contains("PRIVATE KEY"));
         fails("is encrypted", () -> kha.restore(cluster, Backup.at(secret.file())));
-        fails("check the key", () -> kha.restore(cluster, secret.encrypted(Secret.of("wrong"))));
+        fails("check the passphrase", () -> kha.restore(cluster, secret.encrypted(Secret.of("wrong"))));
         fleet.hosts().get(0).write("/etc/kubernetes/pki/sa.pub", "another");
         assertTrue(kha.restore(cluster, secret).errors().toString().contains("of another cluster"));
     }

@@ -182,6 +182,7 @@ class ChangedClusterTest {
         assertTrue(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA)
                 .isEmpty());
         refuses(kha.rotate(cluster, Rotation.DISTRUST_OLD), "Rotation.ISSUE_NEW");
+        refuses(kha.rotate(cluster, Rotation.ISSUE_NEW, Rotation.Key.ETCD_CA), "this call names [ETCD_CA]");
         refuses(kha.plan(cluster.with(c -> c.masters(masters))), "wait for its end");
         refuses(kha.rotate(cluster.with(c -> c.workers(List.of())), Rotation.ISSUE_NEW), "would lose the API");
         var worker = fleet.host("ip-10-0-0-11");
@@ -196,6 +197,9 @@ class ChangedClusterTest {
         worker.delete("/var/lib/kha/rotation-nodes");
         kha.apply(kha.rotate(cluster, Rotation.ISSUE_NEW)).orThrow();
         fleet.crash(fleet.host(masters.get(0).name()));
+        refuses(
+                kha.plan(cluster.with(c -> c.masters(masters.subList(1, 4)).leaving(masters.subList(0, 1)))),
+                "only in Etcd.external().members");
         var rest = cluster.with(c -> c.masters(masters.subList(1, 3))
                 .etcd(Etcd.external().members(masters.subList(1, 4)))
                 .leaving(masters.subList(0, 1)));
@@ -248,5 +252,9 @@ class ChangedClusterTest {
                 plan.diff().contains("restart kube-scheduler with")
                         && plan.diff().contains("+ --v=2"),
                 plan::diff);
+        kha.apply(plan).orThrow();
+        var again = kha.plan(with(k -> k.extraArgs(Component.SCHEDULER, Map.of("v", "3"))))
+                .diff();
+        assertTrue(again.matches("(?s).*---v=2\\s+\\+--v=3.*"), again);
     }
 }

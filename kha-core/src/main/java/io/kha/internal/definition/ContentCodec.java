@@ -150,7 +150,7 @@ record ContentCodec<T>(boolean secret, Function<byte[], T> decoder, Function<T, 
             throw new KhaException(
                     where + " is a secret, which cannot be written into a definition. Name the file, the environment"
                             + " variable or the secret that has the key:"
-                            + " Definition.toYaml(cluster, where -> Map.of(\"file\", \"ca.key\")), or \"env\" or \"secret\"");
+                            + " Definition.toYaml(cluster, where -> Map.of(\"file\", where)), or \"env\" or \"secret\"");
         }
         return reference;
     }

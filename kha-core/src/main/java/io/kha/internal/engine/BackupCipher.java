@@ -46,8 +46,8 @@ final class BackupCipher {
         if (encrypted != backup.key().isPresent()) {
             throw new KhaException(backup.file()
                     + (encrypted
-                            ? " is encrypted: give its key by Backup.at(file).encrypted(key)"
-                            : " is not an encrypted backup: check the file, or give no key"));
+                            ? " is encrypted: give its passphrase by Backup.at(file).encrypted(passphrase)"
+                            : " is not an encrypted backup: check the file, or give no passphrase"));
         }
         if (!encrypted) {
             in.reset();

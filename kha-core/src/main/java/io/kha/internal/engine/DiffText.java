@@ -32,7 +32,10 @@ final class DiffText {
                 lines.add(op.describe() + note(w.content()));
                 if (w.content() instanceof Content.Text t) {
                     var was = before.apply(Read.text(w.path()));
-                    text(was instanceof FileState f && f.text() != null ? f.text() : "", t.text())
+                    text(
+                                    was instanceof FileState f && f.text() != null ? f.text() : "",
+                                    t.text(),
+                                    w.path().startsWith("/var/lib/kha/"))
                             .forEach(line -> lines.add(Logins.masked(line)));
                 }
             } else if (op instanceof Op.LoadImages l) {
@@ -63,13 +66,13 @@ final class DiffText {
         return "";
     }
 
-    private static List<String> text(String before, String after) {
+    private static List<String> text(String before, String after, boolean ours) {
         var old = before.lines().toList();
         var wanted = after.lines().toList();
         if (old.isEmpty()) {
             return wanted.stream().map(line -> "  + " + line).toList();
         }
-        if (!edits(old, wanted)) {
+        if (!ours && !edits(old, wanted)) {
             var lines = new ArrayList<String>();
             lines.add("  - " + old.size() + " lines that are not kha's, sha256 "
                     + Digests.sha256(before.getBytes(StandardCharsets.UTF_8)).substring(0, 12));

@@ -13,6 +13,7 @@ import io.kha.internal.recipe.PulledImages;
 import io.kha.internal.recipe.RemovedApis;
 import io.kha.internal.recipe.RemovedHosts;
 import io.kha.internal.recipe.ResetRecipe;
+import io.kha.internal.recipe.RestoreRecipe;
 import io.kha.internal.recipe.RotationNote;
 import io.kha.internal.recipe.RotationRecipe;
 import io.kha.step.Decision;
@@ -152,6 +153,7 @@ final class Planner {
                                         .isPresent()
                         ? ", then plan again"
                         : ResetRecipe.without(host, graph::has)
+                                .or(() -> RestoreRecipe.without(graph::has))
                                 .orElse(", or plan without it: plan(cluster, \"" + host + "\")");
                 problems.add(Problem.error(host.name(), silence, facts.remedy(host) + instead));
             }

@@ -50,9 +50,9 @@ public final class Restores implements AutoCloseable {
             throw new KhaException(
                     backup.file() + " cannot be restored ("
                             + (e instanceof InvalidCipherTextIOException
-                                    ? "the key is wrong, or the file is damaged"
+                                    ? "the passphrase is wrong, or the file is damaged"
                                     : e.getMessage())
-                            + "): " + (backup.key().isPresent() ? "check the key, or " : "")
+                            + "): " + (backup.key().isPresent() ? "check the passphrase, or " : "")
                             + "take another backup's file",
                     e);
         }

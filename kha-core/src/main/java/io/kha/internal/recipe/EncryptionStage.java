@@ -101,7 +101,7 @@ enum EncryptionStage implements MaintenanceStep {
             return Decision.refused(
                     "kubeadm.encryptionKeys",
                     "the definition drops " + String.join(", ", dropped) + ", with which apiservers still encrypt",
-                    "apply a definition with the new key first and the old key behind it; drop the old key afterwards");
+                    "keep that key in encryptionKeys, behind the key that is to encrypt; drop it in a later apply");
         }
         var ops = new ArrayList<Op>();
         // A restore can bring Secrets of any key back, so no earlier rewrite counts.

@@ -8,6 +8,8 @@ import io.kha.step.Placement;
 import io.kha.step.Recipe;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /** A recipe with the steps of a restore. The recipe's own steps prepare bare hosts, and start what the restore has stopped. */
 public final class RestoreRecipe {
@@ -20,6 +22,13 @@ public final class RestoreRecipe {
     /** Whether a plan is that of a restore. */
     public static boolean made(Plan plan) {
         return plan.steps().stream().anyMatch(step -> step.id().equals(DONE));
+    }
+
+    /** How a restore goes on without a host that does not answer; empty for a recipe that is no restore. */
+    public static Optional<String> without(Predicate<String> hasStep) {
+        return hasStep.test(DONE)
+                ? Optional.of("; or switch the host off, and define a bare host in its place or none")
+                : Optional.empty();
     }
 
     public static Recipe of(Recipe recipe, Restore restore) {
@@ -67,8 +76,9 @@ public final class RestoreRecipe {
                                             .get(ids.indexOf(KUBELET))
                                             .after(SWAPPED, "etcd/healthy"),
                                     Placement.on(
-                                            BinariesRecipe.kubeadm(Cluster::masters),
-                                            new RestoreStage(restore, Stage.SERVING)),
+                                                    BinariesRecipe.kubeadm(Cluster::masters),
+                                                    new RestoreStage(restore, Stage.SERVING))
+                                            .after(KUBELET), // a stacked etcd needs other kubelets for its quorum
                                     placement);
                         // The restored etcd has only members that live.
                         case "stacked/dead-members" -> List.of(Placement.on(cluster -> List.of(), placement.step()));

@@ -68,7 +68,7 @@ record RestoredKeys(Restore restore) implements Step {
                     "backup",
                     "these nodes have joined after the backup, and would come back without their roles and subnets: "
                             + later,
-                    "make these hosts bare first, by resetHosts or resetCluster; or leave them out of the definition, and switch them off");
+                    "make these hosts bare first: a worker by resetHosts, a master by installing it anew, or all by resetCluster; or switch them off, and define bare hosts in their place");
         }
         if (!cluster.leaving().isEmpty()) {
             return Decision.refused(

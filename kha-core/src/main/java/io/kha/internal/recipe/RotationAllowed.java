@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -85,11 +86,21 @@ record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements Mainte
                 return strangers.get();
             }
         }
-        if (note.isPresent() && note.get().stage() == stage && sameKeys(note.get())) {
+        if (note.isPresent() && !sameKeys(note.get())) {
+            return Decision.refused(
+                    WHERE,
+                    note.get().state() + ", but this call names " + new TreeSet<>(keys),
+                    "all keys of a rotation go through its stages together: "
+                            + note.get().remedy());
+        }
+        if (note.isPresent() && note.get().stage() == stage) {
             return Decision.satisfied();
         }
-        if (note.isPresent() && (note.get().next() != stage || !sameKeys(note.get()))) {
-            return Decision.refused(WHERE, note.get().state(), note.get().remedy());
+        if (note.isPresent() && note.get().next() != stage) {
+            return Decision.refused(
+                    WHERE,
+                    note.get().state() + ", so " + stage + " is out of turn",
+                    note.get().remedy());
         }
         return note.map(last -> new RotationProven(last.stage()).decide(seen, fleet))
                 .orElseGet(() -> beginning(seen, fleet));
@@ -101,8 +112,12 @@ record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements Mainte
                 : Stream.empty();
     }
 
+    /** A plan that goes on with the first stage shows only the keys that are not made yet. */
     private boolean sameKeys(RotationNote note) {
-        return keys.isEmpty() || note.keys().containsAll(keys);
+        return keys.isEmpty()
+                || (stage == Rotation.TRUST_BOTH
+                        ? note.keys().containsAll(keys)
+                        : note.keys().equals(keys));
     }
 
     private Decision beginning(Seen seen, Fleet fleet) {
@@ -112,7 +127,7 @@ record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements Mainte
             return Decision.refused(
                     WHERE,
                     "no rotation is under way; any earlier rotation has ended",
-                    "begin with kha.rotate(cluster, Rotation.TRUST_BOTH, keys), and name at least one key");
+                    "after DISTRUST_OLD nothing is left to do. A new rotation begins with kha.rotate(cluster, Rotation.TRUST_BOTH, keys), with at least one key");
         }
         if (!release.isMaintained() || (keys.contains(Rotation.Key.SERVICE_ACCOUNTS) && !release.bindsTokens())) {
             return Decision.refused(

@@ -72,6 +72,15 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
         return "apply the plan of kha.rotate(cluster, Rotation." + next() + ")";
     }
 
+    /** No master joins during a rotation, but every stage needs all hosts. */
+    private static String deadMaster(Fleet fleet) {
+        return fleet.cluster().leaving().isEmpty()
+                ? ""
+                : fleet.cluster().etcd().isStacked()
+                        ? "; if a master is dead, first let a second master leave with it, and add both places again after the rotation"
+                        : "; if a master is dead, first name the new host only in Etcd.external().members(..), and as a master after the rotation";
+    }
+
     /** What other plans say during a rotation. */
     public static List<Problem> problems(Fleet fleet, List<PlannedStep> steps) {
         var postponed = steps.stream()
@@ -90,7 +99,10 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
                                     note.remedy()
                                             + (postponed.contains(RestoreRecipe.DONE)
                                                     ? "; if etcd has lost its data, apply resetCluster, and restore onto the bare hosts"
-                                                    : "")))
+                                                    : postponed.contains(KubeadmJoin.master()
+                                                                    .id())
+                                                            ? deadMaster(fleet)
+                                                            : "")))
                     .stream()
                     .toList();
         } catch (UnknownRead u) {

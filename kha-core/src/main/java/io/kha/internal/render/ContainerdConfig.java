@@ -65,7 +65,10 @@ public final class ContainerdConfig {
     /** The cgroup driver in a file that {@link #text} made; empty for other files. */
     public static Optional<String> driver(String text) {
         var common = SANDBOX.matcher(ContainerdRegistries.unnamed(LoginFiles.without(text)))
-                .replaceFirst("");
+                .replaceFirst("")
+                .replace(
+                        "kha does not change this file again.",
+                        "Later kha changes only mirrors and logins here."); // the first release's head
         return common.equals(text(true))
                 ? Optional.of("systemd")
                 : common.equals(text(false)) ? Optional.of("cgroupfs") : Optional.empty();
