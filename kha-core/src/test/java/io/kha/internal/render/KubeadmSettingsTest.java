@@ -34,9 +34,9 @@ class KubeadmSettingsTest {
         return cluster.with(c -> c.kubeadm(k -> k.extraArgs(Component.CONTROLLER_MANAGER, flags)));
     }
 
-    /** As the first releases wrote it: without a note, and with the size of shares under its old name. */
+    /** As the first releases wrote it: without a note and the apiserver's defaults, and with the size of shares under its old name. */
     private static String released(Cluster cluster) {
-        var text = init(cluster);
+        var text = KubeadmDocuments.init(cluster, Samples.M1, "systemd", flag -> false);
         return text.substring(text.indexOf('\n') + 1).replaceAll("node-cidr-mask-size-ipv[46]", "node-cidr-mask-size");
     }
 
