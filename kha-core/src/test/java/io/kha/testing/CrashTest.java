@@ -18,7 +18,8 @@ import io.kha.transport.Watch;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,15 +83,15 @@ class CrashTest {
     }
 
     /** Runs every trial and tells of all that fail. */
-    private static void all(List<Try> trials) throws InterruptedException {
-        var failures = new TreeMap<Integer, String>();
-        for (int i = 0; i < trials.size(); i++) {
+    private static void all(List<Try> trials) {
+        var failures = new ConcurrentSkipListMap<Integer, String>();
+        IntStream.range(0, trials.size()).parallel().forEach(i -> {
             try {
                 trials.get(i).run();
-            } catch (AssertionError e) {
-                failures.put(i, e.getMessage());
+            } catch (AssertionError | InterruptedException e) {
+                failures.put(i, e.toString());
             }
-        }
+        });
         assertTrue(failures.isEmpty(), () -> failures.size() + " of " + trials.size() + " fail: " + failures);
     }
 
@@ -143,7 +144,7 @@ class CrashTest {
     }
 
     @Test
-    void theControllerDiesBeforeAndAfterEveryOperation() throws InterruptedException {
+    void theControllerDiesBeforeAndAfterEveryOperation() {
         var lab = new Lab();
         var all = new Killer(lab.fleet, 0, 0);
         lab.apply().orThrow();
@@ -155,19 +156,20 @@ class CrashTest {
                 "writes to the API among them");
         assertTrue(all.ended > 150, "a bring-up has many operations");
         var trials = new ArrayList<Try>();
-        var died = new int[2];
+        var died = new AtomicIntegerArray(2);
         for (int i = 1; i <= all.ended; i++) {
             int nth = i;
             trials.add(() -> dies(nth, 0, died));
             trials.add(() -> dies(0, nth, died));
         }
         all(trials);
-        assertArrayEquals(new int[] {all.ended, all.ended}, died, "before each, and after each");
+        assertArrayEquals(
+                new int[] {all.ended, all.ended}, new int[] {died.get(0), died.get(1)}, "before each, and after each");
     }
 
     @ParameterizedTest
     @EnumSource(names = {"UPGRADE", "MASTER_REPLACED"})
-    void theControllerDiesAfterEveryOperationOnARunningCluster(Trial.Kind kind) throws InterruptedException {
+    void theControllerDiesAfterEveryOperationOnARunningCluster(Trial.Kind kind) {
         var whole = Trial.prepared(kind);
         var counted = new Killer(whole.fleet, 0, 0);
         whole.apply().orThrow();
@@ -185,19 +187,19 @@ class CrashTest {
                 .toList());
     }
 
-    private static void dies(int before, int after, int[] died) {
+    private static void dies(int before, int after, AtomicIntegerArray died) {
         var lab = new Lab();
         var killer = new Killer(lab.fleet, before, after);
         assertThrows(Killed.class, lab::apply);
         assertEquals(Math.max(before, after), before > 0 ? killer.begun : killer.ended);
-        died[before > 0 ? 0 : 1]++;
+        died.incrementAndGet(before > 0 ? 0 : 1);
         lab.fleet.observe(Observer.NONE);
         converges(lab);
     }
 
     /** Each operation on the first host that it is done on. */
     @Test
-    void theHostLosesPowerAfterAnyOperation() throws InterruptedException {
+    void theHostLosesPowerAfterAnyOperation() {
         var operations = operations();
         var different = new HashSet<String>();
         var trials = new ArrayList<Try>();
@@ -222,7 +224,7 @@ class CrashTest {
      * operation, after one, and while the host runs on. The run itself goes on.
      */
     @Test
-    void theConnectionBreaksAtAnyOperation() throws InterruptedException {
+    void theConnectionBreaksAtAnyOperation() {
         var operations = operations();
         var trials = new ArrayList<Try>();
         int longest = new Lab()
@@ -284,7 +286,7 @@ class CrashTest {
     /** kubeadm is interrupted as it begins any of its phases, on any host. */
     @ParameterizedTest
     @EnumSource(names = {"EXIT", "CRASH_BEFORE"})
-    void kubeadmIsInterruptedInAnyPhase(Failure.Kind kind) throws InterruptedException {
+    void kubeadmIsInterruptedInAnyPhase(Failure.Kind kind) {
         var phases = new ArrayList<Point>();
         var first = new Lab();
         first.fleet.failAlways(p -> p.kind() == Point.Kind.PHASE && !phases.add(p), Failure.exit(1, "never"));
@@ -305,7 +307,7 @@ class CrashTest {
     }
 
     @Test
-    void aHostThatBreaksTooOftenFailsTheRunAndTheNextOneGoesOn() throws InterruptedException {
+    void aHostThatBreaksTooOftenFailsTheRunAndTheNextOneGoesOn() {
         var lab = new Lab();
         for (int i = 0; i <= RECONNECTS; i++) {
             lab.fleet.failAt(p -> p.is(Op.Install.class) && p.host().equals("ip-10-0-0-2"), Failure.lostAfter());

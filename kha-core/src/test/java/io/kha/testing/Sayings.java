@@ -43,7 +43,7 @@ final class Sayings {
     }
 
     /** Those of a reply to operations and reads. */
-    void add(List<Op> ops, Reply reply) {
+    synchronized void add(List<Op> ops, Reply reply) {
         for (int i = 0; i < reply.results().size(); i++) {
             if (ops.get(i) instanceof Op.Exec exec) {
                 var result = reply.results().get(i);

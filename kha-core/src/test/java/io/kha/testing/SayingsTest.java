@@ -33,7 +33,7 @@ class SayingsTest {
     Path folder;
 
     @Test
-    void whatTheSimulatedProgramsSayIsRecorded() {
+    void whatTheSimulatedProgramsSayIsRecorded() throws Exception {
         var real = new TreeSet<String>();
         for (var version : Recorded.VERSIONS) {
             real.addAll(Sayings.of(Recorded.lines(version), new RecordedValues(folder, version))
@@ -47,7 +47,7 @@ class SayingsTest {
     }
 
     /** What they say when clusters of both versions are made, and while things go wrong. */
-    private static Sayings simulated() {
+    private static Sayings simulated() throws Exception {
         var sayings = new Sayings();
         for (var version : Recorded.VERSIONS) {
             var cluster = Cluster.of("prod", c -> c.kubernetes(version)
@@ -69,10 +69,10 @@ class SayingsTest {
             }
         };
         var wanted = SeedsTest.undisturbed();
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+        Seeds.each(FIRST, SEEDS, seed -> {
             var kind = Trial.Kind.of(seed);
             new Trial(seed, kind, listening).run(wanted.get(kind));
-        }
+        });
         return sayings;
     }
 

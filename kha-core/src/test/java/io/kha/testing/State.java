@@ -1,6 +1,7 @@
 package io.kha.testing;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.render.ReadyApiservers;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -52,9 +53,10 @@ final class State {
                 .toList();
     }
 
-    /** Files whose content is made by chance: keys, certificates, and what has them inside. */
+    /** Files whose content is made by chance: keys, certificates, and what has them inside. And the list that kha-apiservers, which is not simulated, writes anew within a second. */
     private static boolean made(String path) {
-        return path.matches("/etc/kubernetes/.*\\.(key|crt|pub|conf)|/var/lib/kubelet/pki/.*");
+        return path.matches("/etc/kubernetes/.*\\.(key|crt|pub|conf)|/var/lib/kubelet/pki/.*")
+                || path.equals(ReadyApiservers.LIST);
     }
 
     private static String withoutDigest(String what) {
