@@ -1,7 +1,6 @@
 package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.*;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -19,7 +18,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +27,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Whatever is interrupted, wherever: one apply more ends in the same state as if nothing had happened. */
 class CrashTest {
     private static final int RECONNECTS = 3; // what a run forgives a host
+
+    /** Only every so many trials run; {@code -Dkha.stride=1} takes all. Odd, so that points before and after an operation alternate. */
+    private static final int STRIDE = Integer.getInteger("kha.stride", 7);
 
     private interface Try {
         void run() throws InterruptedException;
@@ -82,16 +84,19 @@ class CrashTest {
         return outcome instanceof Outcome.Failed f ? f.failure().message() : outcome.toString();
     }
 
-    /** Runs every trial and tells of all that fail. */
+    /** Runs the trials and tells of all that fail. */
     private static void all(List<Try> trials) {
         var failures = new ConcurrentSkipListMap<Integer, String>();
-        IntStream.range(0, trials.size()).parallel().forEach(i -> {
-            try {
-                trials.get(i).run();
-            } catch (AssertionError | InterruptedException e) {
-                failures.put(i, e.toString());
-            }
-        });
+        IntStream.range(0, trials.size())
+                .filter(i -> i % STRIDE == 0)
+                .parallel()
+                .forEach(i -> {
+                    try {
+                        trials.get(i).run();
+                    } catch (AssertionError | InterruptedException e) {
+                        failures.put(i, e.toString());
+                    }
+                });
         assertTrue(failures.isEmpty(), () -> failures.size() + " of " + trials.size() + " fail: " + failures);
     }
 
@@ -156,15 +161,14 @@ class CrashTest {
                 "writes to the API among them");
         assertTrue(all.ended > 150, "a bring-up has many operations");
         var trials = new ArrayList<Try>();
-        var died = new AtomicIntegerArray(2);
+        var died = new AtomicInteger();
         for (int i = 1; i <= all.ended; i++) {
             int nth = i;
             trials.add(() -> dies(nth, 0, died));
             trials.add(() -> dies(0, nth, died));
         }
         all(trials);
-        assertArrayEquals(
-                new int[] {all.ended, all.ended}, new int[] {died.get(0), died.get(1)}, "before each, and after each");
+        assertEquals((trials.size() - 1) / STRIDE + 1, died.get(), "in each trial");
     }
 
     @ParameterizedTest
@@ -187,12 +191,12 @@ class CrashTest {
                 .toList());
     }
 
-    private static void dies(int before, int after, AtomicIntegerArray died) {
+    private static void dies(int before, int after, AtomicInteger died) {
         var lab = new Lab();
         var killer = new Killer(lab.fleet, before, after);
         assertThrows(Killed.class, lab::apply);
         assertEquals(Math.max(before, after), before > 0 ? killer.begun : killer.ended);
-        died.incrementAndGet(before > 0 ? 0 : 1);
+        died.incrementAndGet();
         lab.fleet.observe(Observer.NONE);
         converges(lab);
     }

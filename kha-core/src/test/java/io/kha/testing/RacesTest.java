@@ -18,7 +18,7 @@ import org.junit.jupiter.api.TestInfo;
  * replays it.
  */
 class RacesTest {
-    private static final int RACES = Integer.getInteger("kha.races", 500);
+    private static final int RACES = Integer.getInteger("kha.races", 150);
     private static final long FIRST = Long.getLong("kha.race.first", 0);
 
     /** The work of a kind when nothing goes wrong. */

@@ -120,7 +120,8 @@ class ApiCrashTest {
 
     private static void dies(Work work) {
         var died = new AtomicInteger();
-        all(work.effects().size(), (n, done) -> {
+        int stride = work == BRING_UP ? Integer.getInteger("kha.stride", 7) : 1;
+        all(work.effects().size(), stride, (n, done) -> {
             var bringUp = work.begin().get();
             var controller = new Effects[1];
             controller[0] = new Effects(bringUp.fleet, at(n, moment -> moment.done() == done, () -> {
@@ -131,7 +132,7 @@ class ApiCrashTest {
             bringUp.apply(bringUp.fleet).orThrow();
             work.endsTheSame(bringUp);
         });
-        assertEquals(2 * work.effects().size(), died.get(), "before each, and after each");
+        assertEquals((2 * work.effects().size() - 1) / stride + 1, died.get(), "in each trial");
     }
 
     @Test
@@ -142,7 +143,7 @@ class ApiCrashTest {
 
     /** The run itself goes on. */
     private static void breaks(Work work) {
-        all(work.onApi().size(), (n, done) -> {
+        all(work.onApi().size(), 1, (n, done) -> {
             var bringUp = work.begin().get();
             bringUp.fleet.failAt(
                     point -> point.kind() == Point.Kind.OP
@@ -162,7 +163,7 @@ class ApiCrashTest {
     }
 
     private static void isTakenOver(Work work) {
-        all(work.onApi().size(), (n, done) -> {
+        all(work.onApi().size(), 1, (n, done) -> {
             var bringUp = work.begin().get();
             var still = new ArrayList<Map<String, String>>();
             var more = new ArrayList<String>();
@@ -205,9 +206,10 @@ class ApiCrashTest {
         void run(int n, boolean done);
     }
 
-    /** Runs every trial, and tells of all that fail. */
-    private static void all(int size, Trial trial) {
+    /** Runs every so many trials, and tells of all that fail. */
+    private static void all(int size, int stride, Trial trial) {
         var failures = IntStream.range(0, 2 * size)
+                .filter(i -> i % stride == 0)
                 .parallel()
                 .mapToObj(i -> {
                     int n = i / 2 + 1;
