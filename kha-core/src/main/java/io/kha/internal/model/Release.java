@@ -219,18 +219,17 @@ public record Release(Version version) {
     // The control plane
 
     /**
-     * Flags of the apiserver that later releases have as defaults: reads from etcd that are never stale, and a list of apiservers in which a
+     * kha's default flags of the apiserver. From 1.16 on it serves on for a while after its /readyz has failed, so that load balancers let go first.
+     * Before 1.11 it gets what later releases have as defaults: reads from etcd that are never stale, and a list of apiservers in which a
      * dead one does not stay. 1.7 and 1.8 cannot list several apiservers without keeping dead ones; by default the list has one that lives.
      */
     public Map<String, String> apiserver() {
+        if (since(16)) {
+            return Map.of("shutdown-delay-duration", "5s");
+        }
         return since(11)
                 ? Map.of()
                 : since(9) ? Map.of("endpoint-reconciler-type", "lease") : Map.of("etcd-quorum-read", "true");
-    }
-
-    /** Flags with which an apiserver serves on for a while after its /readyz has failed, so that load balancers let go first. */
-    public Map<String, String> gentleEnd() {
-        return since(16) ? Map.of("shutdown-delay-duration", "5s") : Map.of();
     }
 
     /** The path at which an apiserver tells whether it is ready. */

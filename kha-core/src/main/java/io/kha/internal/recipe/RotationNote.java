@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import io.kha.Cluster;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.Rotation;
@@ -72,13 +73,17 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
         return "apply the plan of kha.rotate(cluster, Rotation." + next() + ")";
     }
 
-    /** No master joins during a rotation, but every stage needs all hosts. */
-    private static String deadMaster(Fleet fleet) {
-        return fleet.cluster().leaving().isEmpty()
-                ? ""
-                : fleet.cluster().etcd().isStacked()
-                        ? "; if a master is dead, first let a second master leave with it, and add both places again after the rotation"
-                        : "; if a master is dead, first name the new host only in Etcd.external().members(..), and as a master after the rotation";
+    /** A further remedy for work that cannot wait: a restore, or the replacement of a dead master, without which no stage runs. */
+    private static String otherWay(List<String> postponed, Cluster cluster) {
+        if (postponed.contains(RestoreRecipe.DONE)) {
+            return "; if etcd has lost its data, apply resetCluster, and restore onto the bare hosts";
+        }
+        if (!postponed.contains(KubeadmJoin.master().id()) || cluster.leaving().isEmpty()) {
+            return "";
+        }
+        return cluster.etcd().isStacked()
+                ? "; if a master is dead, first let a second master leave with it, and add both places again after the rotation"
+                : "; if a master is dead, first name the new host only in Etcd.external().members(..), and as a master after the rotation";
     }
 
     /** What other plans say during a rotation. */
@@ -96,13 +101,7 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
                                     "rotation",
                                     note.state() + ", and these steps have to wait for its end: "
                                             + String.join(", ", postponed),
-                                    note.remedy()
-                                            + (postponed.contains(RestoreRecipe.DONE)
-                                                    ? "; if etcd has lost its data, apply resetCluster, and restore onto the bare hosts"
-                                                    : postponed.contains(KubeadmJoin.master()
-                                                                    .id())
-                                                            ? deadMaster(fleet)
-                                                            : "")))
+                                    note.remedy() + otherWay(postponed, fleet.cluster())))
                     .stream()
                     .toList();
         } catch (UnknownRead u) {

@@ -50,10 +50,7 @@ final class StackedEtcdKept implements MaintenanceStep {
         }
         var pod = StaticPod.of(seen, "etcd");
         var folder = pod.hostPath(etcd.dataDir()).orElse(etcd.dataDir());
-        if (!(folder + "/")
-                .replaceAll("/+", "/")
-                .equals((etcd.dataDir() + "/")
-                        .replaceAll("/+", "/"))) { // as after a restore by Kubernetes' documentation
+        if (!plain(folder).equals(plain(etcd.dataDir()))) { // as after a restore by Kubernetes' documentation
             return Decision.refused(
                     seen.host().name(),
                     "etcd's data is in " + folder + ", but an upgrade or a restore would use " + etcd.dataDir(),
@@ -76,6 +73,10 @@ final class StackedEtcdKept implements MaintenanceStep {
                         "the definition changes flags of a stacked etcd: " + String.join(", ", changed),
                         "keep etcd's settings; or change them by hand first, in the ConfigMap kubeadm-config and on one master after the other in "
                                 + StackedEtcd.MANIFEST.path());
+    }
+
+    private static String plain(String folder) {
+        return (folder + "/").replaceAll("/+", "/");
     }
 
     private static Decision otherKind(Seen seen, String has) {

@@ -41,7 +41,6 @@ final class ControlPlaneFlags {
                         "admission-control",
                         ADMISSION + "MutatingAdmissionWebhook,ValidatingAdmissionWebhook,ResourceQuota")
                 .before(9, "admission-control", ADMISSION + "ResourceQuota")
-                .set(Release.of(cluster).gentleEnd())
                 .before(20, "insecure-port", 0)
                 .since(20, "service-account-issuer", "https://kubernetes.default.svc." + cluster.dnsDomain())
                 .since(20, "service-account-signing-key-file", PkiFiles.TOKEN_KEY);

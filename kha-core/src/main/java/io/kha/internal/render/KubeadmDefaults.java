@@ -34,10 +34,7 @@ final class KubeadmDefaults {
     static Map<String, String> flags(Cluster cluster, Host host, Component component) {
         var flags = new LinkedHashMap<String, String>();
         switch (component) {
-            case APISERVER -> {
-                flags.putAll(Release.of(cluster).apiserver());
-                flags.putAll(Release.of(cluster).gentleEnd());
-            }
+            case APISERVER -> flags.putAll(Release.of(cluster).apiserver());
             case CONTROLLER_MANAGER -> flags.putAll(NodeShares.flags(cluster));
             case KUBELET -> flags.put("node-ip", host.address());
             default -> {}
