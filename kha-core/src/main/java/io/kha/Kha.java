@@ -7,6 +7,7 @@ import io.kha.internal.engine.DrillTarget;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.HostNames;
 import io.kha.internal.engine.InventoryReader;
+import io.kha.internal.engine.Restores;
 import io.kha.internal.recipe.ResetRecipe;
 import io.kha.internal.recipe.RotationRecipe;
 import io.kha.step.Check;
@@ -155,7 +156,7 @@ public final class Kha implements AutoCloseable {
     public synchronized Plan plan(Cluster cluster, String... absent) {
         Objects.requireNonNull(cluster, "cluster");
         var names = HostNames.of(cluster, absent);
-        return planned(() -> engine.plan(cluster, recipe, inventories.read(cluster), names));
+        return planned(() -> Restores.ordinary(engine, cluster, recipe, inventories.read(cluster), names));
     }
 
     /** Reads the definition of a cluster that kubeadm made; {@link Cluster#warnings()} names what it lacks. Only the apply of its first plan changes anything. */
@@ -369,7 +370,32 @@ public final class Kha implements AutoCloseable {
      * this {@code Kha} applies the plan. After an interruption, call this again: the new plan goes on from there.
      */
     public synchronized Plan restore(Cluster cluster, Backup backup) {
-        return planned(() -> resources.restores().plan(engine, cluster, recipe, inventories.read(cluster), backup));
+        return restore(cluster, backup, new String[0]);
+    }
+
+    /**
+     * Like {@link #restore(Cluster, Backup)}, without some workers.
+     *
+     * @param absent the names of workers that are allowed to be absent
+     * @throws IllegalArgumentException if a name is not that of a worker, or is that of a member of etcd
+     */
+    public synchronized Plan restore(Cluster cluster, Backup backup, String... absent) {
+        var names = HostNames.of(cluster, absent);
+        return planned(
+                () -> resources.restores().plan(engine, cluster, recipe, inventories.read(cluster), backup, names));
+    }
+
+    /**
+     * Returns a plan that goes back to the data from before the last restore, and brings the cluster up. Needs no backup and no API. If no
+     * member has the backup's data yet, the plan gives the restore up, and nothing is lost. Otherwise it <b>takes back what was written since
+     * the restore</b>. After an interruption, call this again. Once the restore is undone, the plan is empty.
+     *
+     * @param absent the names of workers that are allowed to be absent
+     * @throws IllegalArgumentException if a name is not that of a worker, or is that of a member of etcd
+     */
+    public synchronized Plan undoRestore(Cluster cluster, String... absent) {
+        var names = HostNames.of(cluster, absent);
+        return planned(() -> Restores.undo(engine, cluster, recipe, inventories.read(cluster), names));
     }
 
     /**
