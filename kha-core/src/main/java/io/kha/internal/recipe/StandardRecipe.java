@@ -123,6 +123,7 @@ public final class StandardRecipe {
     /** The checks that need no API. */
     public static List<Check> checks() {
         return List.of(
+                new RestoreFinished(),
                 new EtcdCheck(),
                 new EtcdServersCheck(),
                 new VipCheck(),
