@@ -55,6 +55,7 @@ public record SnapshotKept(String name, boolean wanted) implements Step {
         }
         if (scope.cluster().etcdMembers().contains(scope.host())) {
             reads.add(EtcdMember.of(scope).healthRead());
+            reads.addAll(RestoreProgress.READS);
         }
         return reads;
     }
@@ -65,8 +66,8 @@ public record SnapshotKept(String name, boolean wanted) implements Step {
                 .filter(host -> Leaving.isOurs(host, fleet)
                         && new EtcdMember(fleet.cluster(), host, inventory).healthy(fleet.seen(host)))
                 .findFirst()
-                .orElseThrow(() -> new KhaException(
-                        "no member of etcd is healthy, so a backup could be out of date: verify the cluster"));
+                .orElseThrow(() -> new KhaException(RestoreFinished.cause(fleet)
+                        .orElse("no member of etcd is healthy, so a backup could be out of date: verify the cluster")));
     }
 
     @Override
