@@ -35,6 +35,11 @@ final class HostScripts implements Program {
             case "snapshot" -> Snapshots.take(host, arguments);
             case "restore-prepare" -> Snapshots.prepare(host, arguments);
             case "restore-swap" -> Snapshots.swap(host, arguments.get(0));
+            case "restore-alarms" -> RestoreScripts.removeAlarms(host, arguments.get(0));
+            case "restore-undo" -> RestoreScripts.undo(host, arguments.get(0), arguments.get(1));
+            case "restore-discard" ->
+                List.of(arguments.get(0) + "/restored/member", arguments.get(1)).forEach(host::delete);
+            case "restore-write" -> RestoreScripts.write(host);
             case "end-control-plane" -> host.stop("kubelet.service"); // simulated static pods end with their kubelet
             case "set-control-plane" ->
                 new ChangeScripts(host).upload(input, "ClusterConfiguration", "kubeadm-config", "ClusterConfiguration");
@@ -52,6 +57,7 @@ final class HostScripts implements Program {
                     "rotate-tokens",
                     "restart-pod",
                     "restore-config",
+                    "restore-watchers",
                     "rewrite-secrets",
                     "rotate-objects",
                     "restart-workloads" -> objects(host); // these only need the API
@@ -125,6 +131,7 @@ final class HostScripts implements Program {
         Stream.of("kha-etcd", "kha-nginx")
                 .filter(name -> host.container(name).exists())
                 .forEach(host::removeContainer);
+        Stream.of("/restored", "/before-restore", "/undone-restore").forEach(folder -> host.delete(data + folder));
         Stream.of(data + "/member", "/etc/kubernetes", "/etc/kha", "/var/lib/kubelet", "/etc/cni/net.d")
                 .forEach(host::delete);
         Stream.of("/etc/systemd/system", "/etc/sysctl.d", "/etc/modules-load.d", "/usr/local/sbin", "/var/lib/kha")

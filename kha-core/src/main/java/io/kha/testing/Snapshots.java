@@ -36,6 +36,8 @@ final class Snapshots {
         var all = Json.object();
         all.putObject("objects").setAll(cluster.objects.all());
         cluster.keys.forEach(all.putObject("keys")::put);
+        var alarms = all.putObject("alarms");
+        cluster.alarms.forEach((member, alarm) -> alarms.put(member.toString(), alarm));
         var data = all.toString().getBytes(StandardCharsets.UTF_8);
         var packed = new ByteArrayOutputStream();
         try (var out = new GZIPOutputStream(packed)) {
@@ -73,6 +75,7 @@ final class Snapshots {
 
     /** {@code restore-swap DATA}. */
     static void swap(SimulatedHost host, String data) {
+        RestoreScripts.requireFolder(host, data);
         var prepared = host.text(data + "/restored/member").split("\n", 2);
         if (prepared.length < 2) {
             return;
@@ -80,7 +83,7 @@ final class Snapshots {
         if (Processes.runs(host, "etcd")) {
             throw new IllegalStateException("the data of a running member is replaced on " + host);
         }
-        host.delete(data + "/member");
+        RestoreScripts.putAside(host, data);
         var argv = List.of((prepared[0] + " --data-dir=" + data).split(" "));
         var cluster = host.fleet()
                 .world()
@@ -93,6 +96,10 @@ final class Snapshots {
         all.path("keys")
                 .properties()
                 .forEach(each -> cluster.keys.put(each.getKey(), each.getValue().asText()));
+        all.path("alarms")
+                .properties()
+                .forEach(each -> cluster.alarms.put(
+                        Long.valueOf(each.getKey()), each.getValue().asText()));
         host.delete(data + "/restored/member");
     }
 }
