@@ -73,7 +73,7 @@ for authority in /etc/kubernetes/pki/ca.cr[t] /var/lib/kha/ca.cr[t]; do
 done
 ! grep -qs '^# Written by kha' /etc/keepalived/keepalived.conf || rm /etc/keepalived/keepalived.conf
 
-files=(${data:+"$data/member" "$data/restored" "$data/restored.db" "$data/before-restore"} /etc/kubernetes/* /etc/kha /var/lib/kubelet/* /var/lib/cni /var/lib/dockershim /run/flannel
+files=(${data:+"$data/member" "$data/restored" "$data/restored.db" "$data/before-restore" "$data/undone-restore"} /etc/kubernetes/* /etc/kha /var/lib/kubelet/* /var/lib/cni /var/lib/dockershim /run/flannel
   /var/log/pods /var/log/containers /etc/cni/net.d/*{kha,flannel,calico,cilium}* /etc/keepalived/kha-check /usr/local/sbin/kha-{apiservers,pod-routes,drill}
   "${settings[@]}" "${folders[@]}" "${units[@]}" /etc/systemd/system/{kube*,flanneld,nginx,keepalived}.service.d/*kha*.conf
   /etc/sysctl.d/*-kha.conf /etc/modules-load.d/kha.conf /etc/NetworkManager/{conf.d/kha.conf,dispatcher.d/50-kha-vip}
