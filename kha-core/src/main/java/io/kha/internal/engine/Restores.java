@@ -2,12 +2,18 @@ package io.kha.internal.engine;
 
 import io.kha.Backup;
 import io.kha.Cluster;
+import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Plan;
+import io.kha.Problem;
 import io.kha.internal.recipe.Restore;
+import io.kha.internal.recipe.RestoreFinished;
 import io.kha.internal.recipe.RestoreRecipe;
+import io.kha.internal.recipe.RestoreWarnings;
 import io.kha.internal.shell.Sha256;
+import io.kha.step.Fleet;
 import io.kha.step.Inventory;
+import io.kha.step.Placement;
 import io.kha.step.Recipe;
 import io.kha.transport.Content;
 import java.io.BufferedOutputStream;
@@ -15,8 +21,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.security.DigestOutputStream;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.bouncycastle.crypto.io.InvalidCipherTextIOException;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +33,72 @@ public final class Restores implements AutoCloseable {
     private @Nullable TemporaryFolder folder;
     private Optional<Restore> last = Optional.empty();
 
-    public Plan plan(Engine engine, Cluster cluster, Recipe recipe, Inventory inventory, Backup backup)
+    /** An ordinary plan. It also finishes a restore whose members have all swapped, at the cost of reading the hosts again. */
+    public static Plan ordinary(Engine engine, Cluster cluster, Recipe recipe, Inventory inventory, Set<String> absent)
             throws InterruptedException {
+        var plan = engine.plan(cluster, recipe, inventory, absent);
+        if (!RestoreFinished.isDue(plan)) {
+            return plan;
+        }
+        var members = members(engine, cluster);
+        var restore = Restore.finishing(members);
+        return restore.isEmpty() ? plan : plan(engine, restore.get(), members, recipe, inventory, absent);
+    }
+
+    /** The plan that gives the last restore up, or undoes it. */
+    public static Plan undo(Engine engine, Cluster cluster, Recipe recipe, Inventory inventory, Set<String> absent)
+            throws InterruptedException {
+        requireWorkers(cluster, absent);
+        var members = members(engine, cluster);
+        var restore = Restore.undoing(members);
+        if (restore.isPresent()) {
+            return plan(engine, restore.get(), members, recipe, inventory, absent);
+        }
+        // A member that does not answer may have the only note.
+        var plan = engine.plan(
+                cluster,
+                Recipe.of(List.of(Placement.on(Cluster::etcdMembers, new RestoreFinished()))),
+                inventory,
+                absent);
+        return plan.errors().isEmpty() ? with(plan, List.of(RestoreWarnings.nothingToUndo(members))) : plan;
+    }
+
+    private static Fleet members(Engine engine, Cluster cluster) throws InterruptedException {
+        return engine.read(cluster, cluster.etcdMembers(), host -> Restore.reads(cluster));
+    }
+
+    private static void requireWorkers(Cluster cluster, Set<String> absent) {
+        var needed = Stream.concat(cluster.masters().stream(), cluster.etcdMembers().stream())
+                .map(Host::name)
+                .filter(absent::contains)
+                .distinct()
+                .toList();
+        if (!needed.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "only workers can be left out of a restore, but these are masters or members of etcd: " + needed);
+        }
+    }
+
+    private static Plan plan(
+            Engine engine, Restore restore, Fleet members, Recipe recipe, Inventory inventory, Set<String> absent)
+            throws InterruptedException {
+        var plan = engine.plan(members.cluster(), RestoreRecipe.of(recipe, restore), inventory, absent);
+        return plan.errors().isEmpty() || !restore.swaps() ? with(plan, RestoreWarnings.of(restore, members)) : plan;
+    }
+
+    private static Plan with(Plan plan, List<Problem> warnings) {
+        return Plan.of(
+                plan.cluster(),
+                plan.steps(),
+                Stream.concat(plan.problems().stream(), warnings.stream()).toList(),
+                plan.executions(),
+                plan.absent());
+    }
+
+    public Plan plan(
+            Engine engine, Cluster cluster, Recipe recipe, Inventory inventory, Backup backup, Set<String> absent)
+            throws InterruptedException {
+        requireWorkers(cluster, absent);
         close();
         if (!Files.isRegularFile(backup.file())) {
             throw new KhaException(backup.file() + " is not a file: give the path of a backup");
@@ -41,11 +113,10 @@ public final class Restores implements AutoCloseable {
             }
             var snapshot =
                     new Content.Local(path, Files.size(path), HexFormat.of().formatHex(digest.digest()));
-            last = Optional.of(Restore.of(
-                    read.contents(),
-                    snapshot,
-                    read.bytes(),
-                    engine.read(cluster, cluster.etcdMembers(), host -> Restore.reads(cluster))));
+            var members = members(engine, cluster);
+            var restore = Restore.of(read.contents(), snapshot, read.bytes(), members);
+            last = Optional.of(restore);
+            return plan(engine, restore, members, recipe, inventory, absent);
         } catch (IOException e) {
             throw new KhaException(
                     backup.file() + " cannot be restored ("
@@ -56,7 +127,6 @@ public final class Restores implements AutoCloseable {
                             + "take another backup's file",
                     e);
         }
-        return engine.plan(cluster, RestoreRecipe.of(recipe, last.get()), inventory, Set.of());
     }
 
     /** The recipe that applies a plan: the given one, with the steps of a restore if the plan has them. */
@@ -65,7 +135,7 @@ public final class Restores implements AutoCloseable {
                 ? recipe
                 : RestoreRecipe.of(
                         recipe,
-                        last.flatMap(restore -> restore.asIn(plan))
+                        Restore.in(plan, last)
                                 .orElseThrow(
                                         () -> new KhaException(
                                                 "the plan restores a backup that this Kha has not read: call restore(cluster, backup) first, then apply the plan")));

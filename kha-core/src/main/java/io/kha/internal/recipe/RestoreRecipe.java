@@ -6,15 +6,21 @@ import io.kha.Plan;
 import io.kha.internal.recipe.Restore.Stage;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
+import io.kha.step.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** A recipe with the steps of a restore. The recipe's own steps prepare bare hosts, and start what the restore has stopped. */
 public final class RestoreRecipe {
     static final String DONE = "restore/done";
     static final String SWAPPED = "restore/swapped";
+    static final String UNDONE = "restore/undone";
+    private static final String GIVEN_UP = "restore/given-up";
+    static final List<String> SWAPS = List.of(SWAPPED, UNDONE, GIVEN_UP);
+    private static final String COMMITTED = "restore/committed";
     private static final String KUBELET = "kubelet/runs";
 
     private RestoreRecipe() {}
@@ -27,7 +33,8 @@ public final class RestoreRecipe {
     /** How a restore goes on without a host that does not answer; empty for a recipe that is no restore. */
     public static Optional<String> without(Predicate<String> hasStep) {
         return hasStep.test(DONE)
-                ? Optional.of("; or switch the host off, and define a bare host in its place or none")
+                ? Optional.of(
+                        "; or switch the host off, and define a bare host in its place or none; a worker can be left out by its name, as the call's last argument")
                 : Optional.empty();
     }
 
@@ -51,41 +58,48 @@ public final class RestoreRecipe {
                         case "etcd/whole", KUBELET -> List.of();
                         case "pki/service-accounts" ->
                             List.of(
-                                    Placement.on(Cluster::masters, new RestoredKeys(restore)),
+                                    Placement.on(
+                                            BinariesRecipe.when(
+                                                    cluster -> restore.backup().isPresent()
+                                                            || restore.kind() == Restore.Kind.UNDO,
+                                                    Cluster::masters),
+                                            new RestoredKeys(restore)),
                                     placement.after("restore/keys"));
                         case "etcd/formed" ->
-                            List.of(
-                                    Placement.on(Cluster::etcdMembers, new RestoreStage(restore, Stage.PREPARED)),
-                                    Placement.on(Cluster::hosts, new RestoreStage(restore, Stage.STOPPED))
-                                            .after("restore/prepared"),
-                                    Placement.on(Cluster::etcdMembers, new RestoreStage(restore, Stage.SWAPPED))
-                                            .after("restore/stopped"),
-                                    placement.after(SWAPPED));
+                            Stream.concat(swapping(restore).stream(), Stream.of(placement.after(COMMITTED)))
+                                    .toList();
                         case "endpoint/keepalived" ->
-                            List.of(new Placement(
+                            List.of(
                                     placement.step() instanceof KeepalivedRuns
-                                            ? new KeepalivedRuns(false)
-                                            : placement.step(),
-                                    placement.where(),
-                                    placement.after(),
-                                    placement.rolling(),
-                                    placement.gate()));
+                                            ? with(placement, new KeepalivedRuns(false))
+                                            : placement);
                         case "kubeadm/init" ->
                             List.of(
                                     recipe.placements()
                                             .get(ids.indexOf(KUBELET))
-                                            .after(SWAPPED, "etcd/healthy"),
+                                            .after(COMMITTED, "etcd/healthy"),
                                     Placement.on(
                                                     BinariesRecipe.kubeadm(Cluster::masters),
                                                     new RestoreStage(restore, Stage.SERVING))
                                             .after(KUBELET), // a stacked etcd needs other kubelets for its quorum
                                     placement);
-                        // The restored etcd has only members that live.
-                        case "stacked/dead-members" -> List.of(Placement.on(cluster -> List.of(), placement.step()));
+                        // A newly restored etcd has only members that live.
+                        case "stacked/dead-members" ->
+                            List.of(
+                                    restore.swaps() && restore.kind() == Restore.Kind.RESTORE
+                                            ? Placement.on(cluster -> List.of(), placement.step())
+                                            : with(placement, new RestoredMembersRemoved(placement.step()))
+                                                    .after("restore/serving"));
                         case "kubeadm/join-stacked" ->
                             List.of(
-                                    Placement.onApi(new RestoredNodesDeleted(restore))
+                                    Placement.on(
+                                                    BinariesRecipe.when(
+                                                            cluster -> restore.kind() == Restore.Kind.UNDO,
+                                                            Cluster::masters),
+                                                    new RestoreStage(restore, Stage.RESTARTED))
                                             .after("kubeadm/init", BinariesRecipe.NODE),
+                                    Placement.onApi(new RestoredNodesDeleted(restore))
+                                            .after("kubeadm/init", BinariesRecipe.NODE, "restore/restarted"),
                                     placement.after("restore/nodes"));
                         case "kubeadm/join-control-plane", "kubeadm/join" -> List.of(placement.after("restore/nodes"));
                         default -> List.of(placement);
@@ -95,5 +109,33 @@ public final class RestoreRecipe {
         all.add(Placement.on(Cluster::etcdMembers, new RestoreStage(restore, Stage.DONE))
                 .after(all.stream().map(p -> p.step().id()).toArray(String[]::new)));
         return Recipe.of(all);
+    }
+
+    private static Placement with(Placement placement, Step step) {
+        return new Placement(step, placement.where(), placement.after(), placement.rolling(), placement.gate());
+    }
+
+    /** The id of the step that changes the members' data. */
+    static String swap(Restore restore) {
+        return switch (restore.kind()) {
+            case RESTORE -> SWAPPED;
+            case UNDO -> UNDONE;
+            case GIVE_UP -> GIVEN_UP;
+        };
+    }
+
+    /** The steps before etcd starts, each on all hosts before the next. */
+    private static List<Placement> swapping(Restore restore) {
+        var all = new ArrayList<Placement>();
+        all.add(Placement.on(Cluster::etcdMembers, new RestoreStage(restore, Stage.PREPARED)));
+        if (restore.backup().isPresent()) {
+            all.add(Placement.on(Cluster::etcdMembers, new FormerClusterNoted(restore)));
+        }
+        if (restore.kind() != Restore.Kind.GIVE_UP) {
+            all.add(Placement.on(Cluster::hosts, new RestoreStage(restore, Stage.STOPPED)));
+        }
+        all.add(Placement.on(Cluster::etcdMembers, new RestoreStage(restore, Stage.SWAPPED)));
+        all.add(Placement.on(Cluster::etcdMembers, new RestoreStage(restore, Stage.COMMITTED)));
+        return MaintenanceRecipe.inTurn(List.of("restore/keys"), all);
     }
 }

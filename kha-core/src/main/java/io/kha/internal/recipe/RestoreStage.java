@@ -4,7 +4,6 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.internal.model.Release;
-import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.step.Decision;
@@ -12,12 +11,10 @@ import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.Step;
-import io.kha.transport.FileState;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,21 +22,31 @@ import java.util.Optional;
 
 /** One stage of a restore on a host. Each ends on all hosts before the next begins. */
 record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
-    private static final String SENT = "/var/lib/kha/restore.db.gz";
-    private static final String ETCDUTL = EtcdProgram.path("etcdutl", true);
-
     @Override
     public String id() {
-        return "restore/" + stage.name().toLowerCase(Locale.ROOT);
+        if (stage == Restore.Stage.SWAPPED) {
+            return RestoreRecipe.swap(restore);
+        }
+        return stage == Restore.Stage.PREPARED && restore.kind() != Restore.Kind.RESTORE
+                ? "restore/checked"
+                : "restore/" + stage.name().toLowerCase(Locale.ROOT);
     }
 
     @Override
     public String title() {
+        var restores = restore.kind() == Restore.Kind.RESTORE;
         return switch (stage) {
-            case PREPARED -> "the backup's data lies beside the member's";
+            case BEGUN, PREPARED ->
+                restores
+                        ? "the backup's data lies beside the member's"
+                        : "the data from before the restore can be used";
             case STOPPED -> "etcd, the control plane and the kubelet are stopped";
-            case SWAPPED -> "the member has the backup's data";
-            case SERVING -> "the apiserver serves the backup's objects";
+            case SWAPPED ->
+                restores ? "the member has the backup's data" : "the member has the data from before the restore";
+            case COMMITTED -> "all members have their data, and ordinary plans can finish";
+            case SERVING ->
+                restores ? "the apiserver serves the backup's objects" : "the apiserver serves the former objects";
+            case RESTARTED -> "the system's pods watch the API anew";
             case DONE -> "the restore has ended";
         };
     }
@@ -56,77 +63,97 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<>(KubeadmRun.nodeReads());
-        reads.addAll(List.of(Restore.NOTE, RestoreFinished.BEGUN));
+        reads.addAll(List.of(Restore.NOTE, RestoreProgress.BEGUN));
         units(scope.host(), scope.cluster()).forEach(unit -> reads.add(new Read.Unit(unit)));
         if (scope.cluster().etcdMembers().contains(scope.host())) {
             reads.addAll(EtcdMember.of(scope).reads());
-            reads.addAll(List.of(EtcdMember.of(scope).healthRead(), Read.file(ETCDUTL), Read.text(EtcdFormed.MARK)));
-            reads.addAll(StackedRestore.reads());
+            reads.addAll(List.of(
+                    EtcdMember.of(scope).healthRead(),
+                    Read.file(RestoreSwap.ETCDUTL),
+                    Read.text(EtcdFormed.MARK),
+                    Read.file(EtcdUnit.ENVIRONMENT)));
+            reads.addAll(Restore.reads(scope.cluster()));
         }
         return reads;
     }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        if (stage == Restore.Stage.PREPARED && restore.isVoid(fleet)) {
-            return Decision.refused(
-                    "restore",
-                    "the plan is out of date: a later restore has begun, or a member has lost its data",
-                    "make a new plan by kha.restore(cluster, backup)");
-        }
-        if (stage == Restore.Stage.PREPARED && fleet.cluster().etcd().isStacked() && !restore.reached(stage, seen)) {
-            var refusal = StackedRestore.refusal(seen);
+        var progress = new RestoreProgress(fleet);
+        if (stage == Restore.Stage.PREPARED) {
+            var refusal = refusal(progress);
             if (refusal.isPresent()) {
                 return refusal.get();
             }
         }
-        if (stage == Restore.Stage.STOPPED
-                && restore.reached(stage, seen)
-                && !fleet.cluster().etcdMembers().stream()
-                        .allMatch(member -> restore.reached(Restore.Stage.SWAPPED, fleet.seen(member)))) {
+        // A host that has no note by now was installed anew, and joins like any bare host.
+        if (stage.compareTo(Restore.Stage.COMMITTED) < 0 && (!restore.swaps() || progress.isCommitted(restore.id()))) {
+            return Decision.satisfied();
+        }
+        if (stage == Restore.Stage.STOPPED && restore.reached(stage, seen)) {
             return Decision.of("the programs run again, as after a reboot", stop(seen, fleet, false));
         }
+        var swap = new RestoreSwap(restore, seen, fleet);
         return restore.upTo(stage, seen, () -> switch (stage) {
-            case PREPARED -> Restore.members(fleet).contains(seen.host()) ? prepare(seen, fleet) : List.of();
+            case BEGUN, PREPARED -> Restore.members(fleet).contains(seen.host()) ? swap.prepare() : List.of();
             case STOPPED -> stop(seen, fleet, true);
-            case SWAPPED -> Restore.members(fleet).contains(seen.host()) ? swap(seen, fleet.cluster()) : List.of();
+            case SWAPPED -> Restore.members(fleet).contains(seen.host()) ? swap.swap() : List.of();
+            case COMMITTED -> commit(seen);
             case SERVING -> serve(seen, fleet);
-            case DONE ->
-                seen.get(RestoreFinished.BEGUN).exists()
-                        ? List.of(new Op.Remove(RestoreFinished.BEGUN.path()))
+            case RESTARTED ->
+                ControlPlane.existing(fleet).equals(Optional.of(seen.host()))
+                        ? List.of(HostScript.of("restore-watchers", restore.id())
+                                .restarting(seen.host(), fleet.cluster())
+                                .attached(Duration.ofMinutes(20), ApiLists.DISTURBED))
                         : List.of();
+            case DONE -> end(seen, fleet);
         });
     }
 
-    private List<Op> prepare(Seen seen, Fleet fleet) {
-        var cluster = fleet.cluster();
+    private Optional<Decision> refusal(RestoreProgress progress) {
+        var fleet = progress.fleet();
+        var committed = progress.isCommitted(restore.id());
+        // After a restore has ended, an empty folder is the usual reason for the next one.
+        var disks = !committed
+                        && (restore.kind() != Restore.Kind.RESTORE
+                                || progress.unfinished().isPresent())
+                ? progress.diskRefusal()
+                : Optional.<Decision>empty();
+        if (disks.isEmpty() && restore.isVoid(fleet)) {
+            return Optional.of(Decision.refused(
+                    "restore",
+                    "the plan is out of date: a later restore has begun, this one was undone or has gone on, or a member has lost its data",
+                    "make a new plan; kha.plan(cluster) tells which"));
+        }
+        return disks.or(() -> committed
+                        || restore.kind() == Restore.Kind.RESTORE
+                        || progress.members().size()
+                                < fleet.cluster().etcdMembers().size()
+                ? Optional.empty()
+                : UndoObstacles.refusal(restore, fleet));
+    }
+
+    /** Keeps what an ordinary plan needs of the backup. */
+    private List<Op> commit(Seen seen) {
+        var text = restore.backup()
+                .map(backup -> RestoreProgress.committing(
+                        backup.snapshot().sha256(), backup.contents().nodes()))
+                .orElse(RestoreProgress.committing("", List.of()));
+        return restore.swaps() || seen.text(RestoreProgress.BEGUN.path()).isEmpty()
+                ? NeededOps.text(seen, RestoreProgress.BEGUN.path(), text)
+                : List.of();
+    }
+
+    private List<Op> end(Seen seen, Fleet fleet) {
         var ops = new ArrayList<Op>();
-        if (seen.get(Restore.NOTE).exists()) {
-            ops.add(new Op.Remove(Restore.NOTE.path())); // the data that another restore has prepared is about to go
+        if (restore.kind() == Restore.Kind.RESTORE) {
+            ops.add(HostScript.of("restore-write")
+                    .defining("etcdctl", new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory()).local())
+                    .attached(Duration.ofMinutes(3), Map.of()));
         }
-        var etcdutl = fleet.inventory().programs().get("etcdutl");
-        if (etcdutl != null && !cluster.etcd().containers(cluster.runtime())) {
-            ops.addAll(NeededOps.file(seen, ETCDUTL, "0755", etcdutl));
+        if (seen.get(RestoreProgress.BEGUN).exists()) {
+            ops.add(new Op.Remove(RestoreProgress.BEGUN.path()));
         }
-        ops.add(new Op.MakeDirectory(cluster.etcd().dataDir(), "0700", NeededOps.ROOT));
-        ops.add(new Op.WriteFile(SENT, "0600", NeededOps.ROOT, restore.snapshot()));
-        // A token of its own makes another etcd, with which no old member can talk.
-        ops.add(HostScript.of(
-                        "restore-prepare",
-                        cluster.etcd().dataDir(),
-                        SENT,
-                        String.valueOf(restore.bytes()),
-                        "--name=" + seen.host().name(),
-                        "--initial-advertise-peer-urls=" + EtcdMembership.peer(seen.host(), cluster),
-                        "--initial-cluster="
-                                + EtcdArguments.of(cluster, seen.host(), Restore.members(fleet), false)
-                                        .members(),
-                        "--initial-cluster-token=kha-" + restore.id(),
-                        "--bump-revision=" + restore.bump(),
-                        "--mark-compacted")
-                .defining(
-                        "tool", cluster.etcd().isStacked() ? StackedRestore.tools(cluster) : Etcdctl.tools(seen, fleet))
-                .attached(Duration.ofHours(1), Map.of()));
         return ops;
     }
 
@@ -134,7 +161,7 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
         var cluster = fleet.cluster();
         var ops = new ArrayList<Op>();
         if (cluster.etcdMembers().contains(seen.host())) {
-            ops.addAll(NeededOps.text(seen, RestoreFinished.BEGUN.path(), ""));
+            ops.addAll(NeededOps.text(seen, RestoreProgress.BEGUN.path(), ""));
         }
         // The backup may have Secrets in the clear, or with an earlier key.
         if (first
@@ -168,24 +195,17 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
         return ops;
     }
 
-    private static List<Op> swap(Seen seen, Cluster cluster) {
-        var data = cluster.etcd().dataDir();
-        var there = new FileState(FileState.Kind.DIRECTORY, "0700", NeededOps.ROOT, 0, "", null, null);
-        var makes = new HashMap<>(ApiLists.DISTURBED);
-        makes.put(Read.file(data + "/member"), there);
-        var ops = new ArrayList<>(NeededOps.text(seen, EtcdFormed.MARK, ""));
-        ops.add(HostScript.of("restore-swap", data).attached(Duration.ofMinutes(10), makes));
-        return ops;
-    }
-
     /** The restored kubeadm-config may name members that are gone, and the next upgrade would use them (kubernetes#93161). */
-    private static List<Op> serve(Seen seen, Fleet fleet) {
+    private List<Op> serve(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var servers = cluster.kubeadm()
                 .extraArgs(Kubeadm.Component.APISERVER)
                 .getOrDefault("etcd-servers", String.join(",", KubeadmDocuments.etcdEndpoints(cluster)));
         if (!ControlPlane.INIT.marked(seen)) {
             return List.of();
+        }
+        if (restore.kind() == Restore.Kind.GIVE_UP) {
+            return List.of(Apiservers.awaitReady(seen.host(), cluster));
         }
         var ops = new ArrayList<>(SettingsStep.again(seen));
         if (!cluster.etcd().isStacked()) {

@@ -9,6 +9,7 @@ import io.kha.step.Step;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Deletes the backup's nodes whose hosts are gone or were installed anew. They look Ready, so no host could join under their names. */
 record RestoredNodesDeleted(Restore restore) implements Step {
@@ -28,12 +29,17 @@ record RestoredNodesDeleted(Restore restore) implements Step {
     }
 
     private List<Host> lost(Fleet fleet) {
-        var kept = StandardRecipe.nodes(fleet.cluster()).stream()
+        var kept = Stream.concat(StandardRecipe.nodes(fleet.cluster()).stream(), fleet.cluster().leaving().stream())
                 .filter(host -> !fleet.answers(host)
                         || fleet.seen(host).get(KubeadmRun.KUBELET).exists())
                 .map(Host::name)
                 .toList();
-        return restore.contents().nodes().stream()
+        var had = restore.backup().map(backup -> backup.contents().nodes()).orElseGet(() -> new RestoreProgress(fleet)
+                .nodes());
+        return Stream.concat(
+                        had.stream(),
+                        StandardRecipe.nodes(fleet.cluster()).stream().map(Host::name))
+                .distinct()
                 .filter(name -> !kept.contains(name))
                 .map(name -> new Host(name, "", 0))
                 .toList();

@@ -73,11 +73,9 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
         return "apply the plan of kha.rotate(cluster, Rotation." + next() + ")";
     }
 
-    /** A further remedy for work that cannot wait: a restore, or the replacement of a dead master, without which no stage runs. */
+    /** A further remedy for work that cannot wait: the replacement of a dead master, without which no stage runs. A restore names its own, after it has checked the backup. */
     private static String otherWay(List<String> postponed, Cluster cluster) {
-        if (postponed.contains(RestoreRecipe.DONE)) {
-            return "; if etcd has lost its data, apply resetCluster, and restore onto the bare hosts";
-        }
+
         if (!postponed.contains(KubeadmJoin.master().id()) || cluster.leaving().isEmpty()) {
             return "";
         }

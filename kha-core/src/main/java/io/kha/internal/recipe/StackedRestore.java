@@ -3,12 +3,10 @@ package io.kha.internal.recipe;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.render.Templates;
-import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What differs in the restore of a stacked etcd, where only kubeadm makes members. */
@@ -29,19 +27,16 @@ final class StackedRestore {
     }
 
     /** Refuses a master that is half made: a restore could neither stop and start its member nor have it join. */
-    static Optional<Decision> refusal(Seen master) {
+    static void refuseHalfMade(Seen master, RestoreReasons reasons, String reset) {
         var joined = ControlPlane.INIT.marked(master);
-        return joined == master.get(StackedEtcd.MANIFEST).exists()
-                ? Optional.empty()
-                : Optional.of(Decision.refused(
-                        master.host().name(),
-                        joined
-                                ? "the master lacks " + StackedEtcd.MANIFEST.path()
-                                : "the master has etcd's static pod, but kubeadm has not finished there",
-                        (joined
-                                        ? "put the file back; after an upgrade a copy is in /etc/kubernetes/tmp. Or install"
-                                        : "install")
-                                + " the host anew; or apply resetCluster, and restore onto the bare hosts"));
+        var anew = "install " + master.host() + " anew; or " + reset;
+        if (joined && !master.get(StackedEtcd.MANIFEST).exists()) {
+            reasons.addWiping(
+                    master.host() + " lacks " + StackedEtcd.MANIFEST.path(),
+                    "put the file back (after an upgrade a copy is in /etc/kubernetes/tmp); or " + anew);
+        } else if (!joined && master.get(StackedEtcd.MANIFEST).exists()) {
+            reasons.addWiping(master.host() + " has etcd's static pod, but kubeadm has not finished there", anew);
+        }
     }
 
     /** How a master runs a program of etcd's image while its member may not run; the program's name follows. */

@@ -1,13 +1,16 @@
 # plan: put the restored data in the place of $1/member, which becomes $1/before-restore
+[ -d "$1/restored" ] || fail "$1/restored is gone: mount etcd's disk if it is missing, then plan the restore again"
 cd "$1"
 if [ -d restored/member ]; then
   # etcd holds a lock on its database.
   [ ! -e member/snap/db ] || flock -n member/snap/db true || fail 'etcd runs again, as after a reboot: plan the restore again, and apply'
   if [ -e member ]; then
-    rm -rf before-restore
-    mv member before-restore
+    aside=before-restore
+    # An interrupted restore has put the cluster's own data aside already, and that copy has to stay.
+    ! cmp -s /var/lib/kha/restore-former before-restore/kha-former || aside=undone-restore
+    rm -rf $aside
+    mv member $aside
   fi
   mv restored/member member
 fi
-[ -d restored ] || fail "$1/restored is gone: remove /var/lib/kha/restore on all members, and restore again"
 sync -f .

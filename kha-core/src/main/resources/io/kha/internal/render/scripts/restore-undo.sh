@@ -1,0 +1,15 @@
+# plan: take $1/before-restore back into use; the restored data becomes $1/undone-restore
+# A member that has no data from before the restore $2 is left without any.
+[ -d "$1/restored" ] || fail "$1/restored is gone: mount etcd's disk if it is missing, then call undoRestore again"
+cd "$1"
+former() { grep -qsxF "restore $2" "$1/kha-former"; }
+[ ! -e member/snap/db ] || flock -n member/snap/db true || fail 'etcd runs again, as after a reboot: call undoRestore again, and apply its plan'
+if ! former member "$2"; then
+  if [ -e member ]; then
+    rm -rf undone-restore
+    mv member undone-restore
+  fi
+  ! former before-restore "$2" || mv before-restore member
+fi
+rm -rf restored/member
+sync -f .

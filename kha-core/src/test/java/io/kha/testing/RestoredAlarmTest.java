@@ -1,0 +1,41 @@
+package io.kha.testing;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Backup;
+import io.kha.Kha;
+import io.kha.step.Recipe;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A snapshot has the alarms of its time, and a restore leaves them behind. */
+class RestoredAlarmTest {
+    private final Lab lab = new Lab();
+
+    private EtcdCluster etcd() {
+        return lab.fleet.world().etcd.running().get(0).cluster();
+    }
+
+    @Test
+    void theAlarmOfABackupDoesNotComeBack(@TempDir Path folder) {
+        lab.apply().orThrow();
+        var backup = Backup.at(folder.resolve("backup"));
+        try (var kha = Kha.over(lab.fleet, o -> o.recipe(Recipe.standard(null)).executor(Runnable::run))) {
+            etcd().alarms.put(1L, "NOSPACE");
+            kha.backup(lab.cluster, backup);
+            etcd().alarms.clear();
+            kha.apply(kha.restore(lab.cluster, backup)).orThrow();
+            assertEquals(Map.of(), etcd().alarms);
+
+            var outcome = kha.apply(kha.restore(lab.cluster, backup), event -> {
+                if (event.step().equals("restore/done")) {
+                    etcd().alarms.put(1L, "NOSPACE");
+                }
+            });
+            assertTrue(outcome.toString().contains("takes no write"), outcome::toString);
+        }
+    }
+}
