@@ -13,7 +13,7 @@ final class MissingApi {
     static Plan addTo(Plan plan) {
         var problems = new ArrayList<>(plan.problems());
         problems.add(Problem.error(plan.cluster().name(), WHAT, REMEDY));
-        return Plan.of(plan.cluster(), plan.steps(), problems, plan.executions(), plan.absent());
+        return plan.with(plan.steps(), problems, plan.executions());
     }
 
     static Report addTo(Report report) {

@@ -12,6 +12,8 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -27,6 +29,8 @@ public final class Plan {
     private final int executions;
     private final Set<String> absent;
     private final boolean saved;
+    private final int format;
+    private final String identity;
 
     private Plan(
             Cluster cluster,
@@ -34,13 +38,17 @@ public final class Plan {
             List<Problem> problems,
             int executions,
             Collection<String> absent,
-            boolean saved) {
+            boolean saved,
+            int format,
+            String identity) {
         this.cluster = cluster;
         this.steps = List.copyOf(steps);
         this.problems = List.copyOf(problems);
         this.executions = executions;
         this.absent = Collections.unmodifiableSet(new TreeSet<>(absent));
         this.saved = saved;
+        this.format = format;
+        this.identity = identity;
     }
 
     /**
@@ -58,7 +66,7 @@ public final class Plan {
             List<Problem> problems,
             int executions,
             Collection<String> absent) {
-        return new Plan(cluster, steps, problems, executions, absent, false);
+        return new Plan(cluster, steps, problems, executions, absent, false, PlanDocument.FORMAT, "");
     }
 
     /**
@@ -76,7 +84,15 @@ public final class Plan {
             throw new KhaException("the plan is for cluster \"" + document.cluster() + "\", not for \"" + cluster.name()
                     + "\": read it with the cluster it was made for");
         }
-        return new Plan(cluster, document.steps(), document.problems(), document.executions(), document.absent(), true);
+        return new Plan(
+                cluster,
+                document.steps(),
+                document.problems(),
+                document.executions(),
+                document.absent(),
+                true,
+                document.format(),
+                document.identity());
     }
 
     /**
@@ -98,7 +114,42 @@ public final class Plan {
      * an edited file it quotes the changed lines and those around them, as they were on the host. Equal plans give equal text.
      */
     public String toJson() {
-        return PlanDocument.write(cluster.name(), executions, absent, problems, steps);
+        return new PlanDocument(format, cluster.name(), identity, executions, absent, problems, steps).write();
+    }
+
+    /** Returns a plan with other steps and problems, for the same cluster and with the same identity and format. It is not a saved plan. */
+    public Plan with(List<PlannedStep> steps, List<Problem> problems, int executions) {
+        return new Plan(cluster, steps, problems, executions, absent, false, format, identity);
+    }
+
+    /**
+     * Returns this plan, in the current format, for the cluster that has the given identity.
+     *
+     * @param identity see {@link #identity()}; an empty text if the hosts belong to no cluster
+     */
+    public Plan withIdentity(String identity) {
+        return new Plan(
+                cluster,
+                steps,
+                problems,
+                executions,
+                absent,
+                saved,
+                PlanDocument.FORMAT,
+                Objects.requireNonNull(identity, "identity"));
+    }
+
+    /**
+     * The identity of the cluster that this plan was made for: an opaque text that tells clusters of the same name apart. Empty if the
+     * hosts belonged to no cluster, and in a plan of {@linkplain #format() format} 1, which does not record it.
+     */
+    public Optional<String> identity() {
+        return identity.isEmpty() ? Optional.empty() : Optional.of(identity);
+    }
+
+    /** The format that {@link #toJson()} writes: 2, or 1 if an earlier version of kha saved this plan. */
+    public int format() {
+        return format;
     }
 
     /** Returns whether this plan was read from a document. */

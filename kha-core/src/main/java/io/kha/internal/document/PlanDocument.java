@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.KhaException;
 import io.kha.PlannedStep;
 import io.kha.Problem;
@@ -21,8 +22,9 @@ import java.util.Set;
  * A plan as JSON. Reading refuses documents with unknown, missing, null or duplicate fields: a reader must have seen everything that is
  * applied.
  *
- * @param format the version of the format: 1
+ * @param format the version of the format: 2, or 1, which has no identity
  * @param cluster the name of the cluster
+ * @param identity the identity of the cluster; empty if there was no cluster
  * @param executions the number of remote executions that planning took
  * @param absent the names of hosts that were allowed to be absent
  * @param problems errors and warnings
@@ -31,11 +33,14 @@ import java.util.Set;
 public record PlanDocument(
         int format,
         String cluster,
+        String identity,
         int executions,
         Set<String> absent,
         List<Problem> problems,
         List<PlannedStep> steps) {
-    private static final int FORMAT = 1;
+    /** The format of new plans. */
+    public static final int FORMAT = 2;
+
     private static final String REMEDY = ": save it again with Plan.toJson";
     private static final ObjectMapper JSON = JsonMapper.builder()
             .enable(SerializationFeature.INDENT_OUTPUT)
@@ -47,12 +52,14 @@ public record PlanDocument(
             .serializationInclusion(JsonInclude.Include.ALWAYS)
             .build();
 
-    /** Writes a plan in this format. */
-    public static String write(
-            String cluster, int executions, Set<String> absent, List<Problem> problems, List<PlannedStep> steps) {
+    /** Writes the plan in its format, so that a plan of an earlier version is still known as such. */
+    public String write() {
         try {
-            return JSON.writeValueAsString(new PlanDocument(FORMAT, cluster, executions, absent, problems, steps))
-                    + "\n";
+            ObjectNode tree = JSON.valueToTree(this);
+            if (format == 1) {
+                tree.remove("identity");
+            }
+            return JSON.writeValueAsString(tree) + "\n";
         } catch (JsonProcessingException e) {
             throw new IllegalStateException(e);
         }
@@ -71,11 +78,14 @@ public record PlanDocument(
                 throw new KhaException(
                         "the text is not a saved plan: \"format\" is missing; save a plan with Plan.toJson");
             }
-            if (format.asInt() != FORMAT) {
+            if (format.asInt() < 1 || format.asInt() > FORMAT) {
                 throw new KhaException("the plan has format " + format.asInt()
-                        + ", but this version of kha reads format " + FORMAT + ": plan again with this version");
+                        + ", but this version of kha reads formats 1 and " + FORMAT + ": plan again with this version");
             }
             whole(tree, "");
+            if (format.asInt() == 1 && ((ObjectNode) tree).replace("identity", JSON.valueToTree("")) != null) {
+                throw new KhaException("the plan cannot be read: format 1 has no field \"identity\"" + REMEDY);
+            }
             var document = JSON.treeToValue(tree, PlanDocument.class);
             document.eachOnce();
             return document;

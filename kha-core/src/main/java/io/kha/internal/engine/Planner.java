@@ -296,6 +296,6 @@ final class Planner {
                 .map(Host::name)
                 .filter(name -> steps.stream().noneMatch(step -> step.host().equals(name)))
                 .forEach(accepted::add);
-        return Plan.of(cluster, steps, problems(), executions, accepted);
+        return Plan.of(cluster, steps, problems(), executions, accepted).withIdentity("");
     }
 }

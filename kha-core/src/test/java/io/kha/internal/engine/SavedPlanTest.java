@@ -2,6 +2,12 @@ package io.kha.internal.engine;
 
 import static io.kha.internal.engine.Bench.*;
 import static org.junit.jupiter.api.Assertions.*;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -23,6 +29,7 @@ import io.kha.testing.Program;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -226,10 +233,13 @@ class SavedPlanTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
             no JSON at all  | the plan cannot be read (line 1)
             {}              | the text is not a saved plan
-            {"format": 2}   | the plan has format 2, but this version of kha reads format 1
+            {"format": 3}   | the plan has format 3, but this version of kha reads formats 1 and 2
             {"format": 1}   | the plan cannot be read
             """)
     void whatIsNoPlanIsRefused(String json, String said) {
@@ -250,6 +260,28 @@ class SavedPlanTest {
         assertTrue(e.getMessage().contains("for cluster \"test\", not for"), e.getMessage());
     }
 
+    @Test
+    void theIdentityIsSavedAndCopied() {
+        var plan = Plan.read(bench.cluster, saved(CURIOUS));
+        assertEquals(Optional.empty(), plan.identity());
+        var read = Plan.read(bench.cluster, plan.withIdentity("4f2a").toJson());
+        assertEquals(Optional.of("4f2a"), read.identity());
+        assertEquals(Optional.of("4f2a"), read.with(List.of(), List.of(), 0).identity());
+        assertEquals(2, read.format());
+    }
+
+    @Test
+    void aPlanOfFormatOneIsReadAndKeepsItsFormat() throws Exception {
+        var tree = (ObjectNode) JSON.readTree(saved(CURIOUS));
+        tree.put("format", 1);
+        assertThrows(KhaException.class, () -> Plan.read(bench.cluster, tree.toString()));
+        tree.remove("identity");
+        var read = Plan.read(bench.cluster, tree.toString());
+        assertEquals(tree, JSON.readTree(read.toJson()));
+        var copy = read.with(read.steps(), List.of(), 0);
+        assertEquals(1, Plan.read(bench.cluster, copy.toJson()).format());
+    }
+
     /** A plan with something in every part. */
     private String full() {
         var read = Plan.read(bench.cluster, saved(CURIOUS, on("m2", file("/opt/b", "y"))));
@@ -259,7 +291,10 @@ class SavedPlanTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
             /steps/0               | the plan cannot be read: /steps/0 is null: save it again with Plan.toJson
             /steps/1/host          | the plan cannot be read: /steps/1/host is null: save it again with Plan.toJson
             /steps/0/ops/0         | the plan cannot be read: /steps/0/ops/0 is null: save it again with Plan.toJson
