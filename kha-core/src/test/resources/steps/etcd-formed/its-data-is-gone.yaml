@@ -1,4 +1,4 @@
 given:
-  m2: {files: {/var/lib/kha/etcd-formed: "", /var/lib/etcd/member: ""}}
-  m3: {files: {/var/lib/kha/etcd-formed: "", /var/lib/etcd/member: ""}}
+  m2: {files: {/var/lib/kha/etcd-formed: "", /var/lib/etcd/member: folder}}
+  m3: {files: {/var/lib/kha/etcd-formed: "", /var/lib/etcd/member: folder}}
 expect: satisfied # not started: etcd/joined adds the member

@@ -1,6 +1,6 @@
 done: [m1]
 but:
-  m1: {units: {kha-etcd.service: failed}, files: {/var/lib/etcd/member: x, /var/lib/kha/etcd-formed: ""}}
+  m1: {units: {kha-etcd.service: failed}, files: {/var/lib/etcd/member: folder, /var/lib/kha/etcd-formed: ""}}
 expect:
   change: the member does not run
   ops:

@@ -1,5 +1,5 @@
 inventory: {programs: [etcd, etcdctl]}
-given: {m1: {files: {/var/lib/etcd/member: "", /etc/systemd/system/kha-etcd.service: "of another program", /usr/local/bin/etcd: {sha256: other, mode: "0755"}}}}
+given: {m1: {files: {/var/lib/etcd/member: folder, /etc/systemd/system/kha-etcd.service: "of another program", /usr/local/bin/etcd: {sha256: other, mode: "0755"}}}}
 expect:
   change: etcd is missing or has another version
   ops:

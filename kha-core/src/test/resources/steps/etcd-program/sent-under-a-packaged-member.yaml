@@ -1,5 +1,5 @@
 inventory: {programs: [etcd, etcdctl]}
-given: {m1: {packages: {etcd-client: 3.4.23-4, etcd-server: 3.4.23-4}, files: {/var/lib/etcd/member: "", /etc/systemd/system/kha-etcd.service: "of another program"}}}
+given: {m1: {packages: {etcd-client: 3.4.23-4, etcd-server: 3.4.23-4}, files: {/var/lib/etcd/member: folder, /etc/systemd/system/kha-etcd.service: "of another program"}}}
 expect:
   change: etcd is missing or has another version
   ops:

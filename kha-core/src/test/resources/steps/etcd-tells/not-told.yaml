@@ -1,4 +1,4 @@
-given: {m1: {files: {/var/lib/etcd/member: "", /etc/systemd/system/kha-etcd.service: "of another configuration"}}}
+given: {m1: {files: {/var/lib/etcd/member: folder, /etc/systemd/system/kha-etcd.service: "of another configuration"}}}
 expect:
   change: a member needs a restart, but etcd's member list is unknown
   ops: ["wait until etcd returns its member list"]

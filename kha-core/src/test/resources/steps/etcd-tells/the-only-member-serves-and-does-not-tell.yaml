@@ -1,5 +1,5 @@
 cluster: {masters: [m1]}
-given: {m1: {files: {/var/lib/etcd/member: "", /etc/systemd/system/kha-etcd.service: "of another configuration"}}}
+given: {m1: {files: {/var/lib/etcd/member: folder, /etc/systemd/system/kha-etcd.service: "of another configuration"}}}
 but:
   m1:
     commands:

@@ -1,5 +1,5 @@
 done: [w1]
 but:
-  w1: {files: {/var/lib/etcd/member: ""}}
+  w1: {files: {/var/lib/etcd/member: folder}}
 on: w1
 expect: satisfied

@@ -1,4 +1,4 @@
 done: [m1]
 but:
-  m1: {files: {/var/lib/etcd/member: "", /var/lib/kha/etcd-formed: ""}}
+  m1: {files: {/var/lib/etcd/member: folder, /var/lib/kha/etcd-formed: ""}}
 expect: satisfied

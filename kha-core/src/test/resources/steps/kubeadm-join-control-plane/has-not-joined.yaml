@@ -15,4 +15,3 @@ expect:
     /etc/kubernetes/kha-join.yaml: ["controlPlane:", 'advertiseAddress: "10.0.0.2"', /etc/kubernetes/kha-discovery.conf]
 asks:
   - "m1 File[path=/etc/kubernetes/pki/ca.key, depth=SECRET]"
-  - "m1 File[path=/etc/kubernetes/pki/ca.crt, depth=TEXT]"

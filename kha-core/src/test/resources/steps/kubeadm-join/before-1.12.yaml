@@ -13,4 +13,3 @@ expect:
   later: [/etc/kubernetes/pki/ca.crt, /etc/kubernetes/kubelet.conf]
 asks:
   - "m1 File[path=/etc/kubernetes/pki/ca.key, depth=SECRET]"
-  - "m1 File[path=/etc/kubernetes/pki/ca.crt, depth=TEXT]"

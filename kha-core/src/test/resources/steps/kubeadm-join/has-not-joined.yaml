@@ -13,4 +13,3 @@ expect:
   contents: {/etc/kubernetes/kha-join.yaml: ["!controlPlane:", 'kind: "JoinConfiguration"']}
 asks:
   - "m1 File[path=/etc/kubernetes/pki/ca.key, depth=SECRET]"
-  - "m1 File[path=/etc/kubernetes/pki/ca.crt, depth=TEXT]"

@@ -6,4 +6,3 @@ expect:
   later: [/etc/kubernetes/pki/ca.crt]
 asks:
   - "m1 File[path=/etc/kubernetes/pki/ca.key, depth=SECRET]"
-  - "m1 File[path=/etc/kubernetes/pki/ca.crt, depth=TEXT]"

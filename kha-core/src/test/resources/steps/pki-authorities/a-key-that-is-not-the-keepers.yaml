@@ -22,7 +22,6 @@ expect:
     - /etc/kubernetes/pki/etcd/ca.crt
 asks:
   - "m1 File[path=/etc/kubernetes/pki/ca.key, depth=SECRET]"
-  - "m1 File[path=/etc/kubernetes/pki/ca.crt, depth=TEXT]"
   - "m1 File[path=/etc/kubernetes/pki/front-proxy-ca.key, depth=SECRET]"
   - "m1 File[path=/etc/kubernetes/pki/front-proxy-ca.crt, depth=TEXT]"
   - "m1 File[path=/etc/kubernetes/pki/etcd/ca.key, depth=SECRET]"

@@ -22,4 +22,3 @@ expect:
     /etc/kubernetes/pki/ca.crt: {ca: one kubernetes}
 asks:
   - "m2 File[path=/etc/kubernetes/pki/ca.key, depth=SECRET]"
-  - "m2 File[path=/etc/kubernetes/pki/ca.crt, depth=TEXT]"

@@ -7,4 +7,3 @@ expect:
   later: [/etc/kubernetes/pki/ca.key]
 asks:
   - "m1 File[path=/etc/kubernetes/pki/ca.key, depth=SECRET]"
-  - "m1 File[path=/etc/kubernetes/pki/ca.crt, depth=TEXT]"

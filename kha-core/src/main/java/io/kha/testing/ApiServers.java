@@ -1,6 +1,8 @@
 package io.kha.testing;
 
+import io.kha.internal.recipe.Memo;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -35,12 +37,28 @@ final class ApiServers {
         return all;
     }
 
+    /** The apiservers of a host's cluster, its own first. */
+    List<ApiServer> of(SimulatedHost host) {
+        return all().stream()
+                .filter(server -> !Trust.differ(host, server.host(), "ca.crt"))
+                .sorted(Comparator.comparing(server -> server.host() != host))
+                .toList();
+    }
+
+    /** Whether a host has gone over to another cluster than the one with these objects. */
+    boolean isElsewhere(SimulatedHost host, ApiObjects objects) {
+        var own = all().stream()
+                .filter(server -> server.etcd().objects == objects)
+                .toList();
+        return !own.isEmpty() && own.stream().allMatch(server -> Trust.differ(host, server.host(), "ca.crt"));
+    }
+
     /** The apiserver that answers for an address: a host's own, the one behind a VIP, or any behind an address nobody here has. */
     Optional<ApiServer> at(String address, int port) {
         var own =
                 fleet.hosts().stream().filter(h -> h.address().equals(address)).findFirst();
         if (own.isPresent()) {
-            return all().stream()
+            return of(own.get()).stream()
                     .filter(s -> s.host() == own.get() && s.port() == port
                             || own.get().reachable() && Vips.balances(own.get(), port))
                     .findFirst();
@@ -48,7 +66,7 @@ final class ApiServers {
         if (vips.known(address)) {
             var holder = vips.holder(address);
             return holder.isPresent() && Vips.balances(holder.get(), port)
-                    ? all().stream().findFirst()
+                    ? of(holder.get()).stream().findFirst()
                     : Optional.empty();
         }
         return all().stream().findFirst();

@@ -62,6 +62,7 @@ final class Controllers {
         return fleet.hosts().stream()
                 .anyMatch(h -> h.name().equals(node)
                         && h.reachable()
+                        && !fleet.world().apis.isElsewhere(h, objects)
                         && h.unit("kubelet.service").isActive()
                         && h.file(Kubelet.KUBECONFIG)
                                 .isFile()); // with less it asks for a certificate, and posts nothing
@@ -152,7 +153,7 @@ final class Controllers {
                         .isBefore(fleet.clock()
                                 .instant()
                                 .minus(LeafRequest.YEAR.multipliedBy(3).dividedBy(4)))) {
-            fleet.world().apis.all().stream().findFirst().ifPresent(api -> new KubeadmCertificates(host)
+            fleet.world().apis.of(host).stream().findFirst().ifPresent(api -> new KubeadmCertificates(host)
                     .kubelet(api.host()));
         }
     }

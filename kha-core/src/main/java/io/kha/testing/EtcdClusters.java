@@ -1,5 +1,6 @@
 package io.kha.testing;
 
+import io.kha.internal.recipe.Memo;
 import io.kha.transport.Digests;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -81,7 +82,8 @@ final class EtcdClusters {
         var local = url.replaceFirst(
                 "//(127\\.0\\.0\\.1|localhost|\\[::1])(?=[:/]|$)",
                 "//" + (from.address().contains(":") ? "[" + from.address() + "]" : from.address()));
-        return r.settings().clientUrl().equals(local) && (r.host() == from || from.reachable());
+        return r.settings().clientUrl().equals(local)
+                && (r.host() == from || from.reachable() && !Trust.differ(from, r.host(), "etcd/ca.crt"));
     }
 
     private static long voting(EtcdCluster cluster, List<Running> running) {
@@ -120,6 +122,9 @@ final class EtcdClusters {
 
     /** A process without data; true when it is a member now. */
     private boolean begin(SimulatedHost host, EtcdSettings settings, List<Running> sofar) {
+        if (host.file(settings.folder() + "/member").isFile()) {
+            return false; // etcd: "not a directory"
+        }
         var found = settings.state().equals("existing") ? joined(settings, sofar) : made(settings);
         var member = found == null ? null : found.byPeer(settings.peerUrl());
         if (found == null || member == null || member.started) {

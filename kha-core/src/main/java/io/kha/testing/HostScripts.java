@@ -70,7 +70,7 @@ final class HostScripts implements Program {
     }
 
     static ApiObjects objects(SimulatedHost host) {
-        return host.fleet().world().apis.all().stream()
+        return host.fleet().world().apis.of(host).stream()
                 .findFirst()
                 .orElseThrow(() -> new OpFailure(1, "the API does not answer"))
                 .etcd()

@@ -54,6 +54,9 @@ final class KubectlProgram implements Program {
                 return host.unit(program.getKey() + ".service").isActive();
             }
         }
-        return new KubeadmNode(host, "", Json.object()).at(server).isPresent();
+        return new KubeadmNode(host, "", Json.object())
+                .at(server)
+                .filter(api -> !Trust.differ(host, api.host(), "ca.crt"))
+                .isPresent();
     }
 }

@@ -24,7 +24,9 @@ final class Leases {
     boolean lead(String component) {
         var running = new ArrayList<String>();
         for (var host : fleet.hosts()) {
-            if (host.reachable() && Processes.runs(host, component)) {
+            if (host.reachable()
+                    && Processes.runs(host, component)
+                    && !fleet.world().apis.isElsewhere(host, objects)) {
                 running.add(host.name() + "_" + component);
             }
         }

@@ -23,11 +23,14 @@ import java.util.Map;
 final class SimulatedApi implements Connection {
     private static final String NAME = Fleet.API.name();
     private final SimulatedFleet fleet;
+    private final List<SimulatedHost> masters;
     private String writer = "";
     private boolean closed;
 
-    SimulatedApi(SimulatedFleet fleet) {
+    /** @param masters those of the cluster that is meant; none for any cluster */
+    SimulatedApi(SimulatedFleet fleet, List<SimulatedHost> masters) {
         this.fleet = fleet;
+        this.masters = masters;
     }
 
     @Override
@@ -204,7 +207,13 @@ final class SimulatedApi implements Connection {
     }
 
     private ApiServer server() {
-        return fleet.world().apis.all().stream()
+        var apis = fleet.world().apis;
+        return masters.stream()
+                .filter(master -> master.file(KubeadmNode.PKI + "sa.key").isFile())
+                .findFirst()
+                .map(apis::of)
+                .orElseGet(apis::all)
+                .stream()
                 .findFirst()
                 .orElseThrow(() ->
                         new TransportException(Kind.UNREACHABLE, NAME, "no master has an apiserver that answers"));

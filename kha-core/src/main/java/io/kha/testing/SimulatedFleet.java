@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Hosts in memory that do what a transport asks for, with the cluster that results. Nothing here starts a thread, sleeps or reads a real
@@ -126,7 +127,20 @@ public final class SimulatedFleet implements Transport {
 
     @Override
     public Optional<Connection> cluster() {
-        return Optional.of(new SimulatedApi(this));
+        return Optional.of(new SimulatedApi(this, List.of()));
+    }
+
+    @Override
+    public Optional<Connection> cluster(Cluster cluster) {
+        return Optional.of(api(cluster));
+    }
+
+    SimulatedApi api(Cluster cluster) {
+        return new SimulatedApi(
+                this,
+                cluster.masters().stream()
+                        .flatMap(master -> Stream.ofNullable(addresses.get(master.address())))
+                        .toList());
     }
 
     /**
@@ -243,7 +257,7 @@ public final class SimulatedFleet implements Transport {
      * @throws IllegalStateException if the simulation does not support the request, such as a watch
      */
     public ApiAnswer ask(String method, String path, String contentType, String body) {
-        return locked(() -> new SimulatedApi(this).ask(method, path, contentType, body));
+        return locked(() -> new SimulatedApi(this, List.of()).ask(method, path, contentType, body));
     }
 
     /** The fleet's clock. It stands still but for waits and {@link #advance}. */

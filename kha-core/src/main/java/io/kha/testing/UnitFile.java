@@ -83,7 +83,7 @@ final class UnitFile {
         }
     }
 
-    private static List<String> words(String line) {
+    static List<String> words(String line) {
         var words = new ArrayList<String>();
         var matcher = WORD.matcher(line);
         while (matcher.find()) {

@@ -34,6 +34,10 @@ final class Units {
     private final Map<String, String> loaded = new HashMap<>();
     private final TreeMap<String, Process> running = new TreeMap<>();
     private final TreeSet<String> failed = new TreeSet<>();
+
+    /** Units that systemd starts again and again, because the check for etcd's data fails. They count as running, without a process. */
+    private final Map<String, UnitFile> waiting = new HashMap<>();
+
     /** Below /run: digests that processes have left as they started. */
     private final Map<String, String> left = new HashMap<>();
 
@@ -67,13 +71,24 @@ final class Units {
     /** The programs that run now, by unit. */
     Map<String, Launch> launches() {
         var launches = new TreeMap<String, Launch>();
-        running.forEach((name, p) -> launches.put(name, p.launch()));
+        processes().forEach(launch -> launches.put(launch.name(), launch));
         return launches;
     }
 
     /** The main processes that run now. */
     List<Launch> processes() {
-        return running.values().stream().map(Process::launch).toList();
+        return running.values().stream()
+                .filter(process -> !waits(process))
+                .map(Process::launch)
+                .toList();
+    }
+
+    private boolean waits(Process process) {
+        var name = process.launch().name();
+        if (waiting.containsKey(name) && EtcdGuards.pass(host, waiting.get(name))) {
+            waiting.remove(name);
+        }
+        return waiting.containsKey(name);
     }
 
     void reload() {
@@ -200,6 +215,9 @@ final class Units {
         var digest = environment.getOrDefault("KHA_CONFIG", "");
         var process = new Process(
                 launch, host.daemon(argv.get(0)), digest, unit.last("Type").equals("notify"));
+        if (!EtcdGuards.pass(host, unit)) {
+            waiting.put(name, unit);
+        }
         running.put(name, process);
         if (unit.last("ExecStartPost").contains("/run/kha/units/%n")) {
             left.put(name, digest);
@@ -221,6 +239,7 @@ final class Units {
     private void halt(String name) {
         failed.remove(name);
         changes.mark();
+        waiting.remove(name);
         var process = running.remove(name);
         if (process != null) {
             process.daemon().stopped(host, process.launch());
@@ -228,7 +247,7 @@ final class Units {
     }
 
     private Daemon.State stateOf(Process process) {
-        return process.daemon().state(host, process.launch());
+        return waits(process) ? Daemon.State.ACTIVATING : process.daemon().state(host, process.launch());
     }
 
     private String active(String name) {

@@ -1,5 +1,6 @@
 package io.kha.transport;
 
+import io.kha.Cluster;
 import io.kha.Host;
 import java.security.KeyPair;
 import java.time.Clock;
@@ -26,6 +27,11 @@ public interface Transport extends AutoCloseable {
      */
     default Optional<Connection> cluster() {
         return Optional.empty();
+    }
+
+    /** The same for a transport whose hosts may have several clusters. The default is {@link #cluster()}. */
+    default Optional<Connection> cluster(Cluster cluster) {
+        return cluster();
     }
 
     /** The clock of the hosts. The default is this machine's clock. */

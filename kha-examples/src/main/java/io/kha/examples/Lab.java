@@ -125,6 +125,15 @@ public record Lab(Map<String, String> env) {
                         .toArray(Path[]::new))));
     }
 
+    /** The same cluster with kubeadm's own etcd. */
+    Cluster stacked(Cluster cluster) {
+        return cluster.with(c -> c.etcd(Etcd.stacked())
+                .images(i -> i.archives(
+                        Stream.concat(i.archives().stream(), Stream.of(Path.of(get("LAB_IMAGES"), "etcd.tar")))
+                                .distinct()
+                                .toArray(Path[]::new))));
+    }
+
     private static String dnsImage(Path images) {
         try (var names = Files.lines(images.resolveSibling("image-names"))) {
             return names.filter(name -> name.contains("coredns"))

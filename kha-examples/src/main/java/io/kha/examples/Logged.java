@@ -1,5 +1,6 @@
 package io.kha.examples;
 
+import io.kha.Cluster;
 // tag::transport[]
 import io.kha.Host;
 import io.kha.transport.Batch;
@@ -27,6 +28,11 @@ record Logged(Transport transport) implements Transport {
     @Override
     public Optional<Connection> cluster() {
         return transport.cluster();
+    }
+
+    @Override
+    public Optional<Connection> cluster(Cluster cluster) {
+        return transport.cluster(cluster);
     }
 
     @Override

@@ -10,9 +10,7 @@ import io.kha.Etcd;
 import io.kha.Kha;
 import io.kha.Progress;
 import io.kha.Rotation;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -24,10 +22,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Tag("kept")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class StackedEtcdTest extends OnTheLab {
-    private final Cluster stacked = cluster.with(c -> c.etcd(Etcd.stacked())
-            .images(i -> i.archives(
-                    Stream.concat(i.archives().stream(), Stream.of(Path.of(lab.get("LAB_IMAGES"), "etcd.tar")))
-                            .toArray(Path[]::new))));
+    private final Cluster stacked = lab.stacked(cluster);
     private final Cluster single = stacked.with(c -> c.masters(cluster.masters().get(0)));
 
     @Test

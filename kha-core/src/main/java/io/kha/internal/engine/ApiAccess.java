@@ -48,7 +48,7 @@ record ApiAccess(Cluster cluster, ClusterApi provider, List<Secret> kubeconfigs)
      *     otherwise the first
      */
     Opened open(Transport transport, Map<Host, Connection> hosts) throws TransportException, InterruptedException {
-        var own = transport.cluster();
+        var own = transport.cluster(cluster);
         if (own.isPresent()) {
             return new Opened(own.get(), cluster, "", Set.of());
         }

@@ -4,6 +4,7 @@ import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.KhaException;
+import io.kha.internal.recipe.BackupAllowed;
 import io.kha.internal.recipe.BackupContents;
 import io.kha.internal.recipe.SnapshotKept;
 import io.kha.step.Inventory;
@@ -39,7 +40,9 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
         var hosts = Stream.concat(cluster.masters().stream(), cluster.etcdMembers().stream())
                 .distinct()
                 .toList();
-        var fleet = engine.read(cluster, hosts, host -> SnapshotKept.firstReads(new Scope(host, cluster, inventory)));
+        var fleet = engine.read(
+                cluster, inventory, hosts, host -> SnapshotKept.firstReads(new Scope(host, cluster, inventory)));
+        BackupAllowed.require(fleet);
         var contents = BackupContents.of(fleet);
         var member = SnapshotKept.source(fleet, inventory);
         try {

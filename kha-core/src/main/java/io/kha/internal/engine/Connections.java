@@ -1,5 +1,6 @@
 package io.kha.internal.engine;
 
+import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.step.Fleet;
 import io.kha.transport.Batch;
@@ -242,8 +243,8 @@ public final class Connections implements AutoCloseable {
     }
 
     /** The API of simulated hosts; empty for real ones. */
-    Optional<Connection> simulatedApi() {
-        return transport.cluster();
+    Optional<Connection> simulatedApi(Cluster cluster) {
+        return transport.cluster(cluster);
     }
 
     /** Opens a connection to a host that belongs to the caller. */

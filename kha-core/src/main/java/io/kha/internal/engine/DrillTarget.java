@@ -158,7 +158,7 @@ public final class DrillTarget implements AutoCloseable {
     public List<Connection> toApi(Host through, int count) throws InterruptedException {
         var opened = new ArrayList<Connection>();
         if (simulated()) {
-            connections.simulatedApi().ifPresent(opened::add);
+            connections.simulatedApi(cluster).ifPresent(opened::add);
             return opened;
         }
         var provider = api;

@@ -14,6 +14,8 @@ import io.kha.Secret;
 import io.kha.internal.recipe.JoinToken;
 import io.kha.internal.recipe.Leaving;
 import io.kha.internal.recipe.MaintenanceStep;
+import io.kha.internal.recipe.Ownership;
+import io.kha.internal.recipe.Safeguard;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
@@ -58,13 +60,14 @@ public final class Engine implements AutoCloseable {
     public Plan plan(Cluster cluster, Recipe recipe, Inventory inventory, Set<String> absent)
             throws InterruptedException {
         var before = connections.executions();
-        return planner(cluster, recipe, inventory, absent).result(connections.executions() - before);
+        var facts = new Facts(source::now);
+        var plan = planner(cluster, recipe, inventory, absent, facts).result(connections.executions() - before);
+        return Ownership.identified(plan, recipe, view(cluster, facts));
     }
 
-    private Planner planner(Cluster cluster, Recipe recipe, Inventory inventory, Set<String> absent)
+    private Planner planner(Cluster cluster, Recipe recipe, Inventory inventory, Set<String> absent, Facts facts)
             throws InterruptedException {
         connections.tasks().begin();
-        var facts = new Facts(source::now);
         var survey = new Survey(cluster, connections, facts, inventory, api);
         var planner = new Planner(cluster, recipe, facts, survey, inventory, source.now(), absent);
         planner.plan();
@@ -89,9 +92,17 @@ public final class Engine implements AutoCloseable {
         var reporter = new EventReporter(given.cluster().name(), id + "-" + ++runs, source::now, listener);
         if (given.saved()) {
             var before = connections.executions();
-            var planner = planner(given.cluster(), recipe, inventory, absent);
-            plan = planner.result(connections.executions() - before);
-            var stale = SavedPlanCheck.stale(given, plan, planner::ops);
+            var facts = new Facts(source::now);
+            var planner = planner(
+                    given.cluster(),
+                    given.format() == 1 ? Safeguard.without(recipe) : recipe,
+                    inventory,
+                    absent,
+                    facts);
+            var fresh = planner.result(connections.executions() - before);
+            var fleet = view(given.cluster(), facts);
+            plan = Ownership.identified(fresh, recipe, fleet);
+            var stale = Ownership.otherCluster(given, fleet).or(() -> SavedPlanCheck.stale(given, fresh, planner::ops));
             if (stale.isPresent()) {
                 var failure = stale.get();
                 reporter.accept(new Event.Failed(failure.host(), failure.step(), failure.said()));
@@ -145,21 +156,40 @@ public final class Engine implements AutoCloseable {
         return refused;
     }
 
-    /** The cluster's hosts, and those leaving hosts that answer and still belong to it. */
+    /** The cluster's hosts, and those leaving hosts that answer and still belong to it. Refuses hosts of other clusters. */
     private List<Host> withLeaving(Cluster cluster) throws InterruptedException {
-        var fleet = read(cluster, cluster.leaving(), host -> List.of(Leaving.CLAIM));
+        var fleet = read(cluster, Leaving.withOthers(cluster), host -> Ownership.READS);
+        var others = cluster.hosts().stream()
+                .flatMap(host -> Ownership.refusal(host, fleet).stream())
+                .distinct()
+                .toList();
+        if (!others.isEmpty()) {
+            throw new KhaException(others.stream()
+                    .map(problem -> "\n  - " + problem)
+                    .collect(Collectors.joining("", "no host was taken over:", "")));
+        }
         return Leaving.withOthers(cluster).stream()
-                .filter(host -> !cluster.leaving().contains(host) || Leaving.isOurs(host, fleet))
+                .filter(host -> !cluster.leaving().contains(host) || Ownership.isOurs(host, fleet))
                 .toList();
     }
 
     /** Reads some hosts once. */
     Fleet read(Cluster cluster, List<Host> hosts, Function<Host, List<Read<?>>> reads) throws InterruptedException {
+        return read(cluster, Inventory.EMPTY, hosts, reads);
+    }
+
+    /** The same, for questions whose commands depend on the programs that kha has sent. */
+    Fleet read(Cluster cluster, Inventory inventory, List<Host> hosts, Function<Host, List<Read<?>>> reads)
+            throws InterruptedException {
         connections.tasks().begin();
         var facts = new Facts(source::now);
         var wanted = new LinkedHashMap<Host, List<Read<?>>>();
         hosts.forEach(host -> wanted.put(host, reads.apply(host)));
         new Survey(cluster, connections, facts, Inventory.EMPTY, api).read(wanted);
+        return new FleetView(cluster, facts, null, inventory, CellBox.PLANNED, source.now());
+    }
+
+    private Fleet view(Cluster cluster, Facts facts) {
         return new FleetView(cluster, facts, null, Inventory.EMPTY, CellBox.PLANNED, source.now());
     }
 

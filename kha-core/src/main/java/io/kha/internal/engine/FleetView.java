@@ -47,6 +47,11 @@ final class FleetView implements Fleet, Memo {
         return settings;
     }
 
+    @Override
+    public Fleet unchanged() {
+        return new FleetView(cluster, facts, null, inventory, cells, now);
+    }
+
     /** Records in these digests what the next decisions are based on. */
     void follow(ReadDigests next) {
         this.digests = next;

@@ -5,6 +5,7 @@ import io.kha.Host;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.internal.model.ReadName;
+import io.kha.internal.recipe.Ownership;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -88,6 +89,7 @@ final class Runner {
         Leases.take(plan, graph, connections, facts).ifPresent(failure::of);
         if (failure.none()) {
             survey.read(graph);
+            Ownership.otherCluster(plan, view(null)).ifPresent(failure::of);
             var overlay = new Overlay(facts);
             counter.begin(
                     graph.nodes(),

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Problem;
 import io.kha.Secret;
+import io.kha.internal.recipe.Ownership;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.step.ClusterApi;
 import io.kha.step.Fleet;
@@ -63,6 +64,7 @@ final class Survey {
         graph.on(host).forEach(node -> all.addAll(reads(node)));
         if (!graph.on(Fleet.API).isEmpty() && cluster.masters().contains(host)) {
             all.add(ADMIN);
+            all.addAll(Ownership.READS); // the masters tell which cluster is meant
         }
         return all;
     }

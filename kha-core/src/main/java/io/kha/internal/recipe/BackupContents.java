@@ -35,6 +35,7 @@ public record BackupContents(
             .toList();
 
     private static final String ENCRYPTION = "encryptionKeys";
+    private static final String IDENTITY = "identity";
 
     /** With the file of the keys that encrypt Secrets, without which a snapshot is worthless. */
     static List<String> paths(Cluster cluster) {
@@ -80,6 +81,11 @@ public record BackupContents(
                     .ifPresent(key -> keys.put(path, key)));
             if (keys.size() == paths(cluster).size() && Leaving.isOurs(master, fleet)) {
                 var settings = new TreeMap<>(settings(cluster));
+                Identity.of(fleet.seen(master))
+                        .id()
+                        .ifPresent(id -> settings.put(
+                                IDENTITY,
+                                fleet.seen(master).text(Identity.FILE.path()).strip()));
                 var encrypting = EncryptionFile.names(fleet.seen(master), cluster);
                 if (!encrypting.isEmpty()) {
                     settings.put(ENCRYPTION, String.join(" ", encrypting));
@@ -98,6 +104,15 @@ public record BackupContents(
         }
         throw new KhaException("no master of " + cluster.name() + " that answers has all of " + paths(cluster)
                 + ": apply a plan first, or check the masters");
+    }
+
+    /** The identity of the backup's cluster. Backups of earlier releases have only its authorities. */
+    Identity identity() {
+        return Identity.of(
+                settings.getOrDefault(IDENTITY, ""),
+                Identity.AUTHORITIES.stream()
+                        .flatMap(file -> Stream.ofNullable(keys.get(file.path())))
+                        .map(Secret::revealText));
     }
 
     /** A restored cluster is in no rotation, so it gets only the authority that signs. */

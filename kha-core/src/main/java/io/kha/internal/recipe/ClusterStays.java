@@ -28,7 +28,7 @@ final class ClusterStays implements MaintenanceStep {
     public Decision decide(Seen seen, Fleet fleet) {
         var holding = fleet.cluster().leaving().stream()
                 .filter(host -> !fleet.answers(host)
-                        || Leaving.isOurs(host, fleet)
+                        || Ownership.hasName(host, fleet)
                                 && (KubeadmRun.node(fleet.seen(host))
                                         || fleet.seen(host)
                                                 .file(EtcdFormed.MARK)

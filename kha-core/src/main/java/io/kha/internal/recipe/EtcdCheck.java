@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Checks that every member is healthy, that all have the same leader, and that etcd has no other members and no alarms. Reports how
@@ -36,12 +37,18 @@ final class EtcdCheck implements Check {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var member = EtcdMember.of(scope);
-        return List.of(member.membersRead(), member.healthRead(), member.statusRead());
+        return Stream.concat(EtcdUndivided.readsOf(member).stream(), EtcdData.reads(scope.cluster()).stream())
+                .toList();
     }
 
     @Override
     public List<Finding> findings(Fleet fleet) {
+        var divided = EtcdUndivided.refusal(fleet);
+        if (divided.isPresent()) { // what they say of leaders and of each other would only mislead
+            return List.of(IdentityCheck.finding(ID, divided.get(), fleet.cluster()));
+        }
         var findings = new ArrayList<Finding>();
+        boolean dataless = false;
         Set<String> leaders = new HashSet<>();
         int healthy = 0;
         var strangers = new TreeMap<String, String>();
@@ -49,6 +56,12 @@ final class EtcdCheck implements Check {
         for (var host : fleet.answering(fleet.cluster().etcdMembers())) {
             var seen = fleet.seen(host);
             var member = new EtcdMember(fleet.cluster(), host, fleet.inventory());
+            var trouble = EtcdData.trouble(seen, fleet);
+            if (trouble.isPresent()) {
+                findings.add(IdentityCheck.finding(ID, trouble.get(), fleet.cluster()));
+                dataless = true;
+                continue;
+            }
             var unknown = new TreeMap<>(member.membership(seen).strangers());
             unknown.keySet().removeAll(strangers.keySet());
             if (!unknown.isEmpty()) {
@@ -93,7 +106,10 @@ final class EtcdCheck implements Check {
                     "verify again; if the error stays, check the network between the members"));
         }
         findings.addAll(alarms.findings(ID));
-        margin(healthy, fleet.cluster().etcdMembers().size() + strangers.size()).ifPresent(findings::add);
+        if (healthy > 0 || !dataless) { // no advice to restore where a mount may do
+            margin(healthy, fleet.cluster().etcdMembers().size() + strangers.size())
+                    .ifPresent(findings::add);
+        }
         return findings;
     }
 

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe;
 
-import io.kha.Host;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -47,11 +46,11 @@ final class EtcdFormed implements Step {
             return refusal.get();
         }
         if (EtcdJoined.isNew(seen, fleet)
-                || EtcdJoined.isBegun(seen, fleet) && !seen.file(member.data()).exists()) {
+                || EtcdJoined.isBegun(seen, fleet) && !EtcdData.exists(seen, fleet.cluster())) {
             return Decision.satisfied();
         }
-        var gone = seen.file(MARK).exists() && !seen.file(member.data()).exists();
-        var data = seen.file(member.data()).exists();
+        var gone = seen.file(MARK).exists() && !EtcdData.exists(seen, fleet.cluster());
+        var data = EtcdData.exists(seen, fleet.cluster());
         var otherSettings =
                 member.runs(seen) && (member.startedWithOtherMembers(seen) || !data && !member.configured(seen));
         if (member.runs(seen) && !gone && (data || !otherSettings)) {
@@ -66,14 +65,7 @@ final class EtcdFormed implements Step {
             return Decision.change("the member does not run", member.start(seen));
         }
         if (!formed.isEmpty() && (seen.file(MARK).exists() || !member.added(seen))) {
-            return Decision.refused(
-                    seen.host().name(),
-                    "the host has no etcd data (" + member.data() + "), but etcd already exists (" + formed.get(0)
-                            + "): "
-                            + (member.runs(seen)
-                                    ? "the data was removed while the member runs, and the member would not start again"
-                                    : "the data was lost"),
-                    remedy(member, formed, fleet));
+            return EtcdData.missing(seen, fleet);
         }
         if (answering.size() < members.size() && formed.isEmpty()) {
             return Decision.refused(
@@ -104,12 +96,5 @@ final class EtcdFormed implements Step {
                 "etcd was first started with other members or addresses, still waits for these, and has no quorum",
                 "restore these addresses; or, if this etcd never had a quorum and so holds no data, run `"
                         + member.stopping() + "; rm -rf " + member.data() + "` on every member, then plan again");
-    }
-
-    /** A host that has lost only its data may have lost a mount, so an operator decides. */
-    private static String remedy(EtcdMember member, List<Host> formed, Fleet fleet) {
-        return formed.stream().noneMatch(m -> fleet.seen(m).file(member.data()).exists())
-                ? "restore the data, or a snapshot"
-                : "restore the data; or " + new EtcdInstructions(member).replacement();
     }
 }

@@ -26,7 +26,8 @@ final class EtcdHealthy implements Step {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return List.of(EtcdMember.of(scope).healthRead(), Read.file(EtcdFormed.MARK));
+        return List.of(
+                EtcdMember.of(scope).healthRead(), EtcdMember.of(scope).statusRead(), Read.file(EtcdFormed.MARK));
     }
 
     @Override

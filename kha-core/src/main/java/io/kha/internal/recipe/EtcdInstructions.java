@@ -1,6 +1,9 @@
 package io.kha.internal.recipe;
 
+import io.kha.internal.model.Release;
 import io.kha.internal.render.EtcdUnit;
+import io.kha.internal.shell.Words;
+import java.util.List;
 
 /** Instructions for operators: the commands for repairs that kha does not do. */
 record EtcdInstructions(EtcdMember member) {
@@ -15,6 +18,11 @@ record EtcdInstructions(EtcdMember member) {
 
     /** Has kha replace this member by an empty one, which gets its data from the others. */
     String replacement() {
+        if (member.cluster().etcd().isStacked()) {
+            return "on " + member.host() + " run `"
+                    + Release.of(member.cluster()).reset() + "; rm -rf " + Words.quote(List.of(member.data())) + " "
+                    + EtcdFormed.MARK + "`, and apply a plan: the master joins anew";
+        }
         return "on " + member.host() + " run `" + member.stopping() + "; rm -rf " + member.data() + " "
                 + EtcdUnit.ENVIRONMENT + " " + EtcdFormed.MARK + "`, and apply a plan: the member joins anew";
     }

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 /**
  * A member's status, from {@code etcdctl endpoint status -w json}.
  *
+ * @param cluster the ID of its etcd; empty if unknown
  * @param member the member's ID
  * @param leader the leader's ID; empty if there is none or it is unknown
  * @param version of etcd, such as {@code 3.5.30}
@@ -21,6 +22,7 @@ import java.util.regex.Pattern;
  * @param corrupt IDs of members whose data differ from the other members
  */
 record EtcdStatus(
+        String cluster,
         String member,
         String leader,
         String version,
@@ -45,6 +47,7 @@ record EtcdStatus(
         }
         var leader = status.path("leader").asText();
         return new EtcdStatus(
+                status.at("/header/cluster_id").asText(),
                 status.at("/header/member_id").asText(),
                 leader.equals("0") ? "" : leader,
                 status.path("version").asText(),

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import io.kha.Host;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -10,9 +11,14 @@ import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/** Marks the host as part of this cluster, and refuses hosts of other clusters. */
-final class HostClaim implements Step {
+/**
+ * Marks the host as part of this cluster, and refuses hosts of other clusters.
+ *
+ * @param restoring whether a backup tells which cluster is meant, where no master does
+ */
+record HostClaim(boolean restoring) implements Step {
     static final String MARK = "/var/lib/kha/cluster";
 
     @Override
@@ -29,6 +35,7 @@ final class HostClaim implements Step {
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<Read<?>>(
                 List.of(Read.text(MARK), HostFiles.READ, KubeadmRun.KUBELET, Read.file(KubeadmRun.ADMIN.path())));
+        reads.addAll(Ownership.READS);
         if (scope.cluster().etcdMembers().contains(scope.host())) {
             reads.add(Read.file(EtcdFormed.MARK));
             reads.addAll(EtcdMember.of(scope).reads());
@@ -49,6 +56,10 @@ final class HostClaim implements Step {
                     "if this is that cluster, write its name in the definition: "
                             + seen.text(MARK).strip()
                             + "; otherwise use another host, or take this one out with that cluster's definition: by .leaving(..), resetHosts or resetCluster");
+        }
+        var other = mark.isFile() ? otherOfTheName(seen.host(), fleet) : Optional.<Decision.Refused>empty();
+        if (other.isPresent()) {
+            return other.get();
         }
         if (!mark.isFile()
                 && (seen.file(KubeadmRun.KUBELET.path()).exists()
@@ -76,6 +87,13 @@ final class HostClaim implements Step {
                 : "the host is not marked as part of this cluster yet";
         ops.addAll(Leftovers.ops(seen, fleet));
         return Decision.of(reason, ops);
+    }
+
+    private Optional<Decision.Refused> otherOfTheName(Host host, Fleet fleet) {
+        var ownership = new Ownership(fleet);
+        return !ownership.isInUse(host) || restoring && ownership.masters().isEmpty()
+                ? Optional.empty()
+                : ownership.foreign(host);
     }
 
     /**

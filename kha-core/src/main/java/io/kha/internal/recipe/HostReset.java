@@ -25,6 +25,7 @@ record HostReset(String id, String title) implements MaintenanceStep {
                 Read.text(HostNames.PATH),
                 Read.text(HostNames.TEMPLATE),
                 new Read.Unit(Firewall.FIREWALLD)));
+        reads.addAll(Ownership.READS);
         reads.addAll(RuntimeAccess.none(scope.cluster()).reads());
         reads.addAll(new DockerLogins(scope.cluster()).reads());
         return reads;
@@ -33,7 +34,7 @@ record HostReset(String id, String title) implements MaintenanceStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         if (!Leaving.isOurs(seen.host(), fleet)) {
-            return Decision.satisfied();
+            return new Ownership(fleet).mixedMasters().map(Decision.class::cast).orElseGet(Decision::satisfied);
         }
         var cluster = fleet.cluster();
         var ops = new ArrayList<Op>();
@@ -58,6 +59,7 @@ record HostReset(String id, String title) implements MaintenanceStep {
                     Leaving.withOthers(cluster).stream().map(Host::address),
                     Stream.of(cluster.network().podSubnet()))));
         }
+        ops.add(new Op.Remove(Identity.FILE.path()));
         ops.add(new Op.Remove(HostClaim.MARK));
         return Decision.change("the host belongs to " + cluster.name(), ops);
     }

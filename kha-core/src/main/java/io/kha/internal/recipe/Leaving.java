@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 
 /** What is known of hosts that leave a cluster. */
 public final class Leaving {
-    /** The read for {@link #isOurs}. */
-    public static final Read.File CLAIM = Read.text(HostClaim.MARK);
+    /** The file with the name of the host's cluster. */
+    public static final Read.File CLAIM = Ownership.CLAIM;
 
     private Leaving() {}
 
@@ -28,8 +28,7 @@ public final class Leaving {
 
     /** Whether a host answers and still belongs to the cluster. A host that was reset may belong to another by now. */
     public static boolean isOurs(Host host, Fleet fleet) {
-        return fleet.answers(host)
-                && fleet.seen(host).text(HostClaim.MARK).equals(fleet.cluster().name() + "\n");
+        return Ownership.isOurs(host, fleet);
     }
 
     static boolean runsPods(Host host, Fleet fleet) {

@@ -39,7 +39,7 @@ public final class NodeAdopted implements MaintenanceStep {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<>(NodeFiles.reads(scope.cluster().masters().contains(scope.host())));
-        reads.addAll(List.of(Leaving.CLAIM, KubeadmRun.KUBELET));
+        reads.addAll(Ownership.READS);
         return reads;
     }
 
@@ -75,6 +75,14 @@ public final class NodeAdopted implements MaintenanceStep {
                         ? Disagreements.ofCluster(FoundCluster.of(api), cluster, masters)
                         : Disagreements.ofWorker(api, host));
         against.addAll(Disagreements.ofNode(cluster, new NodeFiles(seen), masters.get(0)));
+        if (Identity.of(seen)
+                .differsFrom(new Ownership(fleet).of(cluster.masters().get(0)))) {
+            return Decision.refused(
+                    host.name(),
+                    "the node trusts another certificate authority than "
+                            + cluster.masters().get(0) + ", so it belongs to another cluster",
+                    "take the host out of the definition");
+        }
         if (!against.isEmpty()) {
             return Decision.refused(
                     host.name(),

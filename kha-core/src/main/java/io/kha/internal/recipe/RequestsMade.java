@@ -28,7 +28,7 @@ public final class RequestsMade implements Step {
     /** Hosts are claimed first, so that a reset finds the keys. */
     public static Recipe recipe() {
         return Recipe.of(List.of(
-                Placement.on(Cluster::hosts, new HostClaim()),
+                Placement.on(Cluster::hosts, new HostClaim(false)),
                 Placement.on(Cluster::hosts, new RepositoriesPlaced()),
                 Placement.on(Cluster::hosts, new RequestsMade())));
     }

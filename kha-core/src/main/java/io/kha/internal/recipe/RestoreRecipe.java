@@ -6,6 +6,7 @@ import io.kha.Plan;
 import io.kha.internal.recipe.Restore.Stage;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
+import io.kha.step.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +49,19 @@ public final class RestoreRecipe {
         for (var placement : recipe.placements()) {
             all.addAll(
                     switch (placement.step().id()) {
-                        case "etcd/whole", KUBELET -> List.of();
+                        case "etcd/whole", KUBELET, FoundingAllowed.ID, EtcdUndivided.ID -> List.of();
+                        case EtcdDataChecked.ID ->
+                            List.of(
+                                    Placement.on(
+                                            Cluster::hosts,
+                                            new RestoreAllowed(
+                                                    restore.contents().identity())),
+                                    with(placement, new EtcdDataChecked(true)));
+                        case "host/claim" -> List.of(with(placement, new HostClaim(true)));
+                        case "host/identity" ->
+                            List.of(with(
+                                    placement,
+                                    new HostIdentity(restore.contents().identity())));
                         case "pki/service-accounts" ->
                             List.of(
                                     Placement.on(Cluster::masters, new RestoredKeys(restore)),
@@ -62,14 +75,11 @@ public final class RestoreRecipe {
                                             .after("restore/stopped"),
                                     placement.after(SWAPPED));
                         case "endpoint/keepalived" ->
-                            List.of(new Placement(
+                            List.of(with(
+                                    placement,
                                     placement.step() instanceof KeepalivedRuns
                                             ? new KeepalivedRuns(false)
-                                            : placement.step(),
-                                    placement.where(),
-                                    placement.after(),
-                                    placement.rolling(),
-                                    placement.gate()));
+                                            : placement.step()));
                         case "kubeadm/init" ->
                             List.of(
                                     recipe.placements()
@@ -95,5 +105,9 @@ public final class RestoreRecipe {
         all.add(Placement.on(Cluster::etcdMembers, new RestoreStage(restore, Stage.DONE))
                 .after(all.stream().map(p -> p.step().id()).toArray(String[]::new)));
         return Recipe.of(all);
+    }
+
+    private static Placement with(Placement placement, Step step) {
+        return new Placement(step, placement.where(), placement.after(), placement.rolling(), placement.gate());
     }
 }

@@ -42,7 +42,8 @@ record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements Mainte
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<>(ControlPlaneUpgraded.versionReads());
-        reads.addAll(List.of(Leaving.CLAIM, RestoreFinished.BEGUN));
+        reads.add(RestoreFinished.BEGUN);
+        reads.addAll(Ownership.READS);
         reads.addAll(List.of(Read.text(ControlPlane.INIT.config()), Read.text(ControlPlane.JOIN.config())));
         if (scope.cluster().etcdMembers().contains(scope.host())) {
             reads.add(EtcdMember.of(scope).membersRead());
@@ -59,6 +60,11 @@ record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements Mainte
             return note.map(RotationNote::done).orElse(true)
                     ? otherNodes(fleet, note.map(RotationNote::keys).orElse(keys))
                     : Decision.satisfied();
+        }
+        var foreign = Ownership.refusal(seen.host(), fleet);
+        if (foreign.isPresent()) {
+            return Decision.refused(
+                    foreign.get().where(), foreign.get().what(), foreign.get().remedy());
         }
         if (!Leaving.isOurs(seen.host(), fleet)
                 || (StandardRecipe.nodes(cluster).contains(seen.host()) && !KubeadmRun.node(seen))) {

@@ -48,7 +48,7 @@ public record SnapshotKept(String name, boolean wanted) implements Step {
 
     /** The reads for {@link #source} and {@link BackupContents#of}. */
     public static List<Read<?>> firstReads(Scope scope) {
-        var reads = new ArrayList<Read<?>>(List.of(Leaving.CLAIM));
+        var reads = new ArrayList<Read<?>>(BackupAllowed.reads(scope));
         if (scope.cluster().masters().contains(scope.host())) {
             reads.addAll(BackupContents.reads(scope.cluster()));
             reads.addAll(ControlPlaneUpgraded.versionReads());

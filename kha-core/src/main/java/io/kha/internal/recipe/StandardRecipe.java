@@ -25,7 +25,10 @@ public final class StandardRecipe {
         all.addAll(List.of(
                 Placement.on(Cluster::hosts, new HostFacts()),
                 Placement.on(Cluster::hosts, new HostAddress()),
-                Placement.on(Cluster::hosts, new HostClaim()).after("host/facts", "adopt/node"),
+                Placement.on(StandardRecipe::nodes, new FoundingAllowed()),
+                Placement.on(Cluster::etcdMembers, new EtcdDataChecked(false)),
+                Placement.on(Cluster::hosts, new HostClaim(false)).after("host/facts", "adopt/node"),
+                Placement.on(Cluster::hosts, new HostIdentity(Identity.NONE)),
                 Placement.on(Cluster::hosts, new ProxyPlaced()),
                 Placement.on(Cluster::hosts, new RepositoriesPlaced())));
         all.addAll(BinariesRecipe.programs());
@@ -65,6 +68,7 @@ public final class StandardRecipe {
                 Placement.on(kubeadmNodes, new KubeletRuns()),
                 Placement.on(StandardRecipe::runtimes, new ImagesLoaded()),
                 Placement.on(members, new EtcdProgram()),
+                Placement.on(Cluster::etcdMembers, new EtcdGuarded()),
                 Placement.on(members, new EtcdContainerLeft()).rolling(""),
                 Placement.on(members, new EtcdFormed()),
                 Placement.on(members, new EtcdJoined()).after("etcd/formed").rolling(""),
@@ -73,7 +77,9 @@ public final class StandardRecipe {
                         .rolling("etcd/healthy"),
                 Placement.on(members, new EtcdMembersKnown()).after("etcd/formed"),
                 Placement.on(members, new EtcdConfigured()).after("etcd/formed").rolling("etcd/healthy"),
-                Placement.on(members, new EtcdHealthy()).after("etcd/formed")));
+                Placement.on(members, new EtcdHealthy()).after("etcd/formed"),
+                Placement.on(StackedEtcd.unless(Cluster::masters), new EtcdUndivided())
+                        .after("etcd/healthy")));
         all.addAll(BinariesRecipe.flanneld());
         all.addAll(List.of(
                 Placement.on(Cluster::leaving, new VipLeft()).after("etcd/healthy"),
@@ -94,6 +100,7 @@ public final class StandardRecipe {
         all.add(Placement.on(SettingNotes.on(StandardRecipe::nodes), new SettingsNoted())
                 .after(settled));
         all.addAll(StackedEtcd.joins(settled));
+        all.add(Placement.on(Cluster::etcdMembers, new EtcdDataMarked()));
         all.addAll(List.of(
                 Placement.on(BinariesRecipe.kubeadm(Cluster::masters), KubeadmJoin.master())
                         .after(settled),
@@ -123,6 +130,7 @@ public final class StandardRecipe {
     /** The checks that need no API. */
     public static List<Check> checks() {
         return List.of(
+                new IdentityCheck(),
                 new EtcdCheck(),
                 new EtcdServersCheck(),
                 new VipCheck(),

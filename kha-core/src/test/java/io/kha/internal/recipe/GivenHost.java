@@ -133,6 +133,11 @@ final class GivenHost {
             }
             return;
         }
+        if (node.asText().equals("folder")) {
+            values.put(
+                    Read.file(path), new FileState(FileState.Kind.DIRECTORY, "0700", "root:root", 0, "", null, null));
+            return;
+        }
         if (node.has("sha256")) {
             values.put(
                     Read.file(path),

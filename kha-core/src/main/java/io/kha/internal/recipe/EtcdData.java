@@ -1,0 +1,108 @@
+package io.kha.internal.recipe;
+
+import io.kha.Cluster;
+import io.kha.internal.shell.Words;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Whether a member that has had data still has it, and whether that data is this cluster's. */
+final class EtcdData {
+    /** The text of {@link EtcdFormed#MARK} once the data carries the identity. Who replaces the data on purpose empties that file. */
+    static final String MARKED = "The data has the cluster's identity.\n";
+
+    private EtcdData() {}
+
+    /** Inside etcd's own folder, so the file goes wherever the data goes. */
+    static Read.File identity(Cluster cluster) {
+        return Read.text(member(cluster).path() + "/kha-identity");
+    }
+
+    private static Read.File member(Cluster cluster) {
+        return Read.file(cluster.etcd().dataDir() + "/member");
+    }
+
+    static List<Read<?>> reads(Cluster cluster) {
+        var reads = new ArrayList<Read<?>>(List.of(
+                member(cluster),
+                identity(cluster),
+                Identity.FILE,
+                Read.text(EtcdFormed.MARK),
+                Read.file(EtcdFormed.MARK)));
+        if (cluster.etcd().isStacked()) {
+            reads.add(StackedEtcd.MANIFEST);
+        }
+        return reads;
+    }
+
+    /** Whether the host has a member's data. A regular file in its place is that of {@link EtcdGuarded}. */
+    static boolean exists(Seen seen, Cluster cluster) {
+        var member = seen.get(member(cluster));
+        return member.exists() && !member.isFile();
+    }
+
+    /** What is wrong with a member's data; empty if nothing is. */
+    static Optional<Decision.Refused> trouble(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        if (!seen.file(EtcdFormed.MARK).exists()
+                || cluster.etcd().isStacked() && !seen.get(StackedEtcd.MANIFEST).exists()) {
+            return Optional.empty();
+        }
+        var folder = cluster.etcd().dataDir();
+        if (!exists(seen, cluster)) {
+            return Optional.of(missing(seen, fleet));
+        }
+        if (seen.text(EtcdFormed.MARK).equals(MARKED)
+                && !seen.get(identity(cluster)).exists()) {
+            return Optional.of(new Decision.Refused(
+                    seen.host().name(),
+                    "the etcd data in " + folder
+                            + " lacks the cluster's identity, so it is not the data that the member had, and may be empty",
+                    "if a disk belongs there, mount it and restart the host. If you put this data there yourself, run `cp "
+                            + Identity.FILE.path() + " "
+                            + Words.quote(List.of(identity(cluster).path())) + "`. If the data is lost, "
+                            + afterLoss(seen, fleet)));
+        }
+        return foreign(seen, cluster);
+    }
+
+    static Decision.Refused missing(Seen seen, Fleet fleet) {
+        var folder = fleet.cluster().etcd().dataDir();
+        return new Decision.Refused(
+                seen.host().name(),
+                "the host has no etcd data in " + folder + ", although it has had some, so its member does not start",
+                "if a disk belongs there, mount it; the member then starts by itself. Check too that the definition has the right dataDir. If the data is lost, "
+                        + afterLoss(seen, fleet));
+    }
+
+    /** Refuses the data of another cluster, as on a disk that was attached to the wrong host. */
+    static Optional<Decision.Refused> foreign(Seen seen, Cluster cluster) {
+        var data = Identity.of(seen.text(identity(cluster).path()), Stream.empty());
+        return data.differsFrom(Identity.of(seen.text(Identity.FILE.path()), Stream.empty()))
+                ? Optional.of(new Decision.Refused(
+                        seen.host().name(),
+                        "the etcd data in " + cluster.etcd().dataDir() + " belongs to another cluster (" + data + ")",
+                        "mount this cluster's disk there, and restart the host"))
+                : Optional.empty();
+    }
+
+    private static String afterLoss(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var others = cluster.etcdMembers().stream()
+                .filter(host ->
+                        !host.equals(seen.host()) && (!fleet.answers(host) || exists(fleet.seen(host), cluster)))
+                .toList();
+        if (others.isEmpty()) {
+            return "restore a backup: kha.restore(cluster, backup)";
+        }
+        return others.size() > cluster.etcdMembers().size() / 2
+                ? "and the other members are healthy: "
+                        + new EtcdInstructions(new EtcdMember(cluster, seen.host(), fleet.inventory())).replacement()
+                : "SURVIVOR";
+    }
+}

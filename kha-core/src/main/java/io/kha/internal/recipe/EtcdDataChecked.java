@@ -1,0 +1,45 @@
+package io.kha.internal.recipe;
+
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Refuses to work on a cluster whose members lack their data, have another cluster's, or belong to different etcds.
+ *
+ * @param restoring whether the data is about to be replaced, so that it may be missing
+ */
+record EtcdDataChecked(boolean restoring) implements MaintenanceStep {
+    static final String ID = "etcd/data";
+
+    @Override
+    public String id() {
+        return ID;
+    }
+
+    @Override
+    public String title() {
+        return "the member has the cluster's data";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<>(EtcdData.reads(scope.cluster()));
+        if (!restoring) {
+            reads.addAll(EtcdUndivided.readsOf(EtcdMember.of(scope)));
+        }
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var trouble = restoring
+                ? EtcdData.foreign(seen, fleet.cluster())
+                : EtcdData.trouble(seen, fleet).or(() -> EtcdUndivided.refusal(fleet));
+        return trouble.isPresent() && Ownership.isOurs(seen.host(), fleet) ? trouble.get() : Decision.satisfied();
+    }
+}

@@ -1,0 +1,239 @@
+package io.kha.internal.recipe;
+
+import io.kha.Cluster;
+import io.kha.Failure;
+import io.kha.Host;
+import io.kha.Plan;
+import io.kha.Problem;
+import io.kha.internal.render.HostsFile;
+import io.kha.internal.render.PkiFiles;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Recipe;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides which hosts belong to the cluster that a definition means. The definition has only a name, so its masters say which cluster that
+ * is. Where no master says so, a host counts only if the definition has all hosts of that host's cluster.
+ */
+public final class Ownership {
+    /** The file with the name of the cluster that has claimed a host. */
+    public static final Read.File CLAIM = Read.text(HostClaim.MARK);
+
+    private static final Read.File TOKEN_KEY = Read.file(PkiFiles.TOKEN_KEY);
+
+    /** What has to be read of a host, and of all masters. */
+    public static final List<Read<?>> READS = Stream.of(
+                    List.of(CLAIM, Identity.FILE, TOKEN_KEY, Read.file(EtcdFormed.MARK), Read.text(HostNames.PATH)),
+                    Identity.AUTHORITIES,
+                    KubeadmRun.nodeReads())
+            .<Read<?>>flatMap(List::stream)
+            .toList();
+
+    private final Fleet fleet;
+    private final Cluster cluster;
+
+    /** Judges by what hosts have now: a plan's own changes must not make a host change sides. */
+    Ownership(Fleet planned) {
+        fleet = Memo.unchanged(planned);
+        cluster = planned.cluster();
+    }
+
+    /** Whether a host answers, and a cluster of the definition's name has claimed it. */
+    static boolean hasName(Host host, Fleet fleet) {
+        return fleet.answers(host)
+                && fleet.seen(host).text(CLAIM.path()).equals(fleet.cluster().name() + "\n");
+    }
+
+    /** Whether a host answers and belongs to the cluster. A host that was reset may belong to another by now. */
+    public static boolean isOurs(Host host, Fleet fleet) {
+        return hasName(host, fleet) && new Ownership(fleet).foreign(host).isEmpty();
+    }
+
+    /** Whether a host has keys, a node or data. Without these, nobody loses anything if another cluster takes the host. */
+    boolean isInUse(Host host) {
+        var seen = fleet.seen(host);
+        return Stream.concat(
+                        Stream.of(TOKEN_KEY, KubeadmRun.KUBELET, Read.file(EtcdFormed.MARK)),
+                        Identity.AUTHORITIES.stream())
+                .anyMatch(file -> seen.get(file).exists());
+    }
+
+    Identity of(Host host) {
+        return Identity.of(fleet.seen(host));
+    }
+
+    private boolean isMaster(Host host) {
+        return hasName(host, fleet)
+                && (fleet.seen(host).get(TOKEN_KEY).exists() || ControlPlane.INIT.marked(fleet.seen(host)));
+    }
+
+    /** The definition's masters that are masters of a cluster of its name; those with an id first. */
+    List<Host> masters() {
+        return cluster.masters().stream()
+                .filter(this::isMaster)
+                .sorted(Comparator.comparing(master -> of(master).id().isEmpty()))
+                .toList();
+    }
+
+    /** The hosts that tell the cluster's identity: its masters, else whatever is left of it. */
+    List<Host> witnesses() {
+        var masters = masters();
+        return !masters.isEmpty()
+                ? masters
+                : cluster.hosts().stream()
+                        .filter(host -> hasName(host, fleet) && isInUse(host))
+                        .toList();
+    }
+
+    /** Refuses masters of several clusters, because then nothing tells which cluster is meant. */
+    Optional<Decision.Refused> mixedMasters() {
+        var masters = masters();
+        if (masters.stream().noneMatch(master -> of(master).differsFrom(of(masters.get(0))))) {
+            return Optional.empty();
+        }
+        return Optional.of(new Decision.Refused(
+                "masters",
+                "the masters belong to different clusters of the name " + cluster.name() + ": "
+                        + masters.stream()
+                                .map(master -> master + " (" + of(master) + ")")
+                                .collect(Collectors.joining(", ")),
+                "the definition may be out of date: take the other cluster's hosts out of it"));
+    }
+
+    /** Why a host that has the cluster's name is not taken for one of its hosts; empty if it is. */
+    Optional<Decision.Refused> foreign(Host host) {
+        var masters = masters();
+        if (masters.isEmpty()) {
+            return isInUse(host) ? undescribed(host) : Optional.empty();
+        }
+        var ours = of(masters.get(0));
+        return mixedMasters()
+                .or(
+                        () -> !of(host).differsFrom(ours)
+                                ? Optional.empty()
+                                : Optional.of(
+                                        new Decision.Refused(
+                                                host.name(),
+                                                "the host belongs to another cluster of the name " + cluster.name()
+                                                        + " (" + of(host) + ") than the masters (" + ours + ")",
+                                                "the definition may be out of date: take the host out of it. To give the host to this cluster, first remove it from the other one, with that cluster's definition")));
+    }
+
+    private Optional<Decision.Refused> undescribed(Host host) {
+        var defined = Leaving.withOthers(cluster);
+        var unknown = new TreeSet<>(HostsFile.addresses(fleet.seen(host).text(HostNames.PATH)));
+        defined.forEach(each -> unknown.remove(each.address()));
+        var elsewhere = defined.stream()
+                .filter(each -> isMaster(each) && !of(each).differsFrom(of(host)))
+                .findFirst();
+        var what =
+                "no master of the definition that answers has a cluster, and the host belongs to a cluster of the name "
+                        + cluster.name();
+        if (elsewhere.isPresent()
+                || !cluster.etcdMembers().contains(host)
+                        && fleet.seen(host).file(EtcdFormed.MARK).exists()) {
+            return Optional.of(
+                    new Decision.Refused(
+                            host.name(),
+                            what
+                                    + elsewhere
+                                            .map(master -> " whose master is " + master)
+                                            .orElse(" as a member of its etcd"),
+                            "the definition may be out of date: use that cluster's own definition, or take the host out of this one"));
+        }
+        return unknown.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Decision.Refused(
+                                host.name(),
+                                what + " with hosts that the definition lacks: " + String.join(", ", unknown),
+                                "the definition may be out of date: use that cluster's own definition, or take the host out of this one. If those hosts are gone for good, restore a backup; resetCluster takes this host only with those in .leaving(..)"));
+    }
+
+    /** Why a host must not be worked on: another cluster has it, of whatever name. */
+    public static Optional<Problem> refusal(Host host, Fleet fleet) {
+        return known(() -> {
+            var name = fleet.answers(host) ? fleet.seen(host).text(CLAIM.path()).strip() : "";
+            var ownership = new Ownership(fleet);
+            if (hasName(host, fleet)) {
+                return ownership
+                        .foreign(host)
+                        .filter(why -> ownership.isInUse(host))
+                        .map(why -> Problem.error(why.where(), why.what(), why.remedy()));
+            }
+            return name.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(Problem.error(
+                            host.name(),
+                            "the host belongs to the cluster \"" + name + "\"",
+                            "take the host out of the definition"));
+        });
+    }
+
+    /** Gives a plan its cluster's identity, and warns of hosts that its recipe would reset if they were that cluster's. */
+    public static Plan identified(Plan plan, Recipe recipe, Fleet fleet) {
+        var ownership = new Ownership(fleet);
+        var problems = new ArrayList<>(plan.problems());
+        recipe.placements().stream()
+                .filter(placement -> placement.step() instanceof HostReset)
+                .flatMap(placement -> placement.where().apply(plan.cluster()).stream())
+                .flatMap(host ->
+                        known(() -> hasName(host, fleet) ? ownership.foreign(host) : Optional.<Decision.Refused>empty())
+                                .stream())
+                .filter(why -> problems.stream()
+                        .noneMatch(problem ->
+                                problem.what().equals(why.what()) && problem.severity() == Problem.Severity.ERROR))
+                .forEach(why ->
+                        problems.add(Problem.warning(why.where(), "not reset, because " + why.what(), why.remedy())));
+        return plan.with(plan.steps(), problems, plan.executions())
+                .withIdentity(
+                        known(() -> ownership.witnesses().stream().findFirst().map(ownership::of))
+                                .map(identity -> identity.names().collect(Collectors.joining(" ")))
+                                .orElse(""));
+    }
+
+    /** Refuses a plan that was made for another cluster than the hosts have now. */
+    public static Optional<Failure> otherCluster(Plan plan, Fleet fleet) {
+        var ownership = new Ownership(fleet);
+        var planned = plan.identity().stream()
+                .flatMap(names -> Stream.of(names.split(" ")))
+                .toList();
+        return known(() -> ownership.witnesses().stream().findFirst())
+                .filter(host -> {
+                    var now = ownership.of(host);
+                    return planned.isEmpty()
+                            ? plan.steps().stream().anyMatch(s -> s.id().contains("destroy"))
+                                    && now.id().isPresent()
+                            : now.names().findAny().isPresent()
+                                    && Stream.concat(now.names(), now.authorities().stream())
+                                            .noneMatch(planned::contains);
+                })
+                .map(host -> new Failure(
+                        host.name(),
+                        "plan",
+                        "",
+                        -1,
+                        "the plan was not made for the cluster that the hosts have now (" + ownership.of(host)
+                                + "), although the name is the same",
+                        "plan again, and read the new plan before you apply it"));
+    }
+
+    /** Steps that depend on the answers have made their own problem of an unknown one. */
+    private static <A> Optional<A> known(Supplier<Optional<A>> answer) {
+        try {
+            return answer.get();
+        } catch (UnknownRead u) {
+            return Optional.empty();
+        }
+    }
+}
