@@ -2,6 +2,7 @@ package io.kha;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.*;
 import static org.junit.jupiter.api.Assertions.*;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -175,8 +176,9 @@ class ArchitectureTest {
         try (Stream<Path> files = Files.walk(Path.of("src/main"))) {
             for (var file : files.filter(f -> f.toString().endsWith(".java")).toList()) {
                 try (var lines = Files.lines(file)) {
-                    var count = lines.count();
-                    if (count > 400) {
+                    var count = lines.filter(line -> !line.matches("\\s*(|/?\\*.*|//.*|import .*)"))
+                            .count();
+                    if (count > 300) {
                         longer.add(file + ": " + count);
                     }
                 }

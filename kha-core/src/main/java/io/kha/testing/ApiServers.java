@@ -37,12 +37,19 @@ final class ApiServers {
         return all;
     }
 
-    /** The apiservers of a host's cluster, its own first. */
+    /** The apiservers that a host trusts: its own first, then those that share its endpoint. */
     List<ApiServer> of(SimulatedHost host) {
         return all().stream()
                 .filter(server -> !Trust.differ(host, server.host(), "ca.crt"))
-                .sorted(Comparator.comparing(server -> server.host() != host))
+                .sorted(Comparator.<ApiServer, Boolean>comparing(server -> server.host() != host)
+                        .thenComparing(server -> !endpoint(server.host()).equals(endpoint(host))))
                 .toList();
+    }
+
+    private static String endpoint(SimulatedHost host) {
+        var kubeconfig = host.text(Kubelet.KUBECONFIG);
+        int at = kubeconfig.indexOf("server:");
+        return at < 0 ? "" : kubeconfig.substring(at, Math.max(at, kubeconfig.indexOf('\n', at)));
     }
 
     /** Whether a host has gone over to another cluster than the one with these objects. */
@@ -50,7 +57,8 @@ final class ApiServers {
         var own = all().stream()
                 .filter(server -> server.etcd().objects == objects)
                 .toList();
-        return !own.isEmpty() && own.stream().allMatch(server -> Trust.differ(host, server.host(), "ca.crt"));
+        return !own.isEmpty() && own.stream().allMatch(server -> Trust.differ(host, server.host(), "ca.crt"))
+                || own.size() < all().size() && of(host).stream().limit(1).anyMatch(server -> !own.contains(server));
     }
 
     /** The apiserver that answers for an address: a host's own, the one behind a VIP, or any behind an address nobody here has. */

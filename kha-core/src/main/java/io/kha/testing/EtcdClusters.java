@@ -51,6 +51,13 @@ final class EtcdClusters {
         return all;
     }
 
+    /** The etcd whose data a member's database has. */
+    Optional<EtcdCluster> of(String database) {
+        return database.isBlank()
+                ? Optional.empty()
+                : Optional.ofNullable(clusters.get(Long.parseUnsignedLong(database.split(" ")[0], 16)));
+    }
+
     /** How a process was told to be. */
     EtcdSettings settings(Launch launch) {
         return settings.computeIfAbsent(launch, EtcdSettings::of);

@@ -16,11 +16,9 @@ import io.kha.transport.OpResult;
 import io.kha.transport.Read;
 import io.kha.transport.Reply;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  * others. After a change, the step is checked a second time. Runs on the caller's thread; only transports block, on other threads.
  */
 final class Runner {
-    private static final int WAITS = 10; // again, for one step
 
     private final Plan plan;
     private final Graph graph;
@@ -51,7 +48,7 @@ final class Runner {
     private final Recovery recovery;
     private final Set<Host> busy = new HashSet<>();
     private final Set<String> changed = new HashSet<>();
-    private final Map<Graph.Node, Integer> waitedAgain = new HashMap<>();
+    private final SecondCheck secondCheck;
     private int before;
 
     Runner(
@@ -81,6 +78,7 @@ final class Runner {
         this.schedule = new Schedule(graph);
         this.gates = new Gates(graph, schedule);
         this.awaited = new Awaited(graph);
+        this.secondCheck = new SecondCheck(() -> view(null), survey, facts, failure, this::idle);
         this.recovery = new Recovery(plan.cluster(), graph, connections, facts, survey, failure, listener, this::idle);
     }
 
@@ -321,53 +319,14 @@ final class Runner {
                 return;
             }
         }
-        prove(host, batch);
+        secondCheck.prove(host, batch, again -> proven(host, batch, again));
     }
 
-    /** Checks the steps a second time: each must be satisfied with the state after its operations. */
-    private void prove(Host host, StepBatch batch) {
-        var fleet = view(null);
-        var again = new HashSet<Graph.Node>();
-        for (var node : batch.nodes) {
-            try {
-                var decision = node.decide(fleet);
-                if (decision instanceof Decision.Change c) {
-                    if (c.ops().stream().noneMatch(Op::changes) && waitedAgain.getOrDefault(node, 0) < WAITS) {
-                        again.add(node); // what was there for a moment and went away again can be waited for again
-                        continue;
-                    }
-                    idle(host);
-                    failure.of(
-                            node,
-                            c.ops().get(0).describe(),
-                            "the step still finds something to change: " + c.reason(),
-                            "something on the host reverted the change: find what does that, then plan again");
-                    return;
-                }
-                if (decision instanceof Decision.Refused r) {
-                    idle(host);
-                    failure.refused(node, r);
-                    return;
-                }
-            } catch (UnknownRead u) {
-                if (u.why() == UnknownRead.Why.UNASKED) {
-                    survey.submit(u.host(), List.of(u.read()), () -> prove(host, batch));
-                } else {
-                    idle(host);
-                    failure.unreadable(
-                            node,
-                            "cannot read " + ReadName.of(u.read()) + " after the change",
-                            u,
-                            facts.silence(u.host()));
-                }
-                return;
-            }
-        }
+    private void proven(Host host, StepBatch batch, Set<Graph.Node> again) {
         idle(host);
         gates.changed(batch.owners);
         for (var node : batch.nodes) {
             if (again.contains(node)) {
-                waitedAgain.merge(node, 1, Integer::sum); // here: what is read in between repeats no wait
                 continue;
             }
             var worked = batch.owners.contains(node);

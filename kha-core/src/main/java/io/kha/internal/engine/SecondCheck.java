@@ -1,0 +1,80 @@
+package io.kha.internal.engine;
+
+import io.kha.Host;
+import io.kha.internal.model.ReadName;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Op;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Checks steps a second time: each must be satisfied with the state after its operations. */
+final class SecondCheck {
+    private static final int WAITS = 10; // again, for one step
+
+    private final Supplier<Fleet> hosts;
+    private final Survey survey;
+    private final Facts facts;
+    private final FirstFailure failure;
+    private final Consumer<Host> idle;
+    private final Map<Graph.Node, Integer> waitedAgain = new HashMap<>();
+
+    /** @param idle is called for a host whose step has failed */
+    SecondCheck(Supplier<Fleet> hosts, Survey survey, Facts facts, FirstFailure failure, Consumer<Host> idle) {
+        this.hosts = hosts;
+        this.survey = survey;
+        this.facts = facts;
+        this.failure = failure;
+        this.idle = idle;
+    }
+
+    /** @param passed is given the steps that only have to wait again; it is not called after a failure */
+    void prove(Host host, StepBatch batch, Consumer<Set<Graph.Node>> passed) {
+        var fleet = hosts.get();
+        var again = new HashSet<Graph.Node>();
+        for (var node : batch.nodes) {
+            try {
+                var decision = node.decide(fleet);
+                if (decision instanceof Decision.Change c) {
+                    if (c.ops().stream().noneMatch(Op::changes) && waitedAgain.getOrDefault(node, 0) < WAITS) {
+                        again.add(node); // what was there for a moment and went away again can be waited for again
+                        continue;
+                    }
+                    idle.accept(host);
+                    failure.of(
+                            node,
+                            c.ops().get(0).describe(),
+                            "the step still finds something to change: " + c.reason(),
+                            "something on the host reverted the change: find what does that, then plan again");
+                    return;
+                }
+                if (decision instanceof Decision.Refused r) {
+                    idle.accept(host);
+                    failure.refused(node, r);
+                    return;
+                }
+            } catch (UnknownRead u) {
+                if (u.why() == UnknownRead.Why.UNASKED) {
+                    survey.submit(u.host(), List.of(u.read()), () -> prove(host, batch, passed));
+                } else {
+                    idle.accept(host);
+                    failure.unreadable(
+                            node,
+                            "cannot read " + ReadName.of(u.read()) + " after the change",
+                            u,
+                            facts.silence(u.host()));
+                }
+                return;
+            }
+        }
+        again.forEach(
+                node -> waitedAgain.merge(node, 1, Integer::sum)); // here: what is read in between repeats no wait
+        passed.accept(again);
+    }
+}

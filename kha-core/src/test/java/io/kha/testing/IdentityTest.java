@@ -1,0 +1,261 @@
+package io.kha.testing;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.Cluster;
+import io.kha.Etcd;
+import io.kha.Kha;
+import io.kha.KhaException;
+import io.kha.Outcome;
+import io.kha.Plan;
+import io.kha.PlannedStep;
+import io.kha.Rotation;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Clusters of one name, told apart. */
+class IdentityTest {
+    private final Cluster first = Site.cluster(1, "h1", "h2 h3");
+    private Site site;
+
+    @BeforeEach
+    void hosts(@TempDir Path folder) {
+        site = new Site(folder);
+    }
+
+    private String identity(Cluster cluster) {
+        return site.plan(cluster).identity().orElseThrow();
+    }
+
+    private static void assertHas(String wanted, Object found) {
+        assertTrue(found.toString().contains(wanted), found::toString);
+    }
+
+    private void isRefused(String wanted, Consumer<Kha> call) {
+        assertHas(
+                wanted,
+                assertThrows(
+                                KhaException.class,
+                                () -> site.with(kha -> {
+                                    call.accept(kha);
+                                    return kha;
+                                }))
+                        .getMessage());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aHostThatServesAnotherClusterNowIsLeftAlone(boolean released) {
+        var shrunk = first.with(c -> c.workers(first.host("h2")).leaving(List.of(first.host("h3"))));
+        var other = Site.cluster(2, "h4", "").with(c -> c.etcd(Etcd.external().members(first.host("h3"))));
+        site.apply(first);
+        site.apply(shrunk);
+        site.apply(other);
+        if (released) {
+            site.asReleased();
+        }
+        var before = site.fleet.host("h3").snapshot();
+
+        assertHas(
+                "h3: not reset, because the host belongs to another cluster",
+                site.apply(shrunk).problems());
+        assertHas("h3: the host belongs to another cluster", site.plan(first).errors());
+        assertHas("h3: the host belongs to another cluster", site.findings(first));
+        assertHas(
+                "h3: not reset", site.apply(kha -> kha.resetHosts(first, "h3")).problems());
+        isRefused("h3: the host belongs to another cluster", kha -> kha.takeOver(first));
+        isRefused(
+                "h3: the host belongs to another cluster",
+                kha -> kha.apply(kha.rotate(first, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA)));
+        isRefused(
+                "belongs to another cluster",
+                kha -> kha.backup(first.with(c -> c.workers(first.host("h2")).etcd(other.etcd())), site.newFile()));
+        for (var stale : List.of(first, shrunk, first)) { // the second and third time without a master
+            assertHas(
+                    "h3: not reset", site.apply(kha -> kha.resetCluster(stale)).problems());
+        }
+        assertEquals(before, site.fleet.host("h3").snapshot());
+        assertTrue(site.served("h4").isPresent());
+    }
+
+    @Test
+    void mastersOfTwoClustersAreRefusedByEveryOperation() {
+        site.apply(Site.cluster(1, "h1", ""));
+        site.apply(Site.cluster(2, "h2", ""));
+        var both = Site.cluster(1, "h1 h2 h3", "");
+        assertHas("the masters belong to different clusters", site.plan(both).errors());
+        isRefused("the masters belong to different clusters", kha -> kha.apply(kha.resetCluster(both)));
+        isRefused("the masters belong to different clusters", kha -> kha.backup(both, site.newFile()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPlanDoesNotDestroyTheNextCluster(boolean released) {
+        site.apply(first);
+        if (released) {
+            site.asReleased();
+        }
+        var reset = site.apply(kha -> kha.resetCluster(first));
+        site.apply(first);
+        for (var again : List.of(reset, Plan.read(first, reset.toJson()))) {
+            assertHas(
+                    "the plan was not made for the cluster that the hosts have now",
+                    site.with(kha -> assertInstanceOf(Outcome.Failed.class, kha.apply(again))));
+        }
+        assertEquals("[]", site.findings(first));
+    }
+
+    @Test
+    void noClusterIsFoundedBesideTheNodesOfAnEarlierOne() {
+        site.apply(first);
+        var identity = identity(first);
+        Site.create(site.served("h1").orElseThrow(), "orders");
+        var backup = site.backup(first);
+        site.reinstall("h1");
+        assertHas(
+                "an apply would found a new, empty one: bring the cluster back by kha.restore",
+                site.plan(first).errors());
+        var moved = Site.cluster(1, "h4", "h2 h3");
+        assertHas("hosts that the definition lacks: 10.0.0.1", site.plan(moved).errors());
+
+        site.apply(kha -> kha.restore(moved, backup));
+        assertEquals(Set.of("orders"), Site.names(site.served("h4").orElseThrow()));
+        assertEquals(identity, identity(moved));
+
+        site.reinstall("h4");
+        site.apply(kha -> kha.resetCluster(moved));
+        site.apply(moved);
+        assertNotEquals(identity, identity(moved));
+    }
+
+    @Test
+    void aDefinitionWhoseOnlyMasterHasLeftChangesNothing() {
+        site.apply(first);
+        var backup = site.backup(first);
+        site.apply(Site.cluster(1, "h1 h4 h5", "h2 h3"));
+        var now = Site.cluster(1, "h4", "h2 h3");
+        site.apply(now.with(c -> c.leaving(Site.hosts(List.of("h1", "h5")))));
+
+        assertHas("hosts that the definition lacks: 10.0.0.4", site.plan(first).errors());
+        assertTrue(site.with(kha -> kha.resetCluster(first)).isEmpty());
+        assertHas(
+                "still serves at 10.0.0.81:8443",
+                site.with(kha -> kha.restore(first, backup)).errors());
+    }
+
+    @Test
+    void itOutlastsAllButARestoreOntoOtherHosts() {
+        site.apply(first);
+        var identity = identity(first);
+        var upgraded = first.with(c -> c.kubernetes("1.37.0"));
+        site.apply(upgraded);
+        Stream.of(Rotation.values())
+                .forEach(stage -> site.apply(kha -> kha.rotate(upgraded, stage, Rotation.Key.values())));
+        var backup = site.backup(upgraded);
+        site.apply(kha -> kha.restore(upgraded, backup));
+        assertEquals(identity, identity(upgraded));
+        assertEquals(identity + "\n", site.fleet.host("h1").text(Site.DATA + "/member/kha-identity"));
+
+        var copy = Site.cluster(2, "h4", "h5").with(c -> c.kubernetes("1.37.0"));
+        site.apply(kha -> kha.restore(copy, backup));
+        assertNotEquals(identity, identity(copy));
+        assertFalse(
+                site.with(kha -> kha.restore(copy, backup)).errors().toString().contains("another cluster"),
+                "a copy takes its origin's backups");
+        var ofCopy = site.backup(copy);
+        assertHas(
+                "belongs to another cluster (identity " + identity.substring(0, 8) + ") than the backup",
+                site.with(kha -> kha.restore(upgraded, ofCopy)).errors());
+        assertHas(
+                "h2: the host belongs to another cluster",
+                site.plan(copy.with(c -> c.workers(first.workers()))).errors());
+    }
+
+    @Test
+    void aClusterOfAnEarlierReleaseGetsItWithoutARestart() {
+        var cluster = Site.cluster(1, "h1 h2 h3", "h4");
+        site.apply(cluster);
+        site.asReleased();
+        var backup = site.backup(cluster);
+        site.fleet.crash(site.fleet.host("h4"));
+        var plan = site.apply(kha -> kha.plan(cluster, "h4"));
+        assertEquals(
+                List.of("host/identity", "etcd/guarded", "etcd/identity"),
+                plan.steps().stream().map(PlannedStep::id).distinct().toList());
+        assertFalse(plan.diff().matches("(?s).*systemd: (re)?start.*"), plan::diff);
+        var identity = identity(cluster);
+
+        site.fleet.boot(site.fleet.host("h4"));
+        site.apply(kha -> kha.restore(cluster, backup));
+        cluster.hosts()
+                .forEach(host -> assertEquals(
+                        identity + "\n", site.fleet.host(host.name()).text("/var/lib/kha/identity")));
+    }
+
+    @Test
+    void aPlanOfFormat1IsAppliedAsItWasApproved() {
+        site.apply(first);
+        site.asReleased();
+        site.fleet.host("h2").delete("/etc/sysctl.d/90-kha.conf");
+        var plan = site.plan(first);
+        var old = (ObjectNode) Json.read(plan.with(
+                        plan.steps().stream()
+                                .filter(step -> step.id().equals("host/sysctl"))
+                                .toList(),
+                        List.of(),
+                        1)
+                .toJson());
+        old.put("format", 1).remove(List.of("identity", "destroys"));
+        assertEquals(
+                1,
+                site.with(kha -> kha.apply(Plan.read(first, old.toString())))
+                        .orThrow()
+                        .changes());
+        assertFalse(site.fleet.host("h1").file("/var/lib/kha/identity").exists());
+    }
+
+    @Test
+    void membersOfTwoEtcdsAreNeverJoined() {
+        var all = Site.cluster(1, "h1 h2 h3", "h4");
+        var one = Site.cluster(1, "h1", "h4");
+        site.apply(all);
+        var backup = site.backup(all);
+        assertHas(
+                "members that the definition lacks still run",
+                site.with(kha -> kha.restore(one, backup)).errors());
+        List.of("h2", "h3").forEach(name -> site.fleet.crash(site.fleet.host(name)));
+        site.apply(kha -> kha.restore(one, backup));
+        List.of("h2", "h3").forEach(name -> site.fleet.boot(site.fleet.host(name)));
+
+        var divided = "the members belong to different etcds, each with data of its own: [h1] and [h2, h3]";
+        assertHas(divided, site.plan(all).errors());
+        assertHas(divided, site.findings(all));
+        isRefused(divided, kha -> kha.backup(all, site.newFile()));
+
+        // Members that do not run tell nothing until the apply has started them.
+        List.of("h2", "h3").forEach(name -> site.fleet.host(name).stop("kha-etcd.service"));
+        assertHas(divided, site.with(kha -> assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(all)))));
+        assertFalse(site.fleet
+                .host("h1")
+                .text("/etc/kubernetes/manifests/kube-apiserver.yaml")
+                .contains("10.0.0.2:2379"));
+
+        site.apply(one.with(c -> c.leaving(Site.hosts(List.of("h2", "h3")))));
+        site.apply(all);
+        assertEquals("[]", site.findings(all));
+    }
+}

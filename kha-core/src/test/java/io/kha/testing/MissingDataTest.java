@@ -1,0 +1,110 @@
+package io.kha.testing;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Cluster;
+import io.kha.ContainerRuntime;
+import io.kha.Etcd;
+import io.kha.KhaException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Members that boot without their data, or with another cluster's. */
+class MissingDataTest {
+    private Site site;
+
+    @BeforeEach
+    void hosts(@TempDir Path folder) {
+        site = new Site(folder);
+    }
+
+    private Cluster built(String kind, String masters) {
+        var cluster = Site.cluster(1, masters, "h4").with(c -> {
+            switch (kind) {
+                case "container" -> c.kubernetes("1.20.2").runtime(ContainerRuntime.docker());
+                case "static pod" -> c.etcd(Etcd.stacked());
+                default -> {}
+            }
+        });
+        site.apply(cluster);
+        Site.create(site.served("h1").orElseThrow(), "orders");
+        return cluster;
+    }
+
+    private void allSay(String words, Cluster cluster) {
+        var errors = site.plan(cluster).errors();
+        assertTrue(
+                !errors.isEmpty()
+                        && errors.stream().allMatch(error -> error.what().contains(words)),
+                errors::toString);
+        assertTrue(site.findings(cluster).contains(words), () -> site.findings(cluster));
+        var refused = assertThrows(KhaException.class, () -> site.backup(cluster));
+        assertTrue(refused.getMessage().contains(words), refused::getMessage);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"unit, h1", "unit, h1 h2 h3", "container, h1 h2 h3", "static pod, h1", "static pod, h1 h2 h3"})
+    void nothingServesUntilTheDisksAreMounted(String kind, String masters) {
+        var cluster = built(kind, masters);
+        site.bootWithoutDisk(Site.words(masters));
+        assertEquals(Optional.empty(), site.served("h1"));
+        allSay("has no etcd data", cluster);
+
+        Site.words(masters).forEach(site::mount);
+        assertEquals(Set.of("orders"), Site.names(site.served("h1").orElseThrow()));
+        assertEquals("[]", site.findings(cluster));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"unit", "container", "static pod"})
+    void lostDataIsRestored(String kind) {
+        var cluster = built(kind, "h1");
+        var backup = site.backup(cluster);
+        site.bootWithoutDisk(List.of("h1"));
+        site.apply(kha -> kha.restore(cluster, backup));
+        assertEquals(Set.of("orders"), Site.names(site.served("h1").orElseThrow()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"unit", "container", "static pod"})
+    void oneMemberWhoseDataIsLostJoinsAnewAsTheRemedySays(String kind) {
+        var cluster = built(kind, "h1 h2 h3");
+        site.bootWithoutDisk(List.of("h1"));
+        site.backup(cluster); // of the others
+        Operator.run(site, site.plan(cluster).errors().get(0).remedy());
+        site.apply(cluster);
+        assertEquals(Set.of("orders"), Site.names(site.served("h1").orElseThrow()));
+        assertEquals("[]", site.findings(cluster));
+    }
+
+    /** The check belongs to the kubelet's start, and this kubelet runs on. */
+    @Test
+    void anEtcdThatHasFormedItselfAllTheSameIsNotTakenForTheCluster() {
+        var cluster = built("static pod", "h1");
+        site.fleet.host("h1").delete(Site.DATA + "/member");
+        assertEquals(Set.of(), Site.names(site.served("h1").orElseThrow()));
+        allSay("lacks the cluster's identity", cluster);
+    }
+
+    @Test
+    void theDiskOfAnotherClusterIsNeitherUsedNorOverwritten() {
+        var cluster = built("unit", "h1");
+        var backup = site.backup(cluster);
+        site.fleet.host("h1").write(Site.DATA + "/member/kha-identity", "0".repeat(32) + "\n");
+        allSay("belongs to another cluster (identity 00000000)", cluster);
+        assertTrue(site.with(kha -> kha.restore(cluster, backup))
+                .errors()
+                .toString()
+                .contains("belongs to another cluster"));
+    }
+}
