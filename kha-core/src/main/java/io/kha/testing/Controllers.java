@@ -17,6 +17,9 @@ import java.util.regex.Pattern;
  * leaders hold their leases. Called with the fleet's lock held.
  */
 final class Controllers {
+    /** The annotation of a static pod in the API. */
+    static final String MIRROR = "kubernetes.io/config.mirror";
+
     private static final Pattern NETWORK = Pattern.compile("flannel|calico|cilium|canal|weave|kube-router");
     private static final String NETWORKS = "/etc/cni/net.d";
     private final SimulatedFleet fleet;
@@ -39,13 +42,21 @@ final class Controllers {
             daemonSets(pods);
             deployments(pods);
             var gone = new TreeSet<String>();
-            objects.list("pods", "").forEach(p -> gone.add(key(p)));
+            objects.list("pods", "").stream().filter(p -> !stays(p)).forEach(p -> gone.add(key(p)));
             gone.removeAll(pods.keySet());
             gone.forEach(k -> objects.remove(pod(k)));
         }
         pods.forEach((key, pod) -> objects.put(pod(key), pod));
         nodes();
         ApiDefaults.add(objects);
+    }
+
+    /** Whether a pod is somebody's own, and its node has not been deleted. */
+    private boolean stays(ObjectNode pod) {
+        var node = pod.at("/spec/nodeName").asText();
+        return !pod.at("/metadata/annotations").has(MIRROR)
+                && !pod.at("/metadata/ownerReferences/0/kind").asText().matches("DaemonSet|ReplicaSet")
+                && (node.isEmpty() || objects.get("nodes", "", node) != null);
     }
 
     private static ApiPath pod(String key) {
@@ -174,7 +185,9 @@ final class Controllers {
                 boolean up = !name.equals("kube-apiserver")
                         || fleet.world().apis.all().stream()
                                 .anyMatch(s -> s.host().name().equals(node));
-                add(pods, "kube-system", name + "-" + node, node, Json.object(), labels, up);
+                var pod = Json.object();
+                pod.withObject("/metadata/annotations").put(MIRROR, digest(name + node, 32));
+                add(pods, "kube-system", name + "-" + node, node, pod, labels, up);
             }
         }
     }
@@ -205,20 +218,20 @@ final class Controllers {
                     .filter(node -> alive(node) && !cordoned(node))
                     .toList();
             int replicas = deployment.at("/spec/replicas").asInt(1);
-            for (int i = 0; i < replicas && !nodes.isEmpty(); i++) {
+            int ready = 0;
+            for (int i = 0; i < replicas; i++) {
                 var there = objects.get(
                         "pods",
                         deployment.at("/metadata/namespace").asText(),
                         podName(deployment, String.valueOf(i), true));
-                var node = there == null ? "" : there.at("/spec/nodeName").asText(); // where it is, it stays
-                own(
-                        pods,
-                        deployment,
-                        nodes.contains(node) ? node : nodes.get(i % nodes.size()),
-                        String.valueOf(i),
-                        true);
+                var node = there == null ? "" : there.at("/spec/nodeName").asText();
+                var stays = alive(node)
+                        && objects.get("nodes", "", node) != null; // also on a cordoned node, until it is evicted
+                if (stays || !nodes.isEmpty()) {
+                    own(pods, deployment, stays ? node : nodes.get(i % nodes.size()), String.valueOf(i), true);
+                    ready++;
+                }
             }
-            int ready = nodes.isEmpty() ? 0 : replicas;
             var next = deployment.deepCopy();
             next.putObject("status")
                     .put(
@@ -261,7 +274,22 @@ final class Controllers {
         var template = owner.at("/spec/template");
         var name = podName(owner, which, replicas);
         var from = template instanceof ObjectNode t ? t.deepCopy() : Json.object();
-        add(pods, owner.at("/metadata/namespace").asText(), name, node, from, Map.of(), true);
+        var hash = digest(template.toString(), 10);
+        from.withArray("/metadata/ownerReferences")
+                .addObject()
+                .put("apiVersion", "apps/v1")
+                .put("kind", replicas ? "ReplicaSet" : "DaemonSet")
+                .put("name", owner.at("/metadata/name").asText() + (replicas ? "-" + hash : ""))
+                .put("uid", owner.at("/metadata/uid").asText())
+                .put("controller", true);
+        add(
+                pods,
+                owner.at("/metadata/namespace").asText(),
+                name,
+                node,
+                from,
+                replicas ? Map.of("pod-template-hash", hash) : Map.of(),
+                true);
     }
 
     private void add(

@@ -16,7 +16,10 @@ final class HostScripts implements Program {
     public CommandAnswer run(SimulatedHost host, List<String> argv, byte[] input) {
         var arguments = argv.subList(3, argv.size());
         switch (argv.get(2)) {
-            case "drain" -> cordon(host, true);
+            case "drain" -> {
+                cordon(host, true);
+                Evictions.drain(host);
+            }
             case "uncordon" -> cordon(host, false);
             case "upgrade" -> new KubeadmUpgrade(host).upgrade(arguments.get(0));
             case "etcd-servers" -> new KubeadmUpgrade(host).etcdServers(arguments.get(0));
