@@ -1,6 +1,7 @@
 package io.kha;
 
 import io.kha.internal.document.PlanDocument;
+import io.kha.internal.document.StepLosses;
 import io.kha.internal.model.GivenText;
 import io.kha.step.Fleet;
 import java.io.IOException;
@@ -114,7 +115,16 @@ public final class Plan {
      * an edited file it quotes the changed lines and those around them, as they were on the host. Equal plans give equal text.
      */
     public String toJson() {
-        return new PlanDocument(format, cluster.name(), identity, executions, absent, problems, steps).write();
+        return new PlanDocument(
+                        format,
+                        cluster.name(),
+                        identity,
+                        PlanDocument.destroys(steps),
+                        executions,
+                        absent,
+                        problems,
+                        steps)
+                .write();
     }
 
     /** Returns a plan with other steps and problems, for the same cluster and with the same identity and format. It is not a saved plan. */
@@ -172,9 +182,31 @@ public final class Plan {
         return steps.size();
     }
 
-    /** Returns whether no step will change anything. */
+    /**
+     * Returns whether the plan has no steps. This can also be true for a plan that was refused and has {@link #errors()}, so use
+     * {@link #isUpToDate()} to ask whether a cluster is as defined.
+     */
     public boolean isEmpty() {
         return steps.isEmpty();
+    }
+
+    /** Returns whether there is nothing to do and nothing is wrong: the plan has no steps and no errors. It may have warnings. */
+    public boolean isUpToDate() {
+        return isEmpty() && errors().isEmpty();
+    }
+
+    /**
+     * What applying this plan destroys, in the order of the steps: hosts that are wiped, data that a restore replaces, and the pods and
+     * local data that are lost when a node is drained or removed. A thing that several steps would destroy is listed for each of them. An
+     * apply fails before its first change if it would destroy something else by then.
+     */
+    public List<Loss> destroys() {
+        return steps.stream().flatMap(step -> StepLosses.of(step).stream()).toList();
+    }
+
+    /** Returns whether {@link #destroys()} lists anything. A program should not apply such a plan without a person's approval. */
+    public boolean isDestructive() {
+        return steps.stream().anyMatch(PlannedStep::destroys);
     }
 
     /** The names of hosts that were allowed to be absent. An apply of this plan does not need them either. */
@@ -201,7 +233,7 @@ public final class Plan {
 
     /**
      * Returns the changes as text for review. The text contains none of kha's secrets and no control characters. Steps that do the same on
-     * several hosts appear once. Equal plans give equal text.
+     * several hosts appear once, marked with {@code -} if they destroy something and with {@code ~} otherwise. Equal plans give equal text.
      */
     public String diff() {
         var text = new StringBuilder(this + "\n");
@@ -209,15 +241,19 @@ public final class Plan {
         if (!errors().isEmpty() && !isEmpty()) {
             text.append("\nWithout these problems, at least this would change:\n");
         }
+        text.append(LossText.listed(destroys()));
         var groups = new LinkedHashMap<List<Object>, List<String>>();
         for (var step : steps) {
             groups.computeIfAbsent(
-                            List.of(step.id(), step.title(), step.reason(), step.open(), step.diff()),
+                            List.of(step.id(), step.title(), step.reason(), step.open(), step.diff(), step.destroys()),
                             k -> new ArrayList<>())
                     .add(step.host());
         }
         groups.forEach((key, hosts) -> {
-            text.append("\n~ ").append(key.get(0)).append("  on ").append(String.join(", ", hosts));
+            text.append((boolean) key.get(5) ? "\n- " : "\n~ ")
+                    .append(key.get(0))
+                    .append("  on ")
+                    .append(String.join(", ", hosts));
             boolean open = (boolean) key.get(3);
             text.append("\n  wanted: ").append(key.get(1));
             text.append(open ? "; " : "; found: ").append(key.get(2));
@@ -229,7 +265,7 @@ public final class Plan {
     }
 
     /**
-     * Returns the changes in a few lines: one line for each part of the recipe, with its hosts and steps. Problems are listed first. The
+     * Returns the changes in a few lines: one line for each part of the recipe, with its hosts and steps. Problems and what is destroyed are listed first. The
      * same characters are escaped as in {@link #diff()}.
      */
     public String summary() {
@@ -237,6 +273,7 @@ public final class Plan {
         if (!errors().isEmpty()) {
             return text.toString();
         }
+        text.append(LossText.listed(destroys()));
         var parts = steps.stream()
                 .collect(Collectors.groupingBy(
                         step -> step.id().substring(0, Math.max(step.id().indexOf('/'), 0)),
@@ -287,11 +324,11 @@ public final class Plan {
         return api ? hosts.isEmpty() ? "the API" : others + " and the API" : others;
     }
 
-    private static String counted(long count, String what) {
+    static String counted(long count, String what) {
         return count + " " + what + (count == 1 ? "" : "s");
     }
 
-    /** Returns the number of changes in one line, or that the plan cannot be applied. */
+    /** Returns in one line the number of changes and what they destroy, or that the plan cannot be applied. */
     @Override
     public String toString() {
         var errors = Problem.merged(errors()).size();
@@ -304,6 +341,9 @@ public final class Plan {
         } else {
             text += counted(changes(), "change") + " on " + places(steps);
         }
-        return warnings > 0 ? text + ", " + counted(warnings, "warning") : text;
+        if (warnings > 0) {
+            text += ", " + counted(warnings, "warning");
+        }
+        return errors == 0 && isDestructive() ? text + "; destroys " + LossText.counted(destroys()) : text;
     }
 }

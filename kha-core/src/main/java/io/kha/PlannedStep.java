@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.document.StepLosses;
 import io.kha.internal.model.Shown;
 import java.util.List;
 
@@ -34,5 +35,10 @@ public record PlannedStep(
         reason = Shown.visible(reason);
         ops = List.copyOf(ops);
         diff = diff.stream().map(Shown::line).toList();
+    }
+
+    /** Returns whether this step destroys something. {@link Plan#destroys()} says what. */
+    public boolean destroys() {
+        return ops.stream().anyMatch(op -> op.kind().equals(StepLosses.KIND));
     }
 }

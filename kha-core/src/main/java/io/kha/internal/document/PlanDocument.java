@@ -15,16 +15,20 @@ import io.kha.internal.model.GivenText;
 import io.kha.internal.model.Shown;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * A plan as JSON. Reading refuses documents with unknown, missing, null or duplicate fields: a reader must have seen everything that is
  * applied.
  *
- * @param format the version of the format: 2, or 1, which has no identity
+ * @param format the version of the format: 2, or 1, which has neither {@code identity} nor {@code destroys}
  * @param cluster the name of the cluster
  * @param identity the identity of the cluster; empty if there was no cluster
+ * @param destroys what the steps destroy, repeated here for programs that read the document
  * @param executions the number of remote executions that planning took
  * @param absent the names of hosts that were allowed to be absent
  * @param problems errors and warnings
@@ -34,6 +38,7 @@ public record PlanDocument(
         int format,
         String cluster,
         String identity,
+        List<Map<String, String>> destroys,
         int executions,
         Set<String> absent,
         List<Problem> problems,
@@ -41,6 +46,7 @@ public record PlanDocument(
     /** The format of new plans. */
     public static final int FORMAT = 2;
 
+    private static final List<String> SINCE_2 = List.of("identity", "destroys");
     private static final String REMEDY = ": save it again with Plan.toJson";
     private static final ObjectMapper JSON = JsonMapper.builder()
             .enable(SerializationFeature.INDENT_OUTPUT)
@@ -52,12 +58,36 @@ public record PlanDocument(
             .serializationInclusion(JsonInclude.Include.ALWAYS)
             .build();
 
+    /** The field {@code destroys} of a plan with these steps. */
+    public static List<Map<String, String>> destroys(List<PlannedStep> steps) {
+        return steps.stream()
+                .flatMap(step -> StepLosses.of(step).stream())
+                .<Map<String, String>>map(loss -> new TreeMap<>(Map.of(
+                        "kind",
+                        loss.kind(),
+                        "host",
+                        loss.host(),
+                        "name",
+                        loss.name(),
+                        "step",
+                        loss.step(),
+                        "what",
+                        loss.what())))
+                .toList();
+    }
+
+    private PlanDocument withSteps(UnaryOperator<PlannedStep> change) {
+        var changed = steps.stream().map(change).toList();
+        return new PlanDocument(format, cluster, identity, destroys(changed), executions, absent, problems, changed);
+    }
+
     /** Writes the plan in its format, so that a plan of an earlier version is still known as such. */
     public String write() {
         try {
-            ObjectNode tree = JSON.valueToTree(this);
+            ObjectNode tree =
+                    JSON.valueToTree(format == 1 ? withSteps(step -> StepLosses.with(step, List.of())) : this);
             if (format == 1) {
-                tree.remove("identity");
+                tree.remove(SINCE_2);
             }
             return JSON.writeValueAsString(tree) + "\n";
         } catch (JsonProcessingException e) {
@@ -83,12 +113,20 @@ public record PlanDocument(
                         + ", but this version of kha reads formats 1 and " + FORMAT + ": plan again with this version");
             }
             whole(tree, "");
-            if (format.asInt() == 1 && ((ObjectNode) tree).replace("identity", JSON.valueToTree("")) != null) {
-                throw new KhaException("the plan cannot be read: format 1 has no field \"identity\"" + REMEDY);
+            if (format.asInt() == 1) {
+                if (SINCE_2.stream().anyMatch(tree::has)) {
+                    throw new KhaException(
+                            "the plan cannot be read: format 1 does not have the fields " + SINCE_2 + REMEDY);
+                }
+                ((ObjectNode) tree).put("identity", "").putArray("destroys");
             }
             var document = JSON.treeToValue(tree, PlanDocument.class);
             document.eachOnce();
-            return document;
+            if (!document.destroys.equals(destroys(document.steps))) {
+                throw new KhaException(
+                        "the plan cannot be read: \"destroys\" does not list what the steps destroy" + REMEDY);
+            }
+            return document.format == 1 ? document.withSteps(StepLosses::inferred) : document;
         } catch (JsonProcessingException e) {
             var at = e.getLocation();
             throw new KhaException(

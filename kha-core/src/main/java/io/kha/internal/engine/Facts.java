@@ -71,6 +71,11 @@ final class Facts {
         of(host).answers.clear();
     }
 
+    /** Forgets some reads of a host, so that they are not repeated with the others. */
+    void forget(Host host, Set<Read<?>> reads) {
+        of(host).answers.keySet().removeAll(reads);
+    }
+
     /** Notes that a host does not answer. */
     void silent(Host host, String why) {
         var facts = of(host);

@@ -92,6 +92,20 @@ final class Planner {
                         + " of " + u.host(),
                 "make the step announce its reads (Step.reads), and ask for the same reads each time")));
         Deadlock.of(cluster, recipe).ifPresent(problems::add);
+        nameLosses();
+    }
+
+    private void nameLosses() throws InterruptedException {
+        var named = new LossSurvey(
+                        graph, facts, survey, new FleetView(cluster, facts, null, inventory, CellBox.PLANNED, now))
+                .of(
+                        steps,
+                        (node, u) -> problems.add(Problem.error(
+                                where(node),
+                                "kha cannot tell what the step destroys: " + u.getMessage(),
+                                Remedies.of(u) + ", then plan again")));
+        steps.clear();
+        steps.addAll(named);
     }
 
     /** Finds reads that are announced for the wrong place. Checks the first host of each step. */

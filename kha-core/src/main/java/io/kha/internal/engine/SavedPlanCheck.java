@@ -4,6 +4,7 @@ import io.kha.Failure;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Problem;
+import io.kha.internal.document.StepLosses;
 import io.kha.transport.Op;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -35,7 +36,10 @@ final class SavedPlanCheck {
         var left = byPlace(now);
         for (var step : saved.steps()) {
             var same = left.get(place(step));
-            if (same == null || same.ops().size() < step.ops().size() || ReadDigests.ownChanged(step.seen())) {
+            if (same == null
+                    || StepLosses.executed(same).size()
+                            < StepLosses.executed(step).size()
+                    || ReadDigests.ownChanged(step.seen())) {
                 changed.add(step.host());
             }
         }
@@ -63,7 +67,8 @@ final class SavedPlanCheck {
                 .flatMap(step -> ops.apply(step).stream()
                         .filter(needed -> needed.stream().anyMatch(Op::changes)) // to wait is always allowed
                         .flatMap(needed -> held.refusal(step, needed).stream()))
-                .findFirst();
+                .findFirst()
+                .or(() -> LossBounds.refusal(saved, now.steps()));
     }
 
     private Optional<Failure> refusal(PlannedStep now, List<Op> ops) {

@@ -102,7 +102,7 @@ final class Schedule {
                         s.diff(),
                         ReadDigests.after(s.seen(), s.host(), changed)))
                 .toList();
-        return plan.with(steps, List.of(), executions);
+        return plan.with(LossBounds.carriedOver(plan, steps, graph), List.of(), executions);
     }
 
     /** Whether all gates on other hosts that a change of this node waits for are done. */

@@ -58,6 +58,13 @@ final class Survey {
         read(hosts, host -> reads(host, graph));
     }
 
+    /** Reads the kubeconfigs and tries the API, for a graph that has no step there. */
+    void reachApi() throws InterruptedException {
+        var hosts = new LinkedHashSet<>(cluster.masters());
+        hosts.add(Fleet.API);
+        read(hosts, host -> host.equals(Fleet.API) ? List.of() : List.of(ADMIN));
+    }
+
     private Set<Read<?>> reads(Host host, Graph graph) {
         var all = new LinkedHashSet<Read<?>>();
         graph.on(host).forEach(node -> all.addAll(reads(node)));

@@ -62,7 +62,8 @@ final class Budgets {
                                 expression, labels.path(expression.path("key").asText())));
     }
 
-    private static boolean holds(JsonNode expression, JsonNode label) {
+    /** Whether the value of a label meets a requirement of a selector. */
+    static boolean holds(JsonNode expression, JsonNode label) {
         var among = StreamSupport.stream(expression.path("values").spliterator(), false)
                 .anyMatch(label::equals);
         return switch (expression.path("operator").asText()) {

@@ -2,6 +2,7 @@ package io.kha.internal.recipe;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.Loss;
 import io.kha.internal.model.Release;
 import io.kha.internal.render.UnitProgram;
 import io.kha.step.Decision;
@@ -16,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Work on a host while its node is drained: masters and etcd members one at a time, then a first worker, then workers in batches. */
-abstract class DrainingStep implements BatchedStep {
+abstract class DrainingStep implements BatchedStep, Destructive {
     private final Unfinished unfinished;
 
     DrainingStep(String work) {
@@ -75,6 +76,16 @@ abstract class DrainingStep implements BatchedStep {
             ops.add(Apiservers.awaitReady(host, cluster));
         }
         return Decision.change(reason.get(), unfinished.around(ops));
+    }
+
+    @Override
+    public final boolean drains() {
+        return true;
+    }
+
+    @Override
+    public final List<Loss> losses(Seen seen, Fleet fleet, Workloads workloads) {
+        return KubeadmRun.node(seen) ? workloads.evicted(id(), seen.host()) : List.of();
     }
 
     static Op drain(Host node, Cluster cluster) {

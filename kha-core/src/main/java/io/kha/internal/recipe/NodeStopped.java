@@ -1,5 +1,7 @@
 package io.kha.internal.recipe;
 
+import io.kha.Host;
+import io.kha.Loss;
 import io.kha.internal.model.Release;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -10,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Drains a node for good and switches its kubelet off, which would otherwise register the node again. */
-record NodeStopped(String id) implements MaintenanceStep {
+record NodeStopped(String id) implements MaintenanceStep, Destructive {
     @Override
     public String title() {
         return "the node is drained, and its kubelet is off";
@@ -41,10 +43,25 @@ record NodeStopped(String id) implements MaintenanceStep {
                     "take the host out of the definition and name it in .leaving(..), which keeps etcd's quorum");
         }
         var ops = new ArrayList<>(NeededOps.off(seen, KubeletRuns.UNIT));
-        if (Leaving.runsPods(host, fleet) && Release.of(cluster).isMaintained()) {
+        if (evicts(host, fleet)) {
             ops.addAll(0, StackedEtcd.leave(host, fleet));
             ops.add(0, DrainingStep.drain(host, cluster));
         }
         return Decision.of("the kubelet is on", ops);
+    }
+
+    /** Whether the node is drained. Otherwise its pods are deleted with the node. */
+    static boolean evicts(Host host, Fleet fleet) {
+        return Leaving.runsPods(host, fleet) && Release.of(fleet.cluster()).isMaintained();
+    }
+
+    @Override
+    public boolean drains() {
+        return true;
+    }
+
+    @Override
+    public List<Loss> losses(Seen seen, Fleet fleet, Workloads workloads) {
+        return evicts(seen.host(), fleet) ? workloads.evicted(id, seen.host()) : List.of();
     }
 }

@@ -2,6 +2,7 @@ package io.kha.internal.recipe;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.Loss;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -15,7 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Deletes the nodes of hosts that are taken out, also of dead ones. */
-record NodesDeleted(String id, Function<Cluster, List<Host>> hosts) implements MaintenanceStep {
+record NodesDeleted(String id, Function<Cluster, List<Host>> hosts) implements MaintenanceStep, Destructive {
     @Override
     public String title() {
         return "the API has no nodes of these hosts";
@@ -41,6 +42,17 @@ record NodesDeleted(String id, Function<Cluster, List<Host>> hosts) implements M
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
         return delete(hosts.apply(fleet.cluster()).stream());
+    }
+
+    @Override
+    public List<Loss> losses(Seen seen, Fleet fleet, Workloads workloads) {
+        var going = hosts.apply(fleet.cluster());
+        var pods = going.stream()
+                .filter(host -> !NodeStopped.evicts(host, fleet))
+                .flatMap(host -> workloads.evicted(id, host).stream());
+        return Stream.concat(pods, workloads.volumes(id, going).stream())
+                .distinct()
+                .toList();
     }
 
     static Decision delete(Stream<Host> nodes) {

@@ -275,7 +275,7 @@ class SavedPlanTest {
         var tree = (ObjectNode) JSON.readTree(saved(CURIOUS));
         tree.put("format", 1);
         assertThrows(KhaException.class, () -> Plan.read(bench.cluster, tree.toString()));
-        tree.remove("identity");
+        tree.remove(List.of("identity", "destroys"));
         var read = Plan.read(bench.cluster, tree.toString());
         assertEquals(tree, JSON.readTree(read.toJson()));
         var copy = read.with(read.steps(), List.of(), 0);

@@ -1,0 +1,101 @@
+package io.kha;
+
+import io.kha.internal.model.Shown;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One thing that applying a plan destroys; see {@link Plan#destroys()}. Control characters in the texts are escaped. Immutable. Later
+ * versions of kha may add kinds.
+ */
+public final class Loss {
+    /** A host is wiped: the cluster's keys, files and pods on it are deleted. The name is the host's. */
+    public static final String HOST = "host";
+
+    /** The data of an etcd member is replaced by another state, as in a restore. The name is the host's. */
+    public static final String ETCD_DATA = "etcd-data";
+
+    /** A pod is deleted that no controller creates again. The name is {@code namespace/pod}. */
+    public static final String POD = "pod";
+
+    /**
+     * Pods of a controller are evicted, which deletes the data in their emptyDir volumes. The name is the controller's, for example
+     * {@code shop/Deployment/web}, because the names of its pods change.
+     */
+    public static final String EMPTY_DIR = "empty-dir";
+
+    /** The cluster loses a local or hostPath PersistentVolume together with its node. The name is the volume's. */
+    public static final String VOLUME = "volume";
+
+    /** A node is drained or removed, and the plan cannot tell which pods and volumes it has. The name is the host's. */
+    public static final String UNKNOWN = "unknown";
+
+    private final String kind;
+    private final String host;
+    private final String name;
+    private final String step;
+    private final String what;
+
+    private Loss(String kind, String host, String name, String step, String what) {
+        this.kind = Shown.visible(kind);
+        this.host = Shown.visible(host);
+        this.name = Shown.visible(name);
+        this.step = Shown.visible(step);
+        this.what = Shown.visible(what);
+    }
+
+    /** Creates a loss from its parts, which the methods of the same names describe. */
+    public static Loss of(String kind, String host, String name, String step, String what) {
+        return new Loss(kind, host, name, step, what);
+    }
+
+    /** What kind of thing is destroyed: one of the constants of this class. */
+    public String kind() {
+        return kind;
+    }
+
+    /** The name of the host that has the thing. */
+    public String host() {
+        return host;
+    }
+
+    /** The name of the thing, in the form that its kind describes. */
+    public String name() {
+        return name;
+    }
+
+    /** The id of the step that destroys it. */
+    public String step() {
+        return step;
+    }
+
+    /** What happens to it, in a sentence for a person. */
+    public String what() {
+        return what;
+    }
+
+    /** The name, and the host if that is another. */
+    String where() {
+        return name.equals(host) ? name : name + " on " + host;
+    }
+
+    private List<String> parts() {
+        return List.of(kind, host, name, step, what);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Loss loss && parts().equals(loss.parts());
+    }
+
+    @Override
+    public int hashCode() {
+        return parts().hashCode();
+    }
+
+    /** Returns the thing and what happens to it, in one line. */
+    @Override
+    public String toString() {
+        return where() + ": " + what;
+    }
+}

@@ -1,0 +1,45 @@
+package io.kha;
+
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** How a plan shows what it destroys. */
+final class LossText {
+    private LossText() {}
+
+    /** The number of things of each kind, for a plan's first line. */
+    static String counted(List<Loss> losses) {
+        var names = losses.stream()
+                .collect(Collectors.groupingBy(
+                        Loss::kind, LinkedHashMap::new, Collectors.mapping(Loss::name, Collectors.toSet())));
+        return names.entrySet().stream()
+                .map(kind -> counted(kind.getKey(), kind.getValue().size()))
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String counted(String kind, int count) {
+        return switch (kind) {
+            case Loss.HOST -> Plan.counted(count, "host");
+            case Loss.ETCD_DATA -> "the current data of " + Plan.counted(count, "etcd member");
+            case Loss.POD -> Plan.counted(count, "pod");
+            case Loss.EMPTY_DIR -> "the emptyDir data of " + Plan.counted(count, "workload");
+            case Loss.VOLUME -> Plan.counted(count, "local volume");
+            case Loss.UNKNOWN -> "unknown pods on " + Plan.counted(count, "node");
+            default -> count + " of kind " + kind;
+        };
+    }
+
+    /** Every thing by name. Things to which the same happens share a line. */
+    static String listed(List<Loss> losses) {
+        var places = losses.stream()
+                .collect(Collectors.groupingBy(
+                        Loss::what,
+                        LinkedHashMap::new,
+                        Collectors.mapping(Loss::where, Collectors.toCollection(LinkedHashSet::new))));
+        var text = new StringBuilder();
+        places.forEach((what, where) -> text.append("- " + String.join(", ", where) + ": " + what + "\n"));
+        return text.toString();
+    }
+}

@@ -1,0 +1,95 @@
+package io.kha.internal.engine;
+
+import io.kha.Failure;
+import io.kha.Loss;
+import io.kha.Plan;
+import io.kha.PlannedStep;
+import io.kha.internal.document.StepLosses;
+import io.kha.internal.recipe.Destructive;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Keeps an apply from destroying what its plan does not name. */
+final class LossBounds {
+    private static final Set<String> OF_NODES = Set.of(Loss.POD, Loss.EMPTY_DIR, Loss.VOLUME, Loss.UNKNOWN);
+
+    private LossBounds() {}
+
+    /**
+     * Why the plan cannot be applied; empty if it names all that these steps destroy. Things are compared by kind and name, because pods
+     * move between nodes. A plan of format 1 could name nothing, and is applied as it always was.
+     */
+    static Optional<Failure> refusal(Plan plan, List<PlannedStep> now) {
+        var named = plan.destroys().stream().map(LossBounds::key).collect(Collectors.toSet());
+        var unnamed = losses(now)
+                .filter(loss -> !named.contains(key(loss)))
+                .filter(loss -> !(OF_NODES.contains(loss.kind()) && named.contains(List.of(Loss.UNKNOWN, loss.host()))))
+                .toList();
+        if (unnamed.isEmpty() || plan.format() == 1) {
+            return Optional.empty();
+        }
+        var first = unnamed.get(0);
+        if (first.kind().equals(Loss.UNKNOWN)) {
+            return Optional.of(new Failure(
+                    first.host(),
+                    first.step(),
+                    "",
+                    -1,
+                    "the Kubernetes API does not answer, so kha cannot check that the plan names all pods and local data that are lost on this node",
+                    "apply the plan again when the API answers, or plan again and review the new plan"));
+        }
+        var others = unnamed.stream().map(LossBounds::key).distinct().count() - 1;
+        return Optional.of(new Failure(
+                first.host(),
+                first.step(),
+                "",
+                -1,
+                "the apply would destroy something that the plan does not name: " + first
+                        + (others > 0 ? " (and " + others + " more)" : ""),
+                "plan again, review what the new plan destroys, then apply it"));
+    }
+
+    /**
+     * The remaining steps of a plan. Pods that a finished step has evicted may now run on a node that is still to be drained, so the last
+     * drain goes on naming their controllers.
+     */
+    static List<PlannedStep> carriedOver(Plan plan, List<PlannedStep> remaining, Graph graph) {
+        var named = losses(remaining).map(LossBounds::key).collect(Collectors.toCollection(HashSet::new));
+        var steps = new ArrayList<>(remaining);
+        for (int i = steps.size() - 1; i >= 0; i--) {
+            var step = steps.get(i);
+            if (graph.at(step.id()).stream()
+                    .limit(1)
+                    .anyMatch(node -> node.step() instanceof Destructive d && d.drains())) {
+                var losses = new ArrayList<>(StepLosses.of(step));
+                for (var loss : plan.destroys()) {
+                    if (loss.kind().equals(Loss.EMPTY_DIR) && named.add(key(loss))) {
+                        losses.add(
+                                Loss.of(
+                                        loss.kind(),
+                                        step.host(),
+                                        loss.name(),
+                                        step.id(),
+                                        "its pods may have moved to a node that is still to be drained, which deletes the data in their emptyDir volumes again"));
+                    }
+                }
+                steps.set(i, StepLosses.with(step, losses));
+                break;
+            }
+        }
+        return steps;
+    }
+
+    private static Stream<Loss> losses(List<PlannedStep> steps) {
+        return steps.stream().flatMap(step -> StepLosses.of(step).stream());
+    }
+
+    private static List<String> key(Loss loss) {
+        return List.of(loss.kind(), loss.name());
+    }
+}

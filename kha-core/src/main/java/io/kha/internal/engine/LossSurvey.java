@@ -1,0 +1,80 @@
+package io.kha.internal.engine;
+
+import io.kha.Host;
+import io.kha.PlannedStep;
+import io.kha.internal.document.StepLosses;
+import io.kha.internal.recipe.Destructive;
+import io.kha.internal.recipe.Workloads;
+import io.kha.step.Fleet;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Read;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+
+/** Asks the steps of a plan what they destroy, and reads what they need for that. Reads nothing for a plan without such steps. */
+final class LossSurvey {
+    private final Graph graph;
+    private final Facts facts;
+    private final Survey survey;
+    private final Fleet fleet;
+
+    /** Takes a fleet without planned changes: what can be lost is what exists now. */
+    LossSurvey(Graph graph, Facts facts, Survey survey, Fleet fleet) {
+        this.graph = graph;
+        this.facts = facts;
+        this.survey = survey;
+        this.fleet = fleet;
+    }
+
+    /**
+     * The steps with what they would destroy now.
+     *
+     * @param unreadable is told of each step that cannot tell, because its host did not answer a read
+     */
+    List<PlannedStep> of(List<PlannedStep> steps, BiConsumer<Graph.Node, UnknownRead> unreadable)
+            throws InterruptedException {
+        var planned = new LinkedHashMap<String, PlannedStep>();
+        steps.forEach(step -> planned.put(step.id() + "@" + step.host(), step));
+        var open = graph.nodes().stream()
+                .filter(node ->
+                        node.step() instanceof Destructive && !node.isGate() && planned.containsKey(place(node)))
+                .filter(node -> node.host().equals(Fleet.API) || fleet.answers(node.host()))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+        if (!graph.hosts().contains(Fleet.API)
+                && open.stream().anyMatch(node -> ((Destructive) node.step()).drains())) {
+            survey.reachApi();
+        }
+        var workloads = new Workloads(fleet);
+        var lists = new HashSet<Read<?>>();
+        while (!open.isEmpty()) {
+            var missing = new LinkedHashMap<Host, Set<Read<?>>>();
+            for (var node : List.copyOf(open)) {
+                try {
+                    var losses = ((Destructive) node.step()).losses(fleet.seen(node.host()), fleet, workloads);
+                    planned.computeIfPresent(place(node), (place, step) -> StepLosses.with(step, losses));
+                } catch (UnknownRead u) {
+                    if (u.why() == UnknownRead.Why.UNASKED) {
+                        missing.computeIfAbsent(u.host(), host -> new LinkedHashSet<>())
+                                .add(u.read());
+                        continue;
+                    }
+                    unreadable.accept(node, u);
+                }
+                open.remove(node);
+            }
+            survey.read(missing);
+            lists.addAll(missing.getOrDefault(Fleet.API, Set.of()));
+        }
+        facts.forget(Fleet.API, lists); // or an apply would read all pods again whenever it asks the API
+        return List.copyOf(planned.values());
+    }
+
+    private static String place(Graph.Node node) {
+        return node.step().id() + "@" + node.host().name();
+    }
+}
