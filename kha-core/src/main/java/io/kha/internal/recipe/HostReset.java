@@ -1,6 +1,7 @@
 package io.kha.internal.recipe;
 
 import io.kha.Host;
+import io.kha.Loss;
 import io.kha.internal.render.HostsFile;
 import io.kha.internal.render.PodRoutes;
 import io.kha.step.Decision;
@@ -17,7 +18,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Removes the cluster from a host. The host's claim goes last, so an interrupted reset is found again. */
-record HostReset(String id, String title) implements MaintenanceStep {
+record HostReset(String id, String title) implements MaintenanceStep, Destructive {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<Read<?>>(List.of(
@@ -27,7 +28,13 @@ record HostReset(String id, String title) implements MaintenanceStep {
                 new Read.Unit(Firewall.FIREWALLD)));
         reads.addAll(RuntimeAccess.none(scope.cluster()).reads());
         reads.addAll(new DockerLogins(scope.cluster()).reads());
+        reads.addAll(HostLosses.reads(scope.cluster()));
         return reads;
+    }
+
+    @Override
+    public List<Loss> losses(Seen seen, Fleet fleet, Workloads workloads) {
+        return HostLosses.wiped(id, seen, fleet.cluster());
     }
 
     @Override
