@@ -3,6 +3,7 @@ package io.kha.internal.recipe;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
+import io.kha.Loss;
 import io.kha.internal.model.Release;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.EtcdUnit;
@@ -11,7 +12,6 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.FileState;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** One stage of a restore on a host. Each ends on all hosts before the next begins. */
-record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
+record RestoreStage(Restore restore, Restore.Stage stage) implements Destructive {
     private static final String SENT = "/var/lib/kha/restore.db.gz";
     private static final String ETCDUTL = EtcdProgram.path("etcdutl", true);
 
@@ -42,6 +42,11 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
             case SERVING -> "the apiserver serves the backup's objects";
             case DONE -> "the restore has ended";
         };
+    }
+
+    @Override
+    public List<Loss> losses(Seen seen, Fleet fleet, Workloads workloads) {
+        return stage == Restore.Stage.SWAPPED ? HostLosses.restored(id(), restore, seen, fleet) : List.of();
     }
 
     /** Clients first. flanneld too, whose lease is in etcd. */
