@@ -95,6 +95,17 @@ final class Runner {
                     overlay);
             new AbsentHosts(plan.cluster(), graph, facts, absent).skip(schedule, failure);
         }
+        if (failure.none()) {
+            var now = new LossSurvey(graph, facts, survey, view(null))
+                    .of(
+                            plan.steps(),
+                            (node, u) -> failure.unreadable(
+                                    node,
+                                    "cannot read " + ReadName.of(u.read()) + " of " + u.host(),
+                                    u,
+                                    facts.silence(u.host())));
+            LossBounds.refusal(plan, now).ifPresent(failure::of);
+        }
         while (true) {
             advanceAll();
             if (!connections.tasks().busy()) {
