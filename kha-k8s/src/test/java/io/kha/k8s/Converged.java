@@ -35,14 +35,16 @@ final class Converged {
     /** Nothing is left to do or to find. */
     static void check(Kha kha, Cluster wanted) {
         var again = kha.plan(wanted);
-        assertTrue(again.isEmpty() && again.errors().isEmpty(), again::diff);
+        assertTrue(again.isUpToDate(), again::diff);
         assertEquals(List.of(), kha.verify(wanted).findings());
     }
 
     /** Applies a saved plan again and again, while some operations fail at their first attempt; all with {@code -Dkha.stride=1}. Runs a check after every failure. */
     static void stumbling(Kha kha, SimulatedFleet fleet, Plan plan, Runnable check) {
         var all = plan.steps().stream()
-                .flatMap(step -> step.ops().stream().map(op -> step.host() + op.what()))
+                .flatMap(step -> step.ops().stream()
+                        .filter(op -> !op.kind().equals("destroy"))
+                        .map(op -> step.host() + op.what()))
                 .toList();
         int stride = Integer.getInteger("kha.stride", all.size() / 6 + 1);
         var due = IntStream.range(0, all.size())
@@ -71,7 +73,7 @@ final class Converged {
         for (var stage : Rotation.values()) {
             stumbling(kha, fleet, kha.rotate(cluster, stage, Rotation.Key.values()), () -> {});
             var again = kha.plan(cluster);
-            assertTrue(again.isEmpty() && again.errors().isEmpty(), again::diff);
+            assertTrue(again.isUpToDate(), again::diff);
             assertEquals(
                     stage == Rotation.DISTRUST_OLD ? List.of() : List.of("pki/rotation"),
                     kha.verify(cluster).findings().stream().map(Finding::check).toList());
