@@ -132,7 +132,7 @@ final class ScaleBench {
             began = collected();
             var empty = kha.plan(cluster);
             long done = cpu() - began;
-            if (changes != hosts * STEPS || plan.changes() != changes || repeated != 0 || !empty.isEmpty()) {
+            if (changes != hosts * STEPS || plan.changes() != changes || repeated != 0 || !empty.isUpToDate()) {
                 throw new IllegalStateException(changes + " changes, then " + repeated + ", then " + empty);
             }
             if (empty.executions() != hosts) {

@@ -5,7 +5,6 @@ import io.kha.Cni;
 import io.kha.Endpoint;
 import io.kha.Host;
 import io.kha.Kha;
-import io.kha.Problem;
 import io.kha.Programs;
 import io.kha.ssh.Ssh;
 import java.io.BufferedReader;
@@ -117,7 +116,7 @@ final class SshBench implements AutoCloseable {
 
     private int again(Kha kha) {
         var plan = kha.plan(cluster);
-        if (!plan.isEmpty() || plan.problems().stream().anyMatch(p -> p.severity() == Problem.Severity.ERROR)) {
+        if (!plan.isUpToDate()) {
             throw new IllegalStateException(plan.diff());
         }
         return plan.executions();

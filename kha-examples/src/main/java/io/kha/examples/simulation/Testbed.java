@@ -19,7 +19,7 @@ record Testbed(Workflows workflows, WorkerPool workers, int hostsPort) {
     void requireAsDefined(Cluster cluster) {
         try (var kha = Kha.over(Definitions.login(hostsPort, cluster.name()))) {
             var plan = kha.plan(cluster);
-            require(plan.isEmpty() && plan.errors().isEmpty(), "the second plan is not empty: " + plan.diff());
+            require(plan.isUpToDate(), "the second plan is not empty: " + plan.diff());
             kha.verify(cluster).orThrow();
         }
     }

@@ -34,7 +34,8 @@ public interface ClusterWorkflow {
     @SignalMethod
     void drill();
 
-    /** Applies the change of an {@link Upgrade} without a further approval, and reports to that upgrade's workflow. Begins nothing after the deadline. */
+    /** Applies the change of an {@link Upgrade} without a further approval, and reports to that upgrade's workflow. Begins nothing after the deadline.
+     * A plan that destroys something waits for {@link #approve} instead, and the upgrade counts the cluster as failed. */
     @SignalMethod
     void upgrade(String change, String upgradeId, long deadline);
 

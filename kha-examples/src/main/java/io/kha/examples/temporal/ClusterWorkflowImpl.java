@@ -176,7 +176,14 @@ public final class ClusterWorkflowImpl implements ClusterWorkflow {
             state.upgrading = change;
             state.proposal = planned.proposal();
             state.resume = false;
-            applyAndVerify();
+            if (planned.proposal().kind() == Proposal.Kind.DESTRUCTIVE) {
+                state.problem =
+                        "the upgrade would destroy something, so its plan waits for an approval in the cluster's workflow\n"
+                                + planned.proposal().summary();
+                enter(Phase.WAITING);
+            } else {
+                applyAndVerify();
+            }
         });
         return state.problem;
     }

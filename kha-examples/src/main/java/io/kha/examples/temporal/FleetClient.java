@@ -44,7 +44,7 @@ public final class FleetClient {
                 .map(proposal -> Plan.read(Definition.parse(state.spec.definition(), secrets), proposal.json()));
     }
 
-    /** Starts an upgrade, and thereby approves its plans. Temporal refuses the name of an upgrade that still runs. */
+    /** Starts an upgrade, and thereby approves those of its plans that destroy nothing. Temporal refuses the name of an upgrade that still runs. */
     public UpgradeWorkflow upgrade(String name, Upgrade upgrade) {
         DefinitionChange.check(upgrade.change());
         var id = "upgrade/" + name;

@@ -47,7 +47,7 @@ final class KhaActivities implements ClusterActivities {
         return call(spec, (kha, heartbeat) -> {
             if (!unfinished) {
                 var pending = propose(kha, spec);
-                if (pending.kind() == Proposal.Kind.CHANGE) {
+                if (pending.kind() == Proposal.Kind.CHANGE || pending.kind() == Proposal.Kind.DESTRUCTIVE) {
                     throw new KhaException(
                             "the cluster has pending changes: approve the plan of its nightly run first\n"
                                     + pending.summary());

@@ -19,6 +19,7 @@ import java.util.zip.GZIPOutputStream;
  * A saved plan in a workflow's history.
  *
  * @param id a digest of the definition and the plan, which an approval names
+ * @param summary the plan in a few lines for the approver, with everything that it destroys
  * @param document the plan's JSON in gzip and Base64, because Temporal limits a payload to 2 MB
  */
 public record Proposal(String id, Kind kind, String summary, String document) {
@@ -28,11 +29,12 @@ public record Proposal(String id, Kind kind, String summary, String document) {
     /** What follows new certificates in a cluster from binaries. */
     private static final Pattern RESTARTS = Pattern.compile("binaries/(kubeconfigs|.*-set)");
 
-    /** What a plan does: nothing, only renew certificates, or more. */
+    /** What a plan does: nothing, only renew certificates, more, or destroy something. Only a person approves the last kind. */
     public enum Kind {
         EMPTY,
         RENEWAL,
-        CHANGE
+        CHANGE,
+        DESTRUCTIVE
     }
 
     static Proposal of(String definition, Plan plan) {
@@ -50,8 +52,11 @@ public record Proposal(String id, Kind kind, String summary, String document) {
     }
 
     private static Kind kindOf(Plan plan) {
-        if (plan.isEmpty()) {
+        if (plan.isUpToDate()) {
             return Kind.EMPTY;
+        }
+        if (plan.isDestructive()) {
+            return Kind.DESTRUCTIVE;
         }
         // After a restart of the apiservers, plans list the API's steps as "known after apply".
         var certain = plan.steps().stream()

@@ -18,6 +18,7 @@ import io.kha.examples.temporal.ClusterState.Phase;
 import io.kha.examples.temporal.ClusterWorkflow;
 import io.kha.examples.temporal.FleetClient;
 import io.kha.examples.temporal.FleetWorker;
+import io.kha.examples.temporal.Proposal;
 import io.kha.examples.temporal.Upgrade;
 import io.kha.examples.temporal.UpgradeState;
 import io.kha.testing.Fault;
@@ -228,6 +229,36 @@ class WorkflowsTest {
         assertEquals(List.of(), hosts.get("drifted").log());
         assertTrue(
                 hosts.get("full").hosts().get(0).installed("kubelet").version().startsWith("1.37.0"));
+    }
+
+    @Test
+    void onlyAPersonApprovesAPlanThatDestroys() throws InterruptedException {
+        var machines = healthy("precious");
+        var pods = "/api/v1/namespaces/default/pods";
+        machines.ask("POST", pods, "application/json", "{metadata: {name: debug}, spec: {nodeName: ip-10-0-0-21}}");
+
+        var result = Usage.upgrade(fleet, List.of("precious"));
+        assertTrue(result.failed.get("precious").contains("waits for an approval"), result::toString);
+        var state = workflows.state("precious");
+        assertEquals(Phase.WAITING, state.phase);
+        assertTrue(state.proposal.summary().contains("- default/debug on ip-10-0-0-21: "), state.proposal::summary);
+
+        // Neither the same upgrade once more nor a nightly run takes the place of the approval.
+        assertEquals(
+                Set.of("precious"),
+                Usage.upgrade(fleet, List.of("precious")).failed.keySet());
+        fleet.define(state.spec);
+        workflows.await("the nightly run", () -> {
+            var next = workflows.state("precious");
+            return next.due != state.due && next.phase == Phase.WAITING;
+        });
+        assertEquals(
+                Proposal.Kind.DESTRUCTIVE, workflows.state("precious").proposal.kind());
+        assertEquals(List.of(), machines.log());
+
+        workflows.approve("precious");
+        workflows.await("precious", Phase.HEALTHY);
+        assertFalse(machines.ask("GET", pods + "/debug", "", "").found());
     }
 
     @Test
