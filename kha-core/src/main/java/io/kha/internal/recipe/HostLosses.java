@@ -49,11 +49,20 @@ final class HostLosses {
                         + (including.isEmpty() ? "" : ", including " + String.join(" and ", including))));
     }
 
+    /** An etcd that runs has data even if its folder was deleted: in open files, or as soon as it restarts. */
+    private static boolean hasData(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        return seen.get(data(cluster)).exists()
+                || (cluster.etcd().isStacked()
+                        ? seen.get(StackedEtcd.MANIFEST).exists()
+                                && seen.unit(KubeletRuns.UNIT).isActive()
+                        : new EtcdMember(cluster, seen.host(), fleet.inventory()).runs(seen));
+    }
+
     /** The loss of a member whose data a restore replaces; none on a bare host. */
     static List<Loss> restored(String step, Restore restore, Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        if (!Restore.members(fleet).contains(seen.host())
-                || !seen.get(data(cluster)).exists()) {
+        if (!Restore.members(fleet).contains(seen.host()) || !hasData(seen, fleet)) {
             return List.of();
         }
         // A run that ended between the swap and its note has left the backup's own data there.
