@@ -1,10 +1,19 @@
 package embedded;
 
 import io.kha.*;
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.Endpoint;
+import io.kha.Host;
+import io.kha.Kha;
+import io.kha.Programs;
+import io.kha.Report;
 import io.kha.ssh.*;
+import io.kha.ssh.Ssh;
 import io.kha.step.*;
 import io.kha.testing.*;
 import io.kha.transport.*;
+import io.kha.transport.Transport;
 
 /** Keeps a cluster as it is described. */
 public final class Service {
@@ -32,7 +41,7 @@ public final class Service {
     public Report keep(Cluster cluster) {
         try (var kha = Kha.over(transport)) {
             kha.apply(kha.plan(cluster)).orThrow();
-            if (!kha.plan(cluster).isEmpty()) {
+            if (!kha.plan(cluster).isUpToDate()) {
                 throw new IllegalStateException("a second plan has changes");
             }
             return kha.verify(cluster);

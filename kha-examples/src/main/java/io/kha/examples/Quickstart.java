@@ -59,7 +59,7 @@ final class Quickstart {
         say("Plan again: nothing is left to change");
         var second = kha.plan(cluster);
         System.out.println(second);
-        if (!second.isEmpty() || second.executions() != cluster.hosts().size()) {
+        if (!second.isUpToDate() || second.executions() != cluster.hosts().size()) {
             throw new IllegalStateException(
                     "The second plan must have no changes and take one execution on each host. It took "
                             + second.executions() + ":\n" + second.diff());

@@ -65,7 +65,7 @@ class ProgramTest {
         }
         try (var kha = Kha.over(fleet)) { // the program, started again
             kha.apply(kha.plan(cluster)).orThrow();
-            assertTrue(kha.plan(cluster).isEmpty());
+            assertTrue(kha.plan(cluster).isUpToDate());
         }
     }
     // end::killed[]
@@ -77,10 +77,10 @@ class ProgramTest {
             kha.apply(kha.plan(cluster)).orThrow();
             fleet.crash(fleet.host("ip-10-0-0-13"));
             assertFalse(kha.plan(cluster).errors().isEmpty());
-            assertTrue(kha.plan(cluster, "ip-10-0-0-13").isEmpty()); // nothing to do on the others
+            assertTrue(kha.plan(cluster, "ip-10-0-0-13").isUpToDate()); // nothing to do on the others
 
             fleet.boot(fleet.host("ip-10-0-0-13"));
-            assertTrue(kha.plan(cluster).isEmpty());
+            assertTrue(kha.plan(cluster).isUpToDate());
         }
     }
     // end::dead[]

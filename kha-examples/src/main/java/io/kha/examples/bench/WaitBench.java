@@ -43,7 +43,7 @@ final class WaitBench {
             var done = bench.timed(told, () -> kha.apply(plan).orThrow());
             var again = bench.timed(told, () -> kha.apply(plan).orThrow());
             var empty = bench.timed(told, () -> kha.plan(cluster));
-            if (done.changes() != hosts * ScaleBench.STEPS || again.changes() != 0 || !empty.isEmpty()) {
+            if (done.changes() != hosts * ScaleBench.STEPS || again.changes() != 0 || !empty.isUpToDate()) {
                 throw new IllegalStateException(
                         done.changes() + " changes, then " + again.changes() + ", then " + empty);
             }
