@@ -39,7 +39,7 @@ class GrowTest {
         try (var kha = Kha.over(fleet)) {
             assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(small)));
             kha.apply(kha.plan(small)).orThrow();
-            assertTrue(kha.plan(small).isEmpty());
+            assertTrue(kha.plan(small).isUpToDate());
         }
     }
 }
