@@ -1,5 +1,7 @@
 package io.kha.k8s;
 
+import io.kha.Loss;
+import java.util.Collections;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -176,7 +178,7 @@ class UndoRestoreTest {
                 assertThrows(KhaException.class, () -> backUp("none")))) {
             says(said, "give the restore up", "kha.undoRestore(cluster)");
         }
-        lacks(ids(applied(kha.undoRestore(cluster))), "restore/undone");
+        assertEquals(List.of(), applied(kha.undoRestore(cluster)).destroys());
         has("later");
         says(kha.apply(wrong), "out of date");
 
@@ -194,7 +196,7 @@ class UndoRestoreTest {
                 "takes back every change since the restore",
                 "revision goes back",
                 "deletes /var/lib/etcd/undone-restore");
-        says(ids(undo), "restore/undone", "restore/restarted");
+        says(ids(undo), "restore/restarted"); assertEquals(Collections.nCopies(3, Loss.ETCD_DATA), undo.destroys().stream().map(Loss::kind).toList());
         var saved = applied(undo);
         has("later");
 

@@ -87,12 +87,7 @@ public final class Restores implements AutoCloseable {
     }
 
     private static Plan with(Plan plan, List<Problem> warnings) {
-        return Plan.of(
-                plan.cluster(),
-                plan.steps(),
-                Stream.concat(plan.problems().stream(), warnings.stream()).toList(),
-                plan.executions(),
-                plan.absent());
+        return plan.with(plan.steps(), Stream.concat(plan.problems().stream(), warnings.stream()).toList(), plan.executions());
     }
 
     public Plan plan(

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Problem;
 import io.kha.Secret;
+import io.kha.internal.recipe.Ownership;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.step.ClusterApi;
 import io.kha.step.Fleet;
@@ -58,11 +59,19 @@ final class Survey {
         read(hosts, host -> reads(host, graph));
     }
 
+    /** Reads the kubeconfigs and tries the API, for a graph that has no step there. */
+    void reachApi() throws InterruptedException {
+        var hosts = new LinkedHashSet<>(cluster.masters());
+        hosts.add(Fleet.API);
+        read(hosts, host -> host.equals(Fleet.API) ? List.of() : List.of(ADMIN));
+    }
+
     private Set<Read<?>> reads(Host host, Graph graph) {
         var all = new LinkedHashSet<Read<?>>();
         graph.on(host).forEach(node -> all.addAll(reads(node)));
         if (!graph.on(Fleet.API).isEmpty() && cluster.masters().contains(host)) {
             all.add(ADMIN);
+            all.addAll(Ownership.READS); // the masters tell which cluster is meant
         }
         return all;
     }

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import io.kha.Loss;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
@@ -21,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** One stage of a restore on a host. Each ends on all hosts before the next begins. */
-record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
+record RestoreStage(Restore restore, Restore.Stage stage) implements Destructive {
     @Override
     public String id() {
         if (stage == Restore.Stage.SWAPPED) {
@@ -51,7 +52,11 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Step {
         };
     }
 
-    /** Clients first. flanneld too, whose lease is in etcd. */
+    @Override
+public List<Loss> losses(Seen seen, Fleet fleet, Workloads workloads) {
+return stage == Restore.Stage.SWAPPED ? HostLosses.restored(id(), restore, seen, fleet) : List.of(); }
+
+/** Clients first. flanneld too, whose lease is in etcd. */
     private static List<String> units(Host host, Cluster cluster) {
         var units = new ArrayList<String>();
         HostUnit.programs(host, cluster).forEach(program -> units.add(0, program.unit()));

@@ -1,6 +1,7 @@
 # plan: put the restored data in the place of $1/member, which becomes $1/before-restore
 [ -d "$1/restored" ] || fail "$1/restored is gone: mount etcd's disk if it is missing, then plan the restore again"
 cd "$1"
+[ ! -f member ] || rm member # it kept a container from starting without data
 if [ -d restored/member ]; then
   # etcd holds a lock on its database.
   [ ! -e member/snap/db ] || flock -n member/snap/db true || fail 'etcd runs again, as after a reboot: plan the restore again, and apply'

@@ -2,6 +2,7 @@
 # A member that has no data from before the restore $2 is left without any.
 [ -d "$1/restored" ] || fail "$1/restored is gone: mount etcd's disk if it is missing, then call undoRestore again"
 cd "$1"
+[ ! -f member ] || rm member # it kept a container from starting without data
 former() { grep -qsxF "restore $2" "$1/kha-former"; }
 [ ! -e member/snap/db ] || flock -n member/snap/db true || fail 'etcd runs again, as after a reboot: call undoRestore again, and apply its plan'
 if ! former member "$2"; then
