@@ -2,6 +2,7 @@
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 lab=$root/kha-examples/lab/lab
 cache=${KHA_LAB_CACHE:-$HOME/.cache/kha-lab}
+more_releases="install micromamba, with which the lab takes releases from conda-forge, or give it a release's programs: $lab programs FOLDER"
 
 say() { printf '\n== %s\n' "$*"; }
 die() { printf 'kha: %s\n' "$*" >&2; exit 1; }
@@ -52,14 +53,16 @@ changed() { # main|tests
 build_begins() { mkdir -p "$root/target"; rm -f "$root"/target/built-*; touch "$root/target/begun"; }
 build_ended() { for kind; do cp -p "$root/target/begun" "$root/target/built-$kind"; done; }
 
-# The folder of the newest Kubernetes that the lab has programs of, of those that the tests know.
-newest() {
-  local version
-  for version in 1.36.2 1.34.3 1.20.2; do
-    [ ! -x "$cache/kubernetes/v$version/kubeadm" ] || break
-  done
-  echo "$cache/kubernetes/v$version"
-}
+# Brings the newest Kubernetes that can be had into the lab's cache, and prints its version. It is the one that the quickstart takes.
+newest_release() { "$lab" programs; }
+
+# Whether the lab can have exactly this version. Where an archive is out of reach, the lab by itself would take another.
+can_have() { [ "$("$lab" programs "$1")" = "$1" ]; }
+
+# The folder of the newest Kubernetes in the lab's cache; nothing if there is none.
+newest_cached() { { compgen -G "$cache/kubernetes/v*/kubeadm" || true; } | sed 's|/kubeadm$||' | sort -V | tail -n 1; }
+
+at_least() { [ "$(printf '%s\n' "$2" "$1" | sort -V | head -n 1)" = "$2" ]; } # VERSION LEAST
 
 # Says why the lab cannot run here; says nothing when it can.
 no_lab() {

@@ -20,8 +20,15 @@ cgroup_enter() {
                 sed 's/\([a-z_]\+\)/+\1/g' "$root/cgroup.controllers" >"$folder/cgroup.subtree_control" 2>/dev/null || true
             done
         fi
+        cgroup_prefer "$root/$lab_name"
         echo "$BASHPID" >"$root/$lab_name/$1/cgroup.procs"
     done
+}
+
+# cgroup_prefer FOLDER: by default all hosts together would get as much CPU as one thread of a build beside them. This is 16 times that.
+cgroup_prefer() {
+    [ ! -e "$1/cpu.shares" ] || echo 16384 >"$1/cpu.shares"
+    [ ! -e "$1/cpu.weight" ] || echo 1600 >"$1/cpu.weight"
 }
 
 # The one hierarchy that is asked who lives there. The freezer comes first: no systemd of this machine moves processes in it.

@@ -6,6 +6,11 @@ lab_digests=$lab_home/digests
 known_digest() { awk -v version="$1" '$1 == version { print $2 }' "$lab_digests"; }
 known_versions() { awk '/^[0-9]/ { print $1 }' "$lab_digests"; }
 
+cached_versions() {
+    local folder
+    for folder in "$(version_folder '')"*; do ! has_programs "$folder" || echo "${folder##*/v}"; done
+}
+
 # kubernetes_fetch: the programs of $version into the cache, from the official archive or from conda-forge. Where neither has the version,
 # another one is taken, which changes $version.
 kubernetes_fetch() {
@@ -35,15 +40,17 @@ kubernetes_fetch() {
     rm -f "$archive"
 }
 
-# kubernetes_instead: the same version from conda-forge or from source, or else what can be had.
+# kubernetes_instead: the same version from conda-forge or from source, or else the newest that can be had.
 kubernetes_instead() {
+    local cached; cached=$(cached_versions | sort -V | tail -n 1)
     if conda_takes "$version"; then kubernetes_from_conda "$version"; return; fi
     if [ "$version" = "$source_version" ]; then kubernetes_from_source; return; fi
-    if has_programs "$(version_folder "$conda_newest")"; then version=$conda_newest
+    if at_least "${cached:-0}" "$conda_newest"; then version=$cached
     elif conda_takes "$conda_newest"; then kubernetes_from_conda "$conda_newest"
+    elif at_least "${cached:-0}" "$source_version"; then version=$cached
     else
         version=$source_version
-        has_programs "$(version_folder "$version")" || kubernetes_from_source
+        kubernetes_from_source
     fi
     say "taking Kubernetes $version instead"
 }

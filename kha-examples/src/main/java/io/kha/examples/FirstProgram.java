@@ -31,16 +31,16 @@ final class FirstProgram {
         run(cluster(lab), lab.ssh());
     }
 
-    /** On the lab's hosts, which have no Internet. */
+    /** On the lab's hosts, which have no Internet, and with the lab's version. */
     static Cluster cluster(Lab lab) {
-        return lab.offline(cluster(Path.of(lab.get("LAB_APT_KEY")), Path.of(lab.get("LAB_PROGRAMS"))));
+        return lab.offline(cluster(Path.of(lab.get("LAB_APT_KEY")), Path.of(lab.get("LAB_PROGRAMS")))
+                .with(c -> c.kubernetes(lab.get("LAB_VERSION"))));
     }
 
     static Cluster cluster(Path key, Path etcd) {
         // spotless:off
         // tag::first[]
-        var cluster = Cluster.of("prod", c -> c
-                .kubernetes("1.36.2")
+        var cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
                 .programs(Programs.apt(a -> a.key(key)))
                 .masters("192.168.60.71", "192.168.60.72", "192.168.60.73")
                 .workers(Hosts.range("192.168.60.81", 1))
@@ -84,7 +84,8 @@ final class FirstProgram {
     static Ssh behindBastion() {
         // spotless:off
         // tag::jump[]
-        var ssh = Ssh.as("root").key("~/.ssh/id_ed25519")
+        var ssh = Ssh.as("root")
+                .key("~/.ssh/id_ed25519")
                 .jump(Host.of("bastion", "203.0.113.5"), Ssh.as("ops").key("~/.ssh/id_ed25519"));
         // end::jump[]
         // spotless:on

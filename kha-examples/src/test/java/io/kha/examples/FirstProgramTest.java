@@ -2,19 +2,18 @@ package io.kha.examples;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The program at the top of the README, as it stands there, on bare hosts: with flannel. */
+/** The program at the top of the README, as it stands there but for the version, on bare hosts: with flannel. */
 @Tag("proof")
 @Tag("bare")
 class FirstProgramTest extends OnTheLab {
     @Test
     void doesWhatTheReadmeSays() {
-        assumeTrue(lab.version().toString().equals("1.36.2"), "the program asks for Kubernetes 1.36.2");
+
         assertTrue(!kha.plan(cluster).isEmpty(), "this lab is not bare");
         FirstProgram.main(new String[0]);
 

@@ -57,7 +57,7 @@ class KubernetesApiTest {
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
         var programs = LabPrograms.find();
-        assumeTrue(programs.isPresent(), "no kube-apiserver 1.36.2 or 1.34.3 and etcd in the lab's cache");
+        assumeTrue(programs.isPresent(), "no kube-apiserver of 1.34 or later and etcd in the lab's cache");
         server = new ApiServer(programs.get(), folder);
         var host = new LoopbackHost().route(VIP, server.port);
         try (var api = new KubernetesApi().connect(Examples.ha(), server.kubeconfig(), List.of(host))) {

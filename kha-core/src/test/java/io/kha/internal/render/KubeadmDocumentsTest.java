@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kha.Cni;
 import io.kha.Kubeadm;
 import io.kha.Kubeadm.Component;
+import io.kha.Version;
 import io.kha.internal.pki.Issuer;
 import io.kha.internal.pki.KeyMaker;
 import io.kha.internal.pki.LeafRequest;
@@ -177,10 +179,13 @@ class KubeadmDocumentsTest {
     }
 
     @Test
-    void kubeadmOf136TakesThem() throws IOException {
-        var kubeadm = Tool.ofKubernetes("1.36.2", "kubeadm");
+    void theNewestKubeadmValidatesThem() throws IOException {
+        var version =
+                Tool.releases().stream().filter(each -> each.atLeast(1, 31)).max(Comparator.naturalOrder());
+        assumeTrue(version.isPresent(), "the lab's cache has no kubeadm of 1.31 or later");
+        var kubeadm = Tool.kubeadm(version.get());
         var extra = Map.of("v", "2");
-        var cluster = Samples.cluster("1.36.2")
+        var cluster = Samples.cluster(version.get().toString())
                 .with(c -> c.kubeadm((Kubeadm k) -> k.certSans("api.example.org")
                         .extraArgs(Component.APISERVER, extra)
                         .extraArgs(Component.CONTROLLER_MANAGER, extra)
@@ -210,13 +215,23 @@ class KubeadmDocumentsTest {
     }
 
     @Test
-    void kubeadmOf120TakesThem() throws IOException {
-        var kubeadm = Tool.ofKubernetes("1.20.2", "kubeadm");
-        var cluster = Samples.cluster("1.20.2").with(c -> c.images(i -> i.repository("registry.example.org/k8s"))
-                .kubeadm(k -> k.extraArgs(Component.APISERVER, Map.of("v", "2"))));
+    void everyKubeadmOfTheCacheTakesThem() throws IOException {
+        var versions =
+                Tool.releases().stream().filter(each -> each.atLeast(1, 15)).toList();
+        assumeTrue(!versions.isEmpty(), "the lab's cache has no kubeadm of 1.15 or later");
+        for (var version : versions) {
+            takesThem(version);
+        }
+    }
+
+    private void takesThem(Version version) throws IOException {
+        var kubeadm = Tool.kubeadm(version);
+        var cluster = Samples.cluster(version.toString())
+                .with(c -> c.images(i -> i.repository("registry.example.org/k8s"))
+                        .kubeadm(k -> k.extraArgs(Component.APISERVER, Map.of("v", "2"))));
         var init = file("init.yaml", KubeadmDocuments.init(cluster, Samples.M1, "systemd"));
         var images = kubeadm.accepts("config", "images", "list", "--config", init);
-        assertTrue(images.contains("registry.example.org/k8s/kube-apiserver:v1.20.2"), images);
+        assertTrue(images.contains("registry.example.org/k8s/kube-apiserver:v" + version), images);
         assertNoWarning(images);
         // going through them once more tells unknown fields and values that do not fit
         assertNoWarning(kubeadm.accepts("config", "migrate", "--old-config", init));

@@ -3,6 +3,7 @@ package io.kha.internal.render;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.kha.Version;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -43,13 +44,30 @@ final class Tool {
                 });
     }
 
-    /** A program of a Kubernetes release in the lab's cache. */
-    static Tool ofKubernetes(String version, String name) {
-        var cache = System.getenv("KHA_LAB_CACHE");
-        var folder = cache != null ? Path.of(cache) : Path.of(System.getProperty("user.home"), ".cache", "kha-lab");
-        var program = folder.resolve("kubernetes").resolve("v" + version).resolve(name);
-        assumeTrue(Files.isExecutable(program), name + " " + version + " is not in the lab's cache");
-        return new Tool(program);
+    /** The versions of Kubernetes that the lab's cache has, the newest last. */
+    static List<Version> releases() throws IOException {
+        if (!Files.isDirectory(cache())) {
+            return List.of();
+        }
+        try (var folders = Files.list(cache())) {
+            return folders.filter(folder -> Files.isExecutable(folder.resolve("kubeadm")))
+                    .map(folder -> folder.getFileName().toString())
+                    .filter(name -> name.matches("v1\\.\\d+\\.\\d+"))
+                    .map(name -> Version.parse(name.substring(1)))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    /** The kubeadm of one of the {@link #releases}. */
+    static Tool kubeadm(Version version) {
+        return new Tool(cache().resolve("v" + version).resolve("kubeadm"));
+    }
+
+    private static Path cache() {
+        var set = System.getenv("KHA_LAB_CACHE");
+        return (set != null ? Path.of(set) : Path.of(System.getProperty("user.home"), ".cache", "kha-lab"))
+                .resolve("kubernetes");
     }
 
     record Ran(int exit, String output) {}
