@@ -5,13 +5,24 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The objects of a Kubernetes cluster, as its etcd has them. Guarded by the fleet's lock. */
 final class ApiObjects {
     private final TreeMap<String, ObjectNode> objects = new TreeMap<>();
     private final Map<String, ObjectNode> applied = new HashMap<>();
+    private final BooleanSupplier full;
     private long version = 100;
+
+    ApiObjects(BooleanSupplier full) {
+        this.full = full;
+    }
+
+    /** Whether etcd has the alarm NOSPACE, under which objects can be read and deleted, but not written. */
+    boolean isFull() {
+        return full.getAsBoolean();
+    }
 
     @Nullable
     ObjectNode get(String resource, String namespace, String name) {
@@ -29,6 +40,9 @@ final class ApiObjects {
 
     /** Stores an object, with the metadata that the API gives. */
     ObjectNode put(ApiPath path, ObjectNode object) {
+        if (isFull()) {
+            throw new OpFailure(1, EtcdSpace.EXCEEDED);
+        }
         var old = objects.get(path.key());
         var metadata = object.withObject("/metadata");
         metadata.put("name", path.name());

@@ -76,6 +76,9 @@ final class ApiVerbs {
         if (!ApiGroups.serves(minor(), path.apiVersion())) {
             return status(404, "NotFound", "the server could not find the requested resource");
         }
+        if (objects.isFull() && !method.equals("DELETE")) {
+            return status(500, "", EtcdSpace.EXCEEDED);
+        }
         return switch (method) {
             case "POST" -> create(path, Json.read(body));
             case "PUT" -> replace(path, Json.read(body));

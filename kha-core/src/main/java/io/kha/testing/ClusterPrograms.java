@@ -130,6 +130,9 @@ final class ClusterPrograms {
         if (argv.get(2).startsWith("[ ! -e \"$0\" ] || exit 0")) {
             return Program.ok(""); // no firewall
         }
+        if (argv.indexOf("reset-scope") == 3) {
+            return ResetMounts.survey(host, argv.get(4));
+        }
         if (argv.indexOf("kubectl") == 4 || argv.indexOf("flags") == 3) { // a script that only passes on an answer
             return fleet.runProgram(host, argv.subList(4, argv.size()), new byte[0]);
         }

@@ -30,6 +30,9 @@ final class Controllers {
     }
 
     void run() {
+        if (objects.isFull()) {
+            return;
+        }
         var managers = leases.lead("kube-controller-manager");
         leases.lead("kube-scheduler");
         var pods = new LinkedHashMap<String, ObjectNode>();

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class EtcdCluster {
     final long id;
     final Map<Long, EtcdMember> members = new LinkedHashMap<>();
-    final ApiObjects objects = new ApiObjects();
+    final ApiObjects objects = new ApiObjects(this::isFull);
 
     /** The alarms that members have raised, by their IDs: {@code NOSPACE} or {@code CORRUPT}. They last until they are disarmed. */
     final Map<Long, String> alarms = new LinkedHashMap<>();
@@ -18,11 +18,20 @@ final class EtcdCluster {
     /** The keys that were written with etcdctl or by flanneld. */
     final Map<String, String> keys = new TreeMap<>();
 
+    /** The bytes of the newest revisions, and of the earlier ones, which a compaction drops. */
+    long liveBytes = EtcdSpace.EMPTY;
+
+    long historyBytes;
+
     private long leader;
     private int term = 1;
 
     EtcdCluster(long id) {
         this.id = id;
+    }
+
+    boolean isFull() {
+        return alarms.containsValue("NOSPACE");
     }
 
     long voters() {

@@ -9,6 +9,9 @@ final class EtcdMember {
     boolean learner;
     boolean started;
 
+    /** The size of its database, which only a defragmentation shrinks. */
+    long bytes = EtcdSpace.EMPTY;
+
     EtcdMember(long id, String name, String peerUrl, boolean learner) {
         this.id = id;
         this.name = name;

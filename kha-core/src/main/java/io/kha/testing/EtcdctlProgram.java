@@ -60,10 +60,12 @@ final class EtcdctlProgram implements Program {
             var member = clusters.at(url, host);
             if (member.isPresent()) {
                 if (List.of("get", "ls", "put", "set").contains(words.get(0))) {
-                    return keys(member.get().cluster().keys, words);
+                    return words.get(0).equals("put") && member.get().cluster().isFull()
+                            ? Program.failed(1, "Error: " + EtcdSpace.EXCEEDED)
+                            : keys(member.get().cluster().keys, words);
                 }
                 if (List.of("compact", "defrag", "alarm").contains(words.get(0))) {
-                    return room(member.get().cluster(), words);
+                    return EtcdSpace.etcdctl(clusters, member.get(), words);
                 }
                 return clusters.hasQuorum(member.get().cluster())
                         ? new EtcdMembership(clusters, member.get()).run(words, argv)
@@ -84,24 +86,6 @@ final class EtcdctlProgram implements Program {
                         .filter(each -> each.getKey().startsWith(key))
                         .map(each -> each.getKey() + "\n" + each.getValue() + "\n")
                         .collect(Collectors.joining())));
-    }
-
-    private static CommandAnswer room(EtcdCluster cluster, List<String> words) {
-        var alarms = new StringBuilder();
-        cluster.alarms.forEach((id, alarm) -> alarms.append("memberID:")
-                .append(id)
-                .append(" alarm:")
-                .append(alarm)
-                .append(" \n"));
-        if (words.contains("disarm")) {
-            cluster.alarms.clear();
-        }
-        return Program.ok(
-                switch (words.get(0)) {
-                    case "alarm" -> alarms.toString();
-                    case "compact" -> "compacted revision " + words.get(1) + "\n";
-                    default -> "Finished defragmenting etcd member\n";
-                });
     }
 
     /** The members that the etcd behind these URLs has, each by its client URL; those that never started have none. */
@@ -157,12 +141,12 @@ final class EtcdctlProgram implements Program {
                 var status = list.addObject().put("Endpoint", url).putObject("Status");
                 header(status, r);
                 status.put("version", "3.5.24")
-                        .put("dbSize", 20480)
+                        .put("dbSize", r.member().bytes)
                         .put("leader", leader)
                         .put("raftIndex", 100)
                         .put("raftTerm", r.cluster().term())
                         .put("raftAppliedIndex", 100)
-                        .put("dbSizeInUse", 20480);
+                        .put("dbSizeInUse", r.cluster().liveBytes + r.cluster().historyBytes);
                 r.cluster().alarms.forEach((id, alarm) -> status.withArray("/errors")
                         .add("memberID:" + id + " alarm:" + alarm + " "));
             });

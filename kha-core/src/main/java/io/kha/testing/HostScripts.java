@@ -56,7 +56,14 @@ final class HostScripts implements Program {
                     "rotate-objects",
                     "restart-workloads" -> objects(host); // these only need the API
             case "reboot-if-needed" -> reboot(host);
-            case "reset" -> reset(host, arguments.get(0));
+            case "reset" -> {
+                ResetMounts.check(host, arguments);
+                reset(host, arguments.get(0));
+            }
+            case "etcd-quota" -> EtcdSpace.setQuota(host, arguments.get(0));
+            case "etcd-space" -> {
+                return EtcdSpace.makeRoom(host, arguments);
+            }
             case "etcd-member" -> {
                 return member(host, arguments.get(0), arguments.get(1), new String(input, StandardCharsets.UTF_8));
             }
@@ -131,7 +138,8 @@ final class HostScripts implements Program {
                 .flatMap(folder -> host.below(folder).stream())
                 .filter(path -> (path.contains("kha") || host.text(path).contains("cluster from binaries"))
                         && !path.equals("/var/lib/kha/cluster")
-                        && !path.contains("docker"))
+                        && !path.equals("/var/lib/kha/identity")
+                        && (!path.contains("docker") || path.endsWith("kha-etcd-data.conf")))
                 .forEach(host::delete);
         host.parts().runs.forget();
         host.parts().routes.clear();

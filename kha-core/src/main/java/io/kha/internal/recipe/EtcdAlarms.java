@@ -13,14 +13,12 @@ final class EtcdAlarms {
     private final Map<String, EtcdMember> members = new LinkedHashMap<>();
     private final TreeSet<String> full = new TreeSet<>();
     private final TreeSet<String> corrupt = new TreeSet<>();
-    private String revision = "";
 
     void add(EtcdMember member, EtcdStatus status) {
         if (!status.member().isEmpty()) {
             members.put(status.member(), member);
             full.addAll(status.full());
             corrupt.addAll(status.corrupt());
-            revision = status.revision();
         }
     }
 
@@ -33,7 +31,7 @@ final class EtcdAlarms {
                     "",
                     "etcd's database has reached its quota (alarm NOSPACE on " + names(full)
                             + "), so etcd and the Kubernetes API accept no writes",
-                    new EtcdInstructions(members.values().iterator().next()).room(revision)));
+                    EtcdInstructions.FULL));
         }
         for (var id : corrupt) {
             findings.add(new Finding(

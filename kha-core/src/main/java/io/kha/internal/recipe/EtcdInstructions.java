@@ -9,22 +9,14 @@ record EtcdInstructions(EtcdMember member) {
     static final String STRANGERS =
             "add them to the definition; or name them in .leaving(..), and apply that before other changes of etcd";
 
-    private String etcdctl(String... arguments) {
-        return String.join(" ", member.local(arguments));
-    }
+    /** What to do about a database that has reached its quota. */
+    static final String FULL =
+            "apply a plan: it compacts etcd, defragments one member after the other, and lifts the alarm;"
+                    + " if the data is too large for that, the apply names a larger quota";
 
     /** Has kha replace this member by an empty one, which gets its data from the others. */
     String replacement() {
         return "on " + member.host() + " run `" + member.stopping() + "; rm -rf " + member.data() + " "
                 + EtcdUnit.ENVIRONMENT + " " + EtcdFormed.MARK + "`, and apply a plan: the member joins anew";
-    }
-
-    /** Frees space in a database that has reached its quota. */
-    String room(String revision) {
-        return "on " + member.host() + " run `" + etcdctl("compact", revision) + "`, `"
-                + etcdctl("defrag", "--cluster", "--command-timeout=5m") + "`, then `"
-                + etcdctl("alarm", "disarm")
-                + "`; if that does not free enough, first apply a larger quota, at most 8 GiB:"
-                + " .etcd(Etcd.external(e -> e.extraArgs(Map.of(\"quota-backend-bytes\", \"8589934592\"))))";
     }
 }

@@ -24,6 +24,7 @@ record HostReset(String id, String title) implements MaintenanceStep {
                 Read.text(HostClaim.MARK),
                 Read.text(HostNames.PATH),
                 Read.text(HostNames.TEMPLATE),
+                ResetScope.read(scope.cluster()),
                 new Read.Unit(Firewall.FIREWALLD)));
         reads.addAll(RuntimeAccess.none(scope.cluster()).reads());
         reads.addAll(new DockerLogins(scope.cluster()).reads());
@@ -36,6 +37,11 @@ record HostReset(String id, String title) implements MaintenanceStep {
             return Decision.satisfied();
         }
         var cluster = fleet.cluster();
+        var scope = ResetScope.of(seen, cluster);
+        var refusal = scope.refusal();
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
         var ops = new ArrayList<Op>();
         if (cluster.runtime().engine() == Engine.DOCKER) {
             ops.addAll(new DockerLogins(cluster).removed(seen));
@@ -45,6 +51,8 @@ record HostReset(String id, String title) implements MaintenanceStep {
                         cluster.etcd().dataDir(),
                         String.valueOf(PodRoutes.PROTOCOL),
                         cluster.network().podSubnet())
+                .with(scope.lacksData() ? List.of("without-data") : List.of())
+                .using(ResetScope.FUNCTIONS)
                 .attached(Duration.ofMinutes(10), Map.of()));
         ops.addAll(RuntimeAccess.none(cluster).ops(seen));
         ops.addAll(DockerBridge.undo(seen, cluster));

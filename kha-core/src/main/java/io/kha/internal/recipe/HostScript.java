@@ -47,6 +47,11 @@ record HostScript(String name, List<String> arguments, String functions) {
         return new HostScript(name, arguments, text + Templates.text("scripts/restarts.sh"));
     }
 
+    /** Gives the script more functions. */
+    HostScript using(String more) {
+        return new HostScript(name, arguments, functions + more);
+    }
+
     /** Gives the script a command under a short name. */
     HostScript defining(String function, List<String> command) {
         return new HostScript(name, arguments, functions + function + "() { " + Words.quote(command) + " \"$@\"; }\n");

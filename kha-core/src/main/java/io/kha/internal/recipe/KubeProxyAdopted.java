@@ -50,6 +50,10 @@ final class KubeProxyAdopted implements MaintenanceStep {
         if (!daemonSet.isObject() || daemonSet.at("/metadata/annotations").has(NOTE)) {
             return Decision.satisfied();
         }
+        var full = FullEtcd.adoptionRefusal(fleet);
+        if (full.isPresent()) {
+            return full.get();
+        }
         var version = Documents.object(seen, FoundCluster.KUBE_PROXY)
                 .at("/metadata/resourceVersion")
                 .asText();

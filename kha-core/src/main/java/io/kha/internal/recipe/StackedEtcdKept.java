@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Refuses to turn a stacked etcd into an external one or back, and to give a stacked one other settings. */
+/** Refuses to turn a stacked etcd into an external one or back, and to give a stacked one other settings than its quota. */
 final class StackedEtcdKept implements MaintenanceStep {
     @Override
     public String id() {
@@ -65,6 +65,9 @@ final class StackedEtcdKept implements MaintenanceStep {
         Documents.all(seen.text(ControlPlane.INIT.config()))
                 .forEach(noted -> changed.addAll(KubeadmSettings.arguments(noted.at("/etcd/local/extraArgs"))
                         .keySet()));
+        if (wanted.containsKey(FullEtcd.QUOTA)) {
+            changed.remove(FullEtcd.QUOTA); // StackedQuotaSet changes it
+        }
         changed.removeIf(flag -> Objects.equals(has.get(flag), wanted.get(flag)));
         return has.isEmpty() || changed.isEmpty()
                 ? Decision.satisfied()

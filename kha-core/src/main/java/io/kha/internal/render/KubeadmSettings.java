@@ -2,6 +2,7 @@ package io.kha.internal.render;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.kha.Cluster;
 import io.kha.Host;
@@ -9,6 +10,7 @@ import io.kha.internal.model.Release;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -145,6 +147,25 @@ public final class KubeadmSettings {
 
     private static String allocator(NodeShares shares) {
         return shares.allocated() ? "Kubernetes" : "kha";
+    }
+
+    /** A ClusterConfiguration in which kubeadm's etcd has a flag; empty if it has that value already, or has no such etcd. */
+    public static Optional<String> withEtcdFlag(String text, String name, String value) {
+        var document = byKind(text).get("ClusterConfiguration");
+        if (document == null || !(document.at("/etcd/local") instanceof ObjectNode local)) {
+            return Optional.empty();
+        }
+        var flags = arguments(local.path("extraArgs"));
+        if (value.equals(flags.put(name, value))) {
+            return Optional.empty();
+        }
+        if (document.path("apiVersion").asText().matches(".*/v1beta[123]")) {
+            flags.forEach(local.putObject("extraArgs")::put);
+        } else {
+            var list = local.putArray("extraArgs");
+            flags.forEach((flag, its) -> list.addObject().put("name", flag).put("value", its));
+        }
+        return Optional.of(Yaml.write(Yaml.tree(document)));
     }
 
     /** Extra flags by name, from the form of any version of kubeadm. Of repeated flags the last counts. */

@@ -1,0 +1,136 @@
+# What a reset deletes, and what is in its way. The plan asks these functions, and the reset asks them again. They change nothing.
+shopt -s nullglob
+
+# Sets the arrays points, devices and roots: where something is mounted, and which folder of which file system that is.
+read_mounts() {
+  local device root point
+  points=() devices=() roots=()
+  while read -r _ _ device root point _; do
+    # %b takes a backslash, a zero and up to three digits, so the kernel's \040 before a digit would be misread.
+    printf -v point %b "${point//\\/\\0}"
+    printf -v root %b "${root//\\/\\0}"
+    points+=("$point") devices+=("$device") roots+=("$root")
+  done <<<"$(</proc/self/mountinfo)"
+}
+
+inside() { [[ $1/ = "${2%/}"/* ]]; } # PATH FOLDER: whether the path is the folder or lies under it
+
+# holder PATH: sets $at to the index of the mount that has this path, which has no links.
+holder() {
+  local i longest=''
+  at=0
+  for i in "${!points[@]}"; do
+    if inside "$1" "${points[i]}" && [ ${#points[i]} -ge ${#longest} ]; then at=$i longest=${points[i]}; fi
+  done
+}
+
+# place PATH: sets $at, and $place to the path within its file system.
+place() {
+  holder "$1"
+  place=${roots[at]%/}${1#"${points[at]%/}"}
+}
+
+# elsewhere FOLDER: whether a link or a mount gives the folder other contents than its parent's file system has there.
+elsewhere() {
+  local expected
+  place "$(realpath -m "${1%/*}")"
+  expected=${devices[at]}$place/${1##*/}
+  place "$(realpath -m "$1")"
+  [ "${devices[at]}$place" != "$expected" ]
+}
+
+# Packages have files of the same names as a cluster from binaries.
+from_binaries() { grep -lsx '# Written by kha for a cluster from binaries.' "$@" /dev/null || true; }
+
+# scope DATA: sets the arrays units, settings and files to what goes, and $data to etcd's folder if that is the cluster's.
+scope() {
+  local folders
+  of_kubelet=(/var/lib/kubelet/*)
+  read_mounts
+  data=$1 kubelet=$(realpath -m /var/lib/kubelet)
+  [ -e /var/lib/kha/etcd-formed ] || [ -e /etc/kubernetes/pki/etcd/peer.crt ] || data='' # the folder may be somebody else's
+  # The first release ran the packages' own nginx and keepalived.
+  units=(/etc/systemd/system/kha-{keepalived,apiservers,nginx,etcd,pod-routes,drill-*}.servic[e])
+  folders=("${units[@]/%/.d}") # the folders of other units may hold users' drop-ins
+  mapfile -t -O ${#units[@]} units < <(from_binaries /etc/systemd/system/{kube*,flanneld}.service)
+  mapfile -t settings < <(from_binaries /etc/etcd/etcd.conf /etc/sysconfig/flanneld /etc/systemd/system/kubelet.service.d/10-kubeadm.conf)
+  # A disk of its own may hold other things too.
+  ! elsewhere /var/lib/kubelet || of_kubelet=(/var/lib/kubelet/{pods,plugins,plugins_registry,plugin-containers,pod-resources,device-plugins}
+    /var/lib/kubelet/{checkpoints,image_manager,pki,config.yaml,instance-config.yaml,kubeadm-flags.env}
+    /var/lib/kubelet/{{cpu_manager,memory_manager,dra_manager,allocated_pods,actuated_pods,pod_status_manager,graceful_node_shutdown}_state,.kubelet-keep})
+  files=(${data:+"$data/member" "$data/restored" "$data/restored.db" "$data/before-restore"} /etc/kubernetes/* /etc/kha "${of_kubelet[@]}"
+    /var/lib/cni /var/lib/dockershim /run/flannel
+    /var/log/pods /var/log/containers /etc/cni/net.d/*{kha,flannel,calico,cilium}* /etc/keepalived/kha-check /usr/local/sbin/kha-{apiservers,pod-routes,drill}
+    "${settings[@]}" "${folders[@]}" "${units[@]}" /etc/systemd/system/{kube*,flanneld,nginx,keepalived}.service.d/*kha*.conf
+    /etc/systemd/system/docker.service.d/*kha-etcd-data.conf
+    /etc/sysctl.d/*-kha.conf /etc/modules-load.d/kha.conf /etc/NetworkManager/{conf.d/kha.conf,dispatcher.d/50-kha-vip}
+    /var/lib/kha/{runs/*,backups,before-kubeadm*,ca.crt,control-plane,node,etcd-formed,network-manager,settings,rotation*,restore*,snapshot-*,flannel.env,dropped,updated,rebooted,unfinished-*})
+  [ ! -f "$1/member" ] || files+=("$1/member") # a regular file there keeps etcd from starting without its disk
+}
+
+# is_volume POINT: whether a mount lies in what goes of the kubelet's folder. The reset unmounts these, and their files stay.
+is_volume() {
+  local each
+  for each in "${of_kubelet[@]}"; do ! inside "$1" "$kubelet/${each##*/}" || return 0; done
+  return 1
+}
+
+tell() { echo "$1 ${2//$'\n'/?}"; }
+
+# Prints the mounts whose files the reset would delete.
+mounts_in_the_way() {
+  local each i path above
+  for each in "${files[@]}"; do
+    [ -e "$each" ] || continue
+    path=$(realpath -m "${each%/*}")
+    place "$path"
+    path+=/${each##*/} place+=/${each##*/}
+    for i in "${!points[@]}"; do
+      if inside "${points[i]}" "$path"; then
+        is_volume "${points[i]}" || tell mount "${points[i]}"
+      elif [ "${devices[i]}" = "${devices[at]}" ] && inside "${roots[i]}" "$place"; then # a bind mount shows these files in another place
+        case $each in /var/lib/kubelet/pods | /var/lib/kubelet/plugins*) continue ;; esac
+        case ${points[i]} in */pods/*/volume* | /run/containerd/* | /var/lib/docker/*) continue ;; esac # of pods
+        is_volume "${points[i]}" || tell mount "${points[i]}"
+      fi
+    done
+  done
+  # All of its contents go, and users keep files of their own there.
+  holder "$(realpath -m /etc)"
+  above=$at
+  holder "$(realpath -m /etc/kubernetes)"
+  if [ "$at" != "$above" ] && compgen -G '/etc/kubernetes/*' >/dev/null; then
+    if [ -L /etc/kubernetes ]; then tell through /etc/kubernetes; else tell mount /etc/kubernetes; fi
+  fi
+}
+
+# Prints a member's data that is not there to be deleted, and the mount point if /etc/fstab has a disk for it that is not mounted.
+absent_data() {
+  local point path
+  [[ -e /var/lib/kha/etcd-formed || -e /etc/kubernetes/manifests/etcd.yaml ]] || return 0
+  [[ -n $data && ! -d $data/member && ! -e /var/lib/kha/unfinished-reset ]] || return 0
+  tell absent "$data"
+  [ -e /etc/fstab ] || return 0
+  path=$(realpath -m "$data")
+  while read -r _ point _; do
+    [[ $point = /* ]] || continue
+    printf -v point %b "${point//\\/\\0}"
+    point=$(realpath -m "$point")
+    holder "$point"
+    if inside "$path" "$point" && [ "${points[at]}" != "$point" ]; then tell unmounted "$point"; fi
+  done < <(grep -v '^[[:space:]]*#' /etc/fstab)
+}
+
+# Prints the links to folders that go, while the folders stay.
+links_that_go() {
+  local each
+  for each in "${files[@]}"; do
+    if [ -L "$each" ] && [ -d "$each" ]; then tell link "$each"; fi
+  done
+}
+
+# survey DATA: prints all that the plan has to say, each as a word and a path.
+survey() {
+  scope "$1"
+  { mounts_in_the_way; absent_data; links_that_go; } | sort -u
+}
