@@ -13,6 +13,7 @@ import io.kha.internal.recipe.PulledImages;
 import io.kha.internal.recipe.RemovedApis;
 import io.kha.internal.recipe.RemovedHosts;
 import io.kha.internal.recipe.ResetRecipe;
+import io.kha.internal.recipe.ResetScope;
 import io.kha.internal.recipe.RestoreRecipe;
 import io.kha.internal.recipe.RotationNote;
 import io.kha.internal.recipe.RotationRecipe;
@@ -179,6 +180,7 @@ final class Planner {
             problems.addAll(RemovedApis.warnings(told));
             problems.addAll(Outages.warnings(cluster, steps));
             problems.addAll(NodeAdopted.warnings(told, steps));
+            problems.addAll(ResetScope.warnings(told, steps));
         }
         problems.addAll(ClosedPorts.warnings(told));
         problems.addAll(closed);
