@@ -106,7 +106,7 @@ public final class StandardRecipe {
         if (api != null) {
             api.placements().forEach(placement -> all.add(onApi(placement)));
         }
-        return Recipe.of(all);
+        return Recipe.of(FullEtcd.into(all, api != null));
     }
 
     /** A step that waits for kubeadm's nodes waits for those from binaries too. */
