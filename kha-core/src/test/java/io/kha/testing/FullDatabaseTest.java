@@ -1,18 +1,24 @@
 package io.kha.testing;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Backup;
+import io.kha.Binaries;
 import io.kha.Cluster;
+import io.kha.Cni;
 import io.kha.Etcd;
 import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Kubeadm;
 import io.kha.Plan;
 import io.kha.PlannedStep;
+import io.kha.Programs;
 import io.kha.transport.Op;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,6 +28,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -33,6 +40,9 @@ class FullDatabaseTest {
 
     private Lab lab = new Lab();
 
+    @TempDir
+    Path folder;
+
     private void build(String kind) {
         lab = new Lab(lab.cluster.with(c -> {
             switch (kind) {
@@ -40,11 +50,23 @@ class FullDatabaseTest {
                 case "stacked" -> c.etcd(Etcd.stacked());
                 case "stacked, v1beta3" -> c.etcd(Etcd.stacked()).kubernetes("1.30.9");
                 case "apart" -> c.etcd(Etcd.external(e -> e.members("10.0.0.21", "10.0.0.22", "10.0.0.23")));
+                case "binaries" ->
+                    c.network(Cni.flannel("10.244.0.0/16"))
+                            .programs(Programs.folder(programs()))
+                            .binaries(Binaries.units());
                 case "single" -> c.masters("10.0.0.1");
                 default -> {}
             }
         }));
         lab.apply().orThrow();
+    }
+
+    private Path programs() {
+        for (var name : List.of(
+                "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy", "kubectl")) {
+            assertDoesNotThrow(() -> java.nio.file.Files.writeString(folder.resolve(name), "#!/bin/sh\n"));
+        }
+        return folder;
     }
 
     private EtcdCluster etcd() {
@@ -92,7 +114,7 @@ class FullDatabaseTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"unit", "container", "stacked", "apart", "single"})
+    @ValueSource(strings = {"unit", "container", "stacked", "apart", "single", "binaries"})
     void verifyNamesThePlanThatMendsIt(String kind) {
         build(kind);
         assertEquals(lab.cluster.hosts().size(), lab.plan().executions());
@@ -220,6 +242,33 @@ class FullDatabaseTest {
                 return;
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"unit", "stacked"})
+    void aBackupIsMadeOfIt_andRestoredOverIt(String kind) {
+        build(kind);
+        fill(GIB);
+        try (var kha = lab.kha()) {
+            var backup = Backup.at(folder.resolve("backup"));
+            kha.backup(lab.cluster, backup);
+            kha.apply(kha.restore(lab.cluster, backup)).orThrow();
+        }
+        assertEquals(201, write());
+    }
+
+    @Test
+    void anAdoptionIsRefused() {
+        build("stacked");
+        lab.fleet.ask(
+                "POST",
+                "/apis/apps/v1/namespaces/kube-system/daemonsets",
+                "application/json",
+                "{\"metadata\":{\"name\":\"kube-proxy\"}}");
+        fill(GIB);
+        lab.fleet.hosts().forEach(host -> host.delete("/var/lib/kha"));
+        var errors = lab.plan().errors().toString();
+        assertTrue(errors.contains("(alarm NOSPACE), and the adoption has to write to the API"), errors);
     }
 
     @Test

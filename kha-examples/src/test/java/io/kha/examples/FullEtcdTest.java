@@ -1,12 +1,10 @@
 package io.kha.examples;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cluster;
 import io.kha.Etcd;
-import io.kha.KhaException;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Map;
@@ -68,19 +66,20 @@ class FullEtcdTest extends OnTheLab {
     @Test
     @Order(2)
     void dataThatDoesNotFitGetsTheQuotaThatIsNamed() {
-        fill(i -> write("create", "kept-" + i));
-        var plan = kha.plan(small);
-        System.out.print(plan.diff());
-        var said = String.valueOf(
-                assertThrows(KhaException.class, () -> kha.apply(plan).orThrow())
-                        .getMessage());
+        var said = "";
+        for (int round = 0; round < 8 && said.isEmpty(); round++) { // at first there is history and free space to gain
+            var name = "kept-" + round + "-";
+            fill(i -> write("create", name + i));
+            said = kha.apply(kha.plan(small))
+                    .match(applied -> "", failed -> failed.failure().message(), cancelled -> "cancelled");
+        }
         System.out.println(said);
         var named = Pattern.compile("quota-backend-bytes=(\\d+)").matcher(said);
         assertTrue(named.find(), said);
 
         become(withQuota(named.group(1)));
         write("create", "after").orFail("a write after the apply");
-        persistently("get", "secret", "changing", "kept-0");
+        persistently("get", "secret", "changing", "kept-0-0");
         assertTrue(persistently("-n", "kube-system", "get", "cm", "kubeadm-config", "-o", "yaml")
                 .contains(named.group(1)));
         script.ssh(

@@ -40,6 +40,10 @@ class ResetMountsTest extends OnTheLab {
     @BeforeEach
     void claim() {
         run(
+                "! mountpoint -q /var/lib/kubelet || umount /var/lib/kubelet"); // the lab gives the kubelet a disk of
+                                                                                // its own
+
+        run(
                 "mkdir -p /var/lib/kha /etc/kubernetes /var/lib/kubelet /var/lib/etcd /srv/share /srv/view; echo lab >/var/lib/kha/cluster;"
                         + " echo kept >/srv/share/file; touch /etc/fstab");
     }

@@ -56,8 +56,7 @@ scope() {
   mapfile -t settings < <(from_binaries /etc/etcd/etcd.conf /etc/sysconfig/flanneld /etc/systemd/system/kubelet.service.d/10-kubeadm.conf)
   # A disk of its own may hold other things too.
   ! elsewhere /var/lib/kubelet || of_kubelet=(/var/lib/kubelet/{pods,plugins,plugins_registry,plugin-containers,pod-resources,device-plugins}
-    /var/lib/kubelet/{checkpoints,image_manager,pki,config.yaml,instance-config.yaml,kubeadm-flags.env}
-    /var/lib/kubelet/{{cpu_manager,memory_manager,dra_manager,allocated_pods,actuated_pods,pod_status_manager,graceful_node_shutdown}_state,.kubelet-keep})
+    /var/lib/kubelet/{checkpoints,image_manager,pki,config.yaml,instance-config.yaml,kubeadm-flags.env,*_state})
   files=(${data:+"$data/member" "$data/restored" "$data/restored.db" "$data/before-restore"} /etc/kubernetes/* /etc/kha "${of_kubelet[@]}"
     /var/lib/cni /var/lib/dockershim /run/flannel
     /var/log/pods /var/log/containers /etc/cni/net.d/*{kha,flannel,calico,cilium}* /etc/keepalived/kha-check /usr/local/sbin/kha-{apiservers,pod-routes,drill}
