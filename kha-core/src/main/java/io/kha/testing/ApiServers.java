@@ -1,9 +1,11 @@
 package io.kha.testing;
 
+import io.kha.internal.recipe.Memo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Where the Kubernetes API answers. Guarded by the fleet's lock. */
 final class ApiServers {
@@ -58,6 +60,11 @@ final class ApiServers {
         var port = launch.flag("secure-port");
         var client = launch.flag("etcd-certfile");
         if (!client.isEmpty() && !host.file(client).isFile()) {
+            return Optional.empty();
+        }
+        var own = launch.flag("tls-cert-file");
+        if (Stream.of(client, own.isEmpty() ? KubeadmNode.PKI + "apiserver.crt" : own)
+                .anyMatch(host.parts().validity::expired)) {
             return Optional.empty();
         }
         var manifest = host.text(StaticPods.FOLDER + "/kube-apiserver.yaml");

@@ -2,7 +2,6 @@ package io.kha.testing;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.kha.internal.pki.LeafRequest;
 import io.kha.transport.Digests;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -119,7 +118,7 @@ final class Controllers {
                 }
                 leases.beat(name);
                 next.withObject("/status").set("nodeInfo", nodeInfo(fleet.host(name)));
-                renew(fleet.host(name));
+                Kubelet.rotate(fleet.host(name));
             }
             objects.put(new ApiPath("v1", "", "nodes", name, "", Map.of()), next);
         }
@@ -142,19 +141,6 @@ final class Controllers {
                 .put("operatingSystem", "linux")
                 .put("osImage", "Debian GNU/Linux forky/sid")
                 .put("systemUUID", host.name());
-    }
-
-    /** Renews a kubelet's certificate when three quarters of its lifetime are over. */
-    private void renew(SimulatedHost host) {
-        if (!Kubelet.isCertifiedByKha(host)
-                && host.parts()
-                        .certified
-                        .isBefore(fleet.clock()
-                                .instant()
-                                .minus(LeafRequest.YEAR.multipliedBy(3).dividedBy(4)))) {
-            fleet.world().apis.all().stream().findFirst().ifPresent(api -> new KubeadmCertificates(host)
-                    .kubelet(api.host()));
-        }
     }
 
     /** The static pods as kubelets report them; for a silent node, as last reported. */

@@ -1,5 +1,6 @@
 package io.kha.testing;
 
+import io.kha.internal.recipe.Memo;
 import io.kha.transport.Digests;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -94,7 +95,9 @@ final class EtcdClusters {
 
     private Optional<Running> member(SimulatedHost host, EtcdSettings settings, List<Running> sofar) {
         if (settings.shadowed()
-                || !settings.certificates().stream().allMatch(c -> host.file(c).isFile())) {
+                || !settings.certificates().stream()
+                        .allMatch(c ->
+                                host.file(c).isFile() && !host.parts().validity.expired(c))) {
             return Optional.empty();
         }
         if (!host.file(settings.database()).isFile() && !begin(host, settings, sofar)) {

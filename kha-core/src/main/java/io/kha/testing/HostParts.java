@@ -1,8 +1,8 @@
 package io.kha.testing;
 
+import io.kha.internal.recipe.Memo;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,6 +27,7 @@ final class HostParts {
     /** Whether the kubelet is up. */
     final Changes.Memo<Daemon.State> kubelet;
 
+    final Validity validity;
     final Units units;
     final Packages packages;
     final Containers containers;
@@ -39,8 +40,6 @@ final class HostParts {
     String dockerDriver = "systemd";
 
     Duration skew = Duration.ZERO;
-    /** When the kubelet's certificate was issued. */
-    Instant certified = Instant.MAX;
 
     int boots;
 
@@ -48,6 +47,7 @@ final class HostParts {
         files = new Files(changes);
         kernel = new Kernel(host.name(), files);
         kubelet = changes.new Memo<>();
+        validity = new Validity(host);
         units = new Units(host, files, changes);
         packages = new Packages(files, repository);
         containers = new Containers(host, units, changes);

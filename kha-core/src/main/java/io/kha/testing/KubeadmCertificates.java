@@ -93,7 +93,6 @@ final class KubeadmCertificates {
     void kubelet(SimulatedHost master) {
         var leaf = new KubeadmCertificates(master).of(client("system:node:" + host.name(), "system:nodes"), "ca");
         write(Kubelet.CERTIFICATE, "0600", leaf.certificate() + leaf.key().revealText());
-        host.parts().certified = host.fleet().clock().instant();
     }
 
     /** Runs {@code kubeadm certs renew} for one certificate or for {@code all}. */

@@ -18,7 +18,11 @@ final class KubectlProgram implements Program {
 
     @Override
     public CommandAnswer run(SimulatedHost host, List<String> argv, byte[] input) {
-        var server = Flags.value(argv, "--server").replaceFirst("https?://", "");
+        var kubeconfig = Flags.value(argv, "--kubeconfig");
+        var url = Flags.has(argv, "--server")
+                ? Flags.value(argv, "--server")
+                : host.text(kubeconfig).replaceFirst("(?s).*server: (\\S+).*", "$1");
+        var server = url.replaceFirst("https?://", "");
         if (!Flags.has(argv, "--raw") && !argv.contains("can-i")) {
             return Defaults.unknown(argv);
         }
@@ -26,6 +30,12 @@ final class KubectlProgram implements Program {
             return Program.failed(1, "The connection to the server " + server + " was refused");
         }
         var path = Flags.value(argv, "--raw");
+        if (!kubeconfig.isEmpty() && host.parts().validity.expired(kubeconfig)) {
+            return Program.failed(1, "error: You must be logged in to the server (Unauthorized)");
+        }
+        if (path.contains("/kube-node-lease/") && !host.unit("kubelet.service").isActive()) {
+            return Program.failed(1, "the kubelet does not renew its lease");
+        }
         if (argv.contains("can-i")) {
             return Program.ok(
                     argv.contains("pods") && argv.contains("--as=system:kube-controller-manager") ? "no\n" : "yes\n");

@@ -2,10 +2,14 @@ package io.kha.testing;
 
 import io.kha.internal.render.KubeletUnit;
 import io.kha.transport.Engine;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** The kubelet: up when it has its configuration, a way to the API, and a runtime that shares its cgroup driver. */
+/** The kubelet: up when it has its configuration, a certificate that has not expired, and a runtime that shares its cgroup driver. */
 final class Kubelet implements Daemon {
     static final String CONFIG = "/var/lib/kubelet/config.yaml";
     static final String FLAGS = "/var/lib/kubelet/kubeadm-flags.env";
@@ -17,6 +21,7 @@ final class Kubelet implements Daemon {
 
     static final String KUBECONFIG = "/etc/kubernetes/kubelet.conf";
     static final String BOOTSTRAP = "/etc/kubernetes/bootstrap-kubelet.conf";
+    private static final Duration MONTH = Duration.ofDays(30);
     private static final Pattern DRIVER = Pattern.compile("(?m)^cgroupDriver: \"?(\\w+)");
     private static final Pattern DOCKER = Pattern.compile("native[.]cgroupdriver=(\\w+)");
     private static final Pattern SWAP = Pattern.compile("(?m)^failSwapOn: false");
@@ -36,7 +41,8 @@ final class Kubelet implements Daemon {
 
     private static State look(SimulatedHost host, Launch launch) {
         var config = configuration(host, launch);
-        boolean way = host.file(KUBECONFIG).isFile() || host.file(BOOTSTRAP).isFile();
+        boolean way = (host.file(KUBECONFIG).isFile() && !hasExpired(host))
+                || host.file(BOOTSTRAP).isFile();
         boolean swap = host.text("/proc/swaps").lines().count() > 1
                 && !SWAP.matcher(config).find()
                 && !host.file(KubeletUnit.SWAP_OFF).isFile(); // which turns swap off before each start
@@ -46,6 +52,51 @@ final class Kubelet implements Daemon {
         return !config.isEmpty() && way && !swap && agrees && runtime(host).isPresent()
                 ? State.ACTIVE
                 : State.ACTIVATING;
+    }
+
+    private static boolean hasExpired(SimulatedHost host) {
+        return host.parts().validity.expired(KUBECONFIG)
+                || host.parts().validity.expired(CERTIFICATE);
+    }
+
+    /** A kubelet that runs and reaches the API renews its certificate when three quarters of the lifetime are over. */
+    static void rotate(SimulatedHost host) {
+        var now = host.fleet().clock().instant();
+        var due = host.parts().validity.of(CERTIFICATE).filter(life -> life.end()
+                .minus(life.length().dividedBy(4))
+                .isBefore(now));
+        if (due.isPresent()
+                && !isCertifiedByKha(host)
+                && host.reachable()
+                && host.unit("kubelet.service").isActive()) {
+            host.fleet().world().apis.all().stream().findFirst().ifPresent(api -> new KubeadmCertificates(host)
+                    .kubelet(api.host()));
+        }
+    }
+
+    /** Lets time pass month by month, because kubelets that run renew their certificates meanwhile. */
+    static void live(SimulatedFleet fleet, Duration time, Consumer<Duration> advance) {
+        var left = time;
+        for (; left.compareTo(MONTH) > 0; left = left.minus(MONTH)) {
+            advance.accept(MONTH);
+            fleet.changing(() -> fleet.hosts().forEach(Kubelet::rotate));
+        }
+        advance.accept(left);
+    }
+
+    /** kha's script {@code renew-kubelet USE..}. */
+    static void renewed(SimulatedHost host, List<String> uses) {
+        for (var use : uses) {
+            var current = CERTIFICATE.replace("client", use);
+            host.write(
+                    current,
+                    "0600",
+                    "root:root",
+                    host.text(current.replace("current", "kha")).getBytes(StandardCharsets.UTF_8));
+        }
+        var linked = host.text(KUBECONFIG).replaceAll("(client-(certificate|key))(-data)?: .*", "$1: " + CERTIFICATE);
+        host.write(KUBECONFIG, "0600", "root:root", linked.getBytes(StandardCharsets.UTF_8));
+        host.parts().files.flush();
     }
 
     /** Whether the kubelet is one of a cluster from binaries. */

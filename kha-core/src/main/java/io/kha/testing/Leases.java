@@ -24,7 +24,10 @@ final class Leases {
     boolean lead(String component) {
         var running = new ArrayList<String>();
         for (var host : fleet.hosts()) {
-            if (host.reachable() && Processes.runs(host, component)) {
+            var kubeconfig = "/etc/kubernetes/" + component.replace("kube-", "") + ".conf";
+            if (host.reachable()
+                    && Processes.runs(host, component)
+                    && !host.parts().validity.expired(kubeconfig)) {
                 running.add(host.name() + "_" + component);
             }
         }

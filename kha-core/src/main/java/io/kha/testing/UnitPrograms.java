@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** The programs of a cluster from binaries. They take every flag, and run while the certificates and kubeconfigs that these name exist. */
+/** The programs of a cluster from binaries. They take every flag, and run while the certificates and kubeconfigs that these name exist and have not expired. */
 final class UnitPrograms {
     private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+\\.\\d+");
 
@@ -44,8 +44,9 @@ final class UnitPrograms {
     private static Daemon.State state(SimulatedHost host, Launch launch) {
         return launch.argv().stream()
                         .filter(flag -> flag.matches("--[a-z-]+=/.*\\.(crt|key|pub|conf|yaml)"))
-                        .allMatch(flag ->
-                                host.file(flag.substring(flag.indexOf('=') + 1)).isFile())
+                        .map(flag -> flag.substring(flag.indexOf('=') + 1))
+                        .allMatch(path -> host.file(path).isFile()
+                                && !host.parts().validity.expired(path))
                 ? Daemon.State.ACTIVE
                 : Daemon.State.ACTIVATING;
     }

@@ -60,6 +60,7 @@ public final class BinariesRecipe {
         return List.of(
                 Placement.on(when(cluster -> cluster.binaries().isPresent(), Cluster::hosts), new TrustPlaced())
                         .after("pki/service-accounts", "pki/authorities"),
+                Placement.on(NODES, new UnitsExpired()),
                 Placement.on(NODES, new IdentitiesIssued()));
     }
 

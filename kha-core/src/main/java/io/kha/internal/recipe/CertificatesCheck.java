@@ -23,6 +23,8 @@ import java.util.Set;
 
 /** Checks that no certificate of masters, etcd members and kubelets has expired or will expire soon. */
 final class CertificatesCheck implements Check {
+    static final String ID = "pki/ends";
+
     /** The time before the end of a certificate at which a warning begins. */
     static final Duration SOON = Duration.ofDays(30);
 
@@ -53,7 +55,7 @@ final class CertificatesCheck implements Check {
 
     @Override
     public String id() {
-        return "pki/ends";
+        return ID;
     }
 
     @Override
@@ -129,12 +131,27 @@ final class CertificatesCheck implements Check {
                 id(),
                 host.name(),
                 "the certificate in " + path + (ended ? " expired at " : " expires at ") + life.end(),
-                remedy(host, path, fleet.cluster())));
+                ended && isRenewedByApply(path, fleet.cluster())
+                        ? ExpiredCertificates.REMEDY
+                        : remedy(host, path, fleet.cluster())));
     }
 
     private static Duration soon(Lifetime life) {
         var part = life.length().dividedBy(PART);
         return part.compareTo(SOON) < 0 ? part : SOON;
+    }
+
+    /** Whether an apply replaces the certificate after it has expired. */
+    private static boolean isRenewedByApply(String path, Cluster cluster) {
+        return !AUTHORITIES.contains(path)
+                && !Signed.outside(cluster)
+                && (cluster.binaries().isPresent()
+                        || isEtcds(path)
+                        || Release.of(cluster).isMaintained());
+    }
+
+    private static boolean isEtcds(String path) {
+        return path.startsWith(PkiFiles.ETCD_FOLDER + "/") || path.equals(ETCD_CLIENT);
     }
 
     private static String remedy(Host host, String path, Cluster cluster) {
@@ -145,8 +162,7 @@ final class CertificatesCheck implements Check {
             return Signed.REMEDY + "; then apply a plan";
         }
         if (cluster.binaries().isPresent()
-                || path.startsWith(PkiFiles.ETCD_FOLDER + "/")
-                || path.equals(ETCD_CLIENT)
+                || isEtcds(path)
                 || MASTER.contains(path) && Release.of(cluster).isMaintained()) {
             return "apply a plan; kha renews the certificate when less than "
                     + cluster.pki().renewBefore().toDays() + " days are left";
@@ -161,25 +177,14 @@ final class CertificatesCheck implements Check {
                     : "remove this file on the host and apply a plan: the host joins with a new certificate";
         }
         if (path.equals(KUBELET) || path.equals(KUBELET_CONF)) {
-            return "read in `journalctl -u kubelet` on the host why the kubelet does not renew it. If the certificate has expired, make a new "
-                    + KUBELET_CONF + " on a master with `" + userOf(cluster)
-                    + " --org system:nodes --client-name system:node:" + host.name()
-                    + "`, copy it to the host and restart the kubelet";
+            return "read in `journalctl -u kubelet` on the host why the kubelet does not renew it. If the certificate has expired, "
+                    + (Release.of(cluster).isMaintained()
+                            ? "plan and apply: kha gives the kubelet a new one"
+                            : "make a new " + KUBELET_CONF
+                                    + " on a master with `kubeadm alpha kubeconfig user --org system:nodes --client-name system:node:"
+                                    + host.name() + "`, copy it to the host and restart the kubelet");
         }
         return "run `" + renew + " " + file.replaceAll("\\.crt$", "") + "` on the host" + restart(file);
-    }
-
-    /**
-     * The command that makes a user's kubeconfig. From 1.20 on it needs the cluster's configuration, from 1.21 on it is no longer an alpha
-     * command.
-     */
-    private static String userOf(Cluster cluster) {
-        var version = cluster.kubernetes();
-        return (version.atLeast(1, 20)
-                        ? "kubectl -n kube-system get cm kubeadm-config -o jsonpath='{.data.ClusterConfiguration}' >kubeadm.yaml; "
-                        : "")
-                + (version.atLeast(1, 21) ? "kubeadm kubeconfig user" : "kubeadm alpha kubeconfig user")
-                + (version.atLeast(1, 20) ? " --config kubeadm.yaml" : "");
     }
 
     /** The restart that makes a component read its new certificate. */

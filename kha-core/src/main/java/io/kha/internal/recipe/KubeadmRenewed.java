@@ -3,8 +3,6 @@ package io.kha.internal.recipe;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Release;
-import io.kha.internal.pki.BadPemException;
-import io.kha.internal.pki.Lifetimes;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -85,29 +83,23 @@ final class KubeadmRenewed implements MaintenanceStep {
         // A master with ended certificates neither asks nor answers before its own turn.
         var ended = Apiservers.existing(fleet).stream()
                 .dropWhile(m -> !m.equals(seen.host()))
-                .anyMatch(m ->
-                        end(fleet.seen(m), cluster).filter(fleet.now()::isAfter).isPresent());
+                .anyMatch(m -> Expiry.passed(certificates(cluster), fleet.seen(m), fleet)
+                        .isPresent());
         var before = ended ? List.<Op>of() : Apiservers.awaitOthers(seen.host(), fleet);
         return Decision.change(reason.get(), Apiservers.restart(seen, fleet, UNFINISHED, before, renew));
     }
 
+    private static Stream<Read.Certificates> certificates(Cluster cluster) {
+        return Stream.concat(CERTIFICATES.stream(), StackedEtcd.certificates(cluster));
+    }
+
     private static Optional<Instant> end(Seen master, Cluster cluster) {
-        return Stream.concat(CERTIFICATES.stream(), StackedEtcd.certificates(cluster))
-                .flatMap(file -> end(master.get(file)))
+        return certificates(cluster)
+                .flatMap(file -> Expiry.of(master.get(file)).stream())
                 .min(Comparator.naturalOrder());
     }
 
-    private static Stream<Instant> end(String pem) {
-        try {
-            return pem.isEmpty()
-                    ? Stream.empty()
-                    : Stream.of(Lifetimes.first(pem).end());
-        } catch (BadPemException e) {
-            return Stream.empty(); // kubeadm cannot renew that either; verify names the file
-        }
-    }
-
-    /** An upgrade in the same plan renews the certificates. */
+    /** An upgrade or {@link KubeadmExpired} in the same plan renews the certificates. */
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
         return unknown.why() == UnknownRead.Why.UNSETTLED

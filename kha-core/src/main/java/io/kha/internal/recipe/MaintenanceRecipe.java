@@ -10,9 +10,15 @@ import java.util.stream.Stream;
 
 /** The chapters of the standard recipe that change a running cluster. */
 final class MaintenanceRecipe {
-    /** The steps that change settings. Hosts join after them, and steps on the API come after them. */
+    /** The steps that change settings or certificates. Hosts join after them, and steps on the API come after them. */
     static final List<String> SETTINGS = List.of(
-            "settings/control-plane", "settings/endpoint", "settings/kubelet", "encryption/keys", "encryption/first");
+            NodeBack.ID,
+            "kubeadm/renewed",
+            "settings/control-plane",
+            "settings/endpoint",
+            "settings/kubelet",
+            "encryption/keys",
+            "encryption/first");
 
     private static final DrainingStep RUNTIME = new DockerLeft();
     private static final DrainingStep KUBELET = new KubeletUpgraded();
@@ -56,6 +62,8 @@ final class MaintenanceRecipe {
                 BinariesRecipe.nodeSettings(),
                 Placement.on(DrainingStep::hosts, PROXY),
                 Placement.on(DrainingStep::hosts, HOST));
+        // Not one host at a time: a stacked etcd needs the other masters.
+        var back = Placement.on(KubeletExpired::nodes, new NodeBack());
         return inTurn(
                 List.of(
                         "upgrade/dead-nodes",
@@ -65,7 +73,8 @@ final class MaintenanceRecipe {
                         "etcd/healthy",
                         "endpoint/keepalived",
                         BinariesRecipe.NODE),
-                steps.map(step -> step.rolling("")).toList());
+                Stream.concat(Stream.of(back), steps.map(step -> step.rolling("")))
+                        .toList());
     }
 
     /** After lost nodes are deleted, at which the restart of a DaemonSet would stop. */

@@ -2,18 +2,12 @@ package io.kha.internal.recipe;
 
 import io.kha.Cluster;
 import io.kha.Rotation;
-import io.kha.Secret;
 import io.kha.internal.model.Release;
-import io.kha.internal.pki.Leaf;
-import io.kha.internal.pki.LeafRequest;
-import io.kha.internal.pki.Profile;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.render.UnitProgram;
-import io.kha.step.Cells;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
-import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
@@ -159,38 +153,13 @@ record RotationWork(Rotation stage, Set<Rotation.Key> keys, Seen seen, Fleet fle
             return ops;
         }
         if (issues() && keys.contains(Rotation.Key.CLUSTER_CA)) {
-            var user = "system:node:" + seen.host().name();
-            ops.add(kubelet("client", LeafRequest.client(user, "system:nodes")));
+            ops.add(KubeletExpired.client(seen.host(), fleet));
             if (seen.file("/var/lib/kubelet/pki/kubelet-server-current.pem").exists()) {
-                ops.add(kubelet(
-                        "server",
-                        LeafRequest.host(
-                                        Profile.SERVER,
-                                        user,
-                                        List.of(
-                                                seen.host().address(),
-                                                seen.host().name()))
-                                .in("system:nodes")));
+                ops.add(KubeletExpired.server(seen.host(), fleet));
             }
         }
         ops.add(run(script("rotate-kubelet"), Duration.ofMinutes(10)));
         return ops;
-    }
-
-    /** The kubelet replaces this certificate by one of its own before the end. */
-    private Op kubelet(String use, LeafRequest request) {
-        var cell = new Cells.Cell<Leaf>(
-                "kubelet-" + use + "@" + seen.host(), "a new certificate", making -> CaFiles.issuer(making, cluster())
-                        .leaf(making.value(CaFiles.CLUSTER.cell(fleet)), request, making.now()));
-        return new Op.WriteFile(
-                "/var/lib/kubelet/pki/kubelet-" + use + "-kha.pem",
-                "0600",
-                NeededOps.ROOT,
-                fleet.cells()
-                        .content(
-                                cell,
-                                leaf -> Content.of(Secret.of(
-                                        leaf.certificate() + leaf.key().revealText()))));
     }
 
     /** A Secret has one valid token at a time, so these change only when the old key ends. */

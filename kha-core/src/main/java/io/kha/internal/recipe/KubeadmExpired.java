@@ -1,0 +1,73 @@
+package io.kha.internal.recipe;
+
+import io.kha.Cluster;
+import io.kha.internal.model.Release;
+import io.kha.internal.render.PkiFiles;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Renews kubeadm's certificates on masters whose apiserver or stacked etcd cannot serve because they have expired. Unlike {@link
+ * KubeadmRenewed}, this needs no kubelet and no API, and works on all such masters at once: they serve nobody, and need each other.
+ */
+final class KubeadmExpired implements MaintenanceStep {
+    private static final Unfinished UNFINISHED = new Unfinished("expired-control-plane");
+    private static final Read.Certificates APISERVER = new Read.Certificates(PkiFiles.FOLDER + "apiserver.crt");
+    private static final List<String> NAMES = List.of(
+            "apiserver",
+            "apiserver-kubelet-client",
+            "front-proxy-client",
+            "admin.conf",
+            "controller-manager.conf",
+            "scheduler.conf");
+    private static final List<String> STACKED =
+            List.of("etcd-server", "etcd-peer", "etcd-healthcheck-client", "apiserver-etcd-client");
+
+    @Override
+    public String id() {
+        return "kubeadm/expired";
+    }
+
+    @Override
+    public String title() {
+        return "the control plane's certificates have not expired";
+    }
+
+    private static Stream<Read.Certificates> needed(Cluster cluster) {
+        return Stream.concat(Stream.of(APISERVER), StackedEtcd.certificates(cluster));
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<>(KubeadmRun.nodeReads());
+        needed(scope.cluster()).forEach(reads::add);
+        reads.add(UNFINISHED.read());
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var reason =
+                UNFINISHED.or(seen, Expiry.passed(needed(cluster), seen, fleet).map(Expiry::reason));
+        if (reason.isEmpty() || !ControlPlane.INIT.marked(seen)) {
+            return Decision.satisfied();
+        }
+        var changed = new ArrayList<>(KubeadmRenewed.CHANGED);
+        StackedEtcd.certificates(cluster).forEach(changed::add);
+        var renew = HostScript.of("renew-expired")
+                .with(NAMES)
+                .with(cluster.etcd().isStacked() ? STACKED : List.of())
+                .defining(
+                        "renew", List.of(Release.of(cluster).renewCertificate().split(" ")))
+                .detached(Duration.ofMinutes(15), ApiLists.disturbedAnd(changed));
+        return Decision.change(reason.get(), UNFINISHED.around(List.of(NodeBack.AWAITED.begin(), renew)));
+    }
+}
