@@ -21,6 +21,11 @@ final class HostScripts implements Program {
             case "upgrade" -> new KubeadmUpgrade(host).upgrade(arguments.get(0));
             case "etcd-servers" -> new KubeadmUpgrade(host).etcdServers(arguments.get(0));
             case "renew" -> KubeadmCertificates.renew(host, List.of("renew", "all"));
+            case "renew-expired" -> {
+                KubeadmCertificates.renew(host, List.of("renew", "all"));
+                host.parts().files.flush();
+            }
+            case "renew-kubelet" -> Kubelet.renewed(host, arguments);
             case "leave-docker" -> {
                 host.write(
                         Kubelet.FLAGS,

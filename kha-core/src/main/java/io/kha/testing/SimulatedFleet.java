@@ -265,7 +265,7 @@ public final class SimulatedFleet implements Transport {
 
     /** Lets time pass. */
     public void advance(Duration by) {
-        changing(() -> clock.advance(by));
+        Kubelet.live(this, by, part -> changing(() -> clock.advance(part)));
     }
 
     /** How many remote executions each host has seen, {@code kubernetes-api} among them, in the hosts' order. */

@@ -18,11 +18,13 @@ record NodeStopped(String id) implements MaintenanceStep {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return List.of(
+        var reads = new ArrayList<Read<?>>(List.of(
                 Read.text(HostClaim.MARK),
                 KubeadmRun.KUBELET,
                 Read.file(EtcdFormed.MARK),
-                new Read.Unit(KubeletRuns.UNIT));
+                new Read.Unit(KubeletRuns.UNIT)));
+        reads.addAll(KubeletExpired.READS);
+        return reads;
     }
 
     @Override
@@ -43,7 +45,9 @@ record NodeStopped(String id) implements MaintenanceStep {
         var ops = new ArrayList<>(NeededOps.off(seen, KubeletRuns.UNIT));
         if (Leaving.runsPods(host, fleet) && Release.of(cluster).isMaintained()) {
             ops.addAll(0, StackedEtcd.leave(host, fleet));
-            ops.add(0, DrainingStep.drain(host, cluster));
+            if (!KubeletExpired.hasExpired(seen, fleet)) { // a node drains itself, which the API would refuse
+                ops.add(0, DrainingStep.drain(host, cluster));
+            }
         }
         return Decision.of("the kubelet is on", ops);
     }

@@ -62,6 +62,8 @@ public final class StandardRecipe {
                 Placement.on(kubeadmNodes, new KubernetesPresent()),
                 Placement.on(kubeadmNodes, new KubeletDriver()),
                 Placement.on(BinariesRecipe.kubeadm(KubeletFlags::nodes), new KubeletFlags()),
+                Placement.on(KubeadmRenewed::masters, new KubeadmExpired()),
+                Placement.on(KubeletExpired::nodes, new KubeletExpired()).after("pki/authorities"),
                 Placement.on(kubeadmNodes, new KubeletRuns()),
                 Placement.on(StandardRecipe::runtimes, new ImagesLoaded()),
                 Placement.on(members, new EtcdProgram()),
@@ -88,7 +90,7 @@ public final class StandardRecipe {
         all.addAll(BinariesRecipe.units());
         all.addAll(MaintenanceRecipe.changes());
         var settled = Stream.concat(
-                        Stream.of("kubeadm/init", "kubeadm/etcd-servers", "upgrade/control-plane", "kubeadm/renewed"),
+                        Stream.of("kubeadm/init", "kubeadm/etcd-servers", "upgrade/control-plane"),
                         MaintenanceRecipe.SETTINGS.stream())
                 .toArray(String[]::new);
         all.add(Placement.on(SettingNotes.on(StandardRecipe::nodes), new SettingsNoted())
