@@ -1,6 +1,7 @@
 package io.kha.internal.engine;
 
 import io.kha.Host;
+import io.kha.Problem;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import io.kha.transport.FileState;
@@ -31,6 +32,9 @@ final class Facts {
         String silent = "not asked yet";
 
         TransportException.@Nullable Kind kind;
+
+        @Nullable
+        Problem leftOut;
     }
 
     private final Map<Host, OfHost> hosts = new LinkedHashMap<>();
@@ -84,6 +88,18 @@ final class Facts {
         var named = host.name() + ": "; // who shows it names the host
         silent(host, message.startsWith(named) ? message.substring(named.length()) : message);
         of(host).kind = trouble instanceof TransportException t ? t.kind() : null;
+    }
+
+    /** Treats a host that answers like one that does not. It is neither asked nor locked again. */
+    void leaveOut(Host host, Problem warning) {
+        silent(host, warning.what());
+        of(host).leftOut = warning;
+    }
+
+    /** The warning about a host that is left out; null for any other host. */
+    @Nullable
+    Problem leftOut(Host host) {
+        return of(host).leftOut;
     }
 
     /** Whether the host answered, but not as it should or not to this user. */

@@ -29,4 +29,22 @@ public final class HostNames {
         }
         return new TreeSet<>(List.of(hosts));
     }
+
+    /**
+     * Returns the names as a set, for work that needs every master and member of etcd.
+     *
+     * @throws IllegalArgumentException if a name is not that of a worker, or if the worker is a member of etcd
+     */
+    public static Set<String> ofWorkers(Cluster cluster, String... hosts) {
+        var names = of(cluster, hosts);
+        for (var host : Leaving.withOthers(cluster)) {
+            if (names.contains(host.name())
+                    && (!cluster.workers().contains(host)
+                            || cluster.etcdMembers().contains(host))) {
+                throw new IllegalArgumentException(
+                        host + " cannot be left out: only workers that are not members of etcd can");
+            }
+        }
+        return names;
+    }
 }

@@ -50,6 +50,7 @@ final class Leases {
                 .forEach(hosts::add);
         var groups = groups(plan, graph);
         groups.forEach(group -> hosts.addAll(group.hosts()));
+        hosts.removeIf(host -> facts.leftOut(host) != null);
         var failures = new ArrayList<Failure>();
         var left = inOrder(hosts, plan.cluster()).iterator();
         for (int tries = 0; left.hasNext() && failures.isEmpty(); tries++) {

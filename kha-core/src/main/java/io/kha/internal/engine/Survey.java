@@ -102,6 +102,10 @@ final class Survey {
 
     /** Reads one host. A connection from an earlier call may be dead; then this tries once more. */
     private void submit(Host host, Collection<Read<?>> reads, Runnable then, boolean again) {
+        if (facts.leftOut(host) != null) {
+            then.run();
+            return;
+        }
         var batch = Batch.reading(List.copyOf(reads));
         if (host.equals(Fleet.API) && kubeconfigs().isEmpty()) {
             var all = cluster.masters().stream().allMatch(master -> facts.silence(master) == null);

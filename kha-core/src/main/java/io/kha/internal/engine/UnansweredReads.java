@@ -27,12 +27,16 @@ final class UnansweredReads {
         byRead.clear();
     }
 
-    List<Problem> problems() {
+    List<Problem> problems(UnfitWorkers unfit) {
         var reads = new LinkedHashMap<Set<Host>, List<UnknownRead>>();
         byRead.values().forEach(all -> reads.computeIfAbsent(hosts(all), h -> new ArrayList<>())
                 .add(all.get(0)));
         return reads.entrySet().stream()
-                .map(e -> problem(e.getKey(), e.getValue()))
+                .map(e -> {
+                    var problem = problem(e.getKey(), e.getValue());
+                    e.getKey().forEach(host -> unfit.about(host, problem));
+                    return problem;
+                })
                 .toList();
     }
 

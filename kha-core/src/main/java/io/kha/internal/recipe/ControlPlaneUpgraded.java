@@ -98,7 +98,7 @@ final class ControlPlaneUpgraded implements MaintenanceStep {
             return Decision.satisfied();
         }
         var refusal =
-                has.flatMap(version -> Upgrade.refusal(seen, cluster, version)).or(() -> refusal(seen, fleet));
+                has.flatMap(version -> Upgrade.refusal(seen, fleet, version)).or(() -> refusal(seen, fleet));
         if (refusal.isPresent()) {
             return refusal.get();
         }

@@ -16,8 +16,18 @@ public final class ExpiredCertificates {
     private static final String CONSEQUENCE = "the cause may be the expired certificates that " + CertificatesCheck.ID
             + " reports: plan and apply first, then verify again";
 
-    /** The checks whose findings do not depend on certificates. */
-    private static final List<String> INDEPENDENT = List.of("host/", "pki/", "kubelet/starts");
+    /** The groups of checks that fail when certificates have expired. */
+    private static final List<String> DEPENDENT = List.of(
+            "etcd/",
+            "endpoint/",
+            "api/",
+            "binaries/",
+            "control-plane/",
+            "nodes/",
+            "kube-proxy/",
+            "network/",
+            "flannel/",
+            "dns/");
 
     private static final int NAMED = 5;
 
@@ -40,7 +50,7 @@ public final class ExpiredCertificates {
         var all = new ArrayList<>(List.of(merged(expired, hosts)));
         for (var finding : findings) {
             if (!finding.remedy().equals(REMEDY)) {
-                var follows = (central || hosts.contains(finding.host())) && !isIndependent(finding);
+                var follows = (central || hosts.contains(finding.host())) && isDependent(finding);
                 all.add(
                         follows
                                 ? new Finding(
@@ -55,8 +65,8 @@ public final class ExpiredCertificates {
         return all;
     }
 
-    private static boolean isIndependent(Finding finding) {
-        return !finding.host().equals(Fleet.API.name()) && INDEPENDENT.stream().anyMatch(finding.check()::startsWith);
+    private static boolean isDependent(Finding finding) {
+        return finding.host().equals(Fleet.API.name()) || DEPENDENT.stream().anyMatch(finding.check()::startsWith);
     }
 
     private static Finding merged(List<Finding> expired, List<String> hosts) {

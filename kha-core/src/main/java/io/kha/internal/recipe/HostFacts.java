@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
 final class HostFacts implements Step {
     private static final Read.Command MACHINE = Read.command("uname", "-m");
     private static final Read.Command USER = Read.command("id", "-u");
-    private static final Read.Command CLOCK = Read.passing("date", "+%s");
-    private static final Read.Command SPACE = Read.passing("df", "-Pk", "/etc", "/usr", "/var/lib");
+    static final Read.Command CLOCK = Read.passing("date", "+%s");
+    static final Read.Command SPACE = Read.passing("df", "-Pk", "/etc", "/usr", "/var/lib");
     private static final Read.File IDENTITY = Read.text("/etc/machine-id");
     private static final Pattern SECONDS = Pattern.compile("[0-9]{1,15}");
     private static final Pattern KIB = Pattern.compile("-?[0-9]{1,18}");
@@ -86,15 +86,9 @@ final class HostFacts implements Step {
                             + (others.size() > 1 ? " (and " + (others.size() - 1) + " more)" : ""),
                     "give " + (first.getKey().startsWith("image ") ? "images" : "programs") + " for " + machine);
         }
-        long time = seconds(seen).orElseThrow(() -> CommandOutput.unknown(seen, CLOCK));
-        var ahead = time - seen.answered(CLOCK).getEpochSecond();
-        var behind = seen.asked(CLOCK).getEpochSecond() - time;
-        if (Math.max(ahead, behind) > SKEW_SECONDS) {
-            return Decision.refused(
-                    name,
-                    "the host's clock is " + Math.max(ahead, behind) + " s " + (ahead > behind ? "ahead of" : "behind")
-                            + " the controller's clock",
-                    "synchronise both clocks with a time server");
+        var clock = clock(seen);
+        if (clock.isPresent()) {
+            return clock.get();
         }
         var identity = seen.text(IDENTITY.path()).strip();
         for (var other : fleet.answering(fleet.cluster().hosts())) {
@@ -116,9 +110,7 @@ final class HostFacts implements Step {
                                 + ", which the definition sets for the VIP "
                                 + vip.get().address(),
                         "remove .on(name), and kha finds each master's interface; or set an interface that all masters have (see `ip link`)")
-                : space(seen, name)
-                        .or(() -> NodeRequirements.refusal(seen, fleet))
-                        .orElseGet(Decision::satisfied);
+                : space(seen).or(() -> NodeRequirements.refusal(seen, fleet)).orElseGet(Decision::satisfied);
     }
 
     /** Whether the host has the VIP's interface; true if this cannot be checked without ip(8). */
@@ -135,13 +127,30 @@ final class HostFacts implements Step {
         return (program.startsWith("etcd") ? cluster.etcdMembers() : StandardRecipe.nodes(cluster)).contains(host);
     }
 
+    /** Refuses a host whose clock differs too much from the controller's. */
+    static Optional<Decision> clock(Seen seen) {
+        long time = seconds(seen).orElseThrow(() -> CommandOutput.unknown(seen, CLOCK));
+        var ahead = time - seen.answered(CLOCK).getEpochSecond();
+        var behind = seen.asked(CLOCK).getEpochSecond() - time;
+        if (Math.max(ahead, behind) <= SKEW_SECONDS) {
+            return Optional.empty();
+        }
+        return Optional.of(Decision.refused(
+                seen.host().name(),
+                "the host's clock is " + Math.max(ahead, behind) + " s " + (ahead > behind ? "ahead of" : "behind")
+                        + " the controller's clock",
+                "synchronise both clocks with a time server"));
+    }
+
     private static Optional<Long> seconds(Seen seen) {
         var said = seen.get(CLOCK);
         var text = said.out().strip();
         return said.ok() && SECONDS.matcher(text).matches() ? Optional.of(Long.valueOf(text)) : Optional.empty();
     }
 
-    private static Optional<Decision> space(Seen seen, String name) {
+    /** Refuses a host whose disk is nearly full. */
+    static Optional<Decision> space(Seen seen) {
+        var name = seen.host().name();
         for (var line : CommandOutput.of(seen, SPACE).lines().skip(1).toList()) {
             var fields = line.strip().split("\\s+");
             if (fields.length < 6 || !KIB.matcher(fields[3]).matches()) {

@@ -92,7 +92,7 @@ final class KubernetesFiles implements Step {
         }
         var upgrade = KubeadmRun.node(seen) && !kubelet(seen, fleet).isEmpty();
         var refusal = upgrade
-                ? Upgrade.refusal(seen, fleet.cluster(), KubernetesPresent.version(seen.get(KubernetesPresent.KUBELET)))
+                ? Upgrade.refusal(seen, fleet, KubernetesPresent.version(seen.get(KubernetesPresent.KUBELET)))
                 : Optional.<Decision>empty();
         if (refusal.isPresent()) {
             return refusal.get();

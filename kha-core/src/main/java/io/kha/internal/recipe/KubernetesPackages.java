@@ -67,8 +67,7 @@ final class KubernetesPackages implements Step {
             if (name.equals("kubelet")
                     && KubeadmRun.node(seen)
                     && !kubelet(seen, fleet.cluster(), apt).isEmpty()) {
-                var refusal =
-                        Upgrade.refusal(seen, fleet.cluster(), now.version().replaceFirst("-.*", ""));
+                var refusal = Upgrade.refusal(seen, fleet, now.version().replaceFirst("-.*", ""));
                 if (refusal.isPresent()) {
                     return refusal.get();
                 }

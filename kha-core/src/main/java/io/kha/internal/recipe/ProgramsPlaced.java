@@ -78,7 +78,7 @@ final class ProgramsPlaced implements Step {
         var cluster = fleet.cluster();
         var refusal = KubernetesFiles.lacking(fleet).or(() -> Stream.of(UnitProgram.APISERVER, UnitProgram.KUBELET)
                 .flatMap(program -> HostUnit.otherVersion(program, seen, cluster).stream())
-                .flatMap(has -> Upgrade.refusal(seen, cluster, has).stream())
+                .flatMap(has -> Upgrade.refusal(seen, fleet, has).stream())
                 .findFirst());
         if (refusal.isPresent()) {
             return refusal.get();

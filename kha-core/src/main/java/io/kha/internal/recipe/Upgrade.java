@@ -6,6 +6,7 @@ import io.kha.Programs;
 import io.kha.Version;
 import io.kha.internal.model.Release;
 import io.kha.step.Decision;
+import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Engine;
 import io.kha.transport.Op;
@@ -27,7 +28,8 @@ final class Upgrade {
     }
 
     /** Refuses to bring a node from the version that it has to the definition's; empty if that is a valid upgrade. */
-    static Optional<Decision> refusal(Seen seen, Cluster cluster, String has) {
+    static Optional<Decision> refusal(Seen seen, Fleet fleet, String has) {
+        var cluster = fleet.cluster();
         var to = cluster.kubernetes();
         var name = seen.host().name();
         if (!has.matches("1\\.\\d{1,4}\\.\\d{1,4}(-[\\w.-]+)?") || has.equals(to.toString())) {
@@ -50,7 +52,9 @@ final class Upgrade {
             return Optional.of(Decision.refused(
                     name,
                     what,
-                    "upgrade to 1." + (from.minor() + 1) + " first; Kubernetes cannot skip a minor version"));
+                    WorkersBehind.remedy(seen.host(), from, fleet)
+                            .orElse("upgrade to 1." + (from.minor() + 1)
+                                    + " first; Kubernetes cannot skip a minor version")));
         }
         var removed = Release.of(cluster).removedFlags(Kubeadm.Component.KUBELET).stream()
                 .filter(cluster.kubeadm().extraArgs(Kubeadm.Component.KUBELET)::containsKey)

@@ -1,0 +1,134 @@
+package io.kha.internal.engine;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.Plan;
+import io.kha.Problem;
+import io.kha.internal.recipe.RestoreRecipe;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Leaves out workers that the caller has named, if they answer but are the reason why a plan is refused. A master or a member of etcd that
+ * answers is never left out: it goes on serving, with settings, versions and keys that the others would have left behind.
+ */
+final class UnfitWorkers {
+    /** How the warning begins. A plan, also a saved one, tells its apply by this warning which workers stay out. */
+    private static final String LEFT_OUT = "the worker answers, but is left out as requested: ";
+
+    private static final int NAMED = 5;
+
+    private final Map<String, Host> byName = new HashMap<>();
+    /** The workers that are neither masters nor members of etcd. */
+    private final Set<Host> onlyWorkers;
+
+    private final Facts facts;
+    private final Set<String> named;
+    private final Map<Problem, Set<Host>> causes = new HashMap<>();
+
+    UnfitWorkers(Cluster cluster, Facts facts, Set<String> named) {
+        cluster.hosts().forEach(host -> byName.put(host.name(), host));
+        this.onlyWorkers = new HashSet<>(cluster.workers());
+        cluster.masters().forEach(onlyWorkers::remove);
+        cluster.etcdMembers().forEach(onlyWorkers::remove);
+        this.facts = facts;
+        this.named = named;
+    }
+
+    /** The warnings of a plan about the workers that it leaves out. */
+    static List<Problem> in(Plan plan) {
+        return plan.problems().stream()
+                .filter(problem -> problem.what().startsWith(LEFT_OUT))
+                .toList();
+    }
+
+    /** Facts in which the workers that a plan has left out stay out, even if they are fit by now. */
+    static Facts asIn(Plan plan, Facts facts) {
+        in(plan).forEach(warning -> plan.cluster().workers().stream()
+                .filter(worker -> worker.name().equals(warning.where()))
+                .forEach(worker -> facts.leaveOut(worker, warning)));
+        return facts;
+    }
+
+    /** Notes a host that an error is about. */
+    Problem about(Host host, Problem error) {
+        causes.computeIfAbsent(error, e -> new LinkedHashSet<>()).add(host);
+        return error;
+    }
+
+    /** Leaves out the named workers that cause errors; false if there are none. */
+    boolean leaveOut(Collection<Problem> problems) {
+        var unfit = new LinkedHashMap<Host, Problem>();
+        errors(problems).forEach(error -> hosts(error).stream()
+                .filter(host -> named.contains(host.name()) && mayBeLeftOut(host))
+                .forEach(host -> unfit.putIfAbsent(host, error)));
+        unfit.forEach((host, error) ->
+                facts.leaveOut(host, Problem.warning(host.name(), LEFT_OUT + error.what(), error.remedy())));
+        return !unfit.isEmpty();
+    }
+
+    /** Adds to errors how to go on without the workers, if that removes all errors; and why a named master is not left out. */
+    List<Problem> advised(Collection<Problem> problems, Graph graph) {
+        if (!graph.has("host/facts")) {
+            return List.copyOf(problems); // a reset or a rotation
+        }
+        var workers = new TreeSet<>(named);
+        errors(problems).forEach(error -> hosts(error).forEach(host -> workers.add(host.name())));
+        // An ordinary plan has named this way for a silent host already.
+        var restore = RestoreRecipe.without(graph::has).isPresent();
+        Predicate<Host> needless = restore ? onlyWorkers::contains : this::mayBeLeftOut;
+        var helps = errors(problems)
+                .map(this::hosts)
+                .allMatch(hosts -> !hosts.isEmpty() && hosts.stream().allMatch(needless));
+        var names = workers.stream().limit(NAMED).map(name -> '"' + name + '"').collect(Collectors.joining(", "))
+                + (workers.size() > NAMED ? ", .." : "");
+        var way = "; or leave the worker out for now: " + (restore ? "restore(cluster, backup, " : "plan(cluster, ")
+                + names + ")";
+        return problems.stream()
+                .map(problem -> problem.severity() != Problem.Severity.ERROR
+                        ? problem
+                        : helps
+                                ? with(problem, way)
+                                : hosts(problem).stream().anyMatch(this::isNamedInVain)
+                                        ? with(
+                                                problem,
+                                                "; a master or a member of etcd that answers is not left out, because it still serves the cluster")
+                                        : problem)
+                .toList();
+    }
+
+    private static Problem with(Problem error, String advice) {
+        return Problem.error(error.where(), error.what(), error.remedy() + advice);
+    }
+
+    private static Stream<Problem> errors(Collection<Problem> problems) {
+        return problems.stream().filter(problem -> problem.severity() == Problem.Severity.ERROR);
+    }
+
+    /** The hosts that an error is about: the one that it names, else those on which it arose. */
+    private Collection<Host> hosts(Problem error) {
+        var host = byName.get(error.where());
+        return host == null ? causes.getOrDefault(error, Set.of()) : List.of(host);
+    }
+
+    private boolean mayBeLeftOut(Host host) {
+        return facts.silence(host) == null && onlyWorkers.contains(host);
+    }
+
+    private boolean isNamedInVain(Host host) {
+        return named.contains(host.name())
+                && facts.silence(host) == null
+                && byName.containsKey(host.name())
+                && !onlyWorkers.contains(host);
+    }
+}
