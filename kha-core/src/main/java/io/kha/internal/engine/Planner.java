@@ -16,6 +16,7 @@ import io.kha.internal.recipe.ResetRecipe;
 import io.kha.internal.recipe.RestoreRecipe;
 import io.kha.internal.recipe.RotationNote;
 import io.kha.internal.recipe.RotationRecipe;
+import io.kha.internal.recipe.WorkersBehind;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -47,6 +48,7 @@ final class Planner {
     private final Inventory inventory;
     private final Instant now;
     private final Set<String> absent;
+    private final UnfitWorkers unfit;
 
     private final List<PlannedStep> steps = new ArrayList<>();
     private final Map<String, List<Op>> ops = new HashMap<>();
@@ -71,6 +73,7 @@ final class Planner {
         this.inventory = inventory;
         this.now = now;
         this.absent = absent;
+        this.unfit = new UnfitWorkers(cluster, facts, absent);
     }
 
     /** Makes the plan; the executions are counted by the caller. */
@@ -81,11 +84,13 @@ final class Planner {
         }
         survey.read(graph);
         closed.addAll(survey.closed(graph));
-        pass();
-        for (int round = 0; round < ROUNDS && !asking.isEmpty(); round++) {
-            survey.read(missing());
+        do {
             pass();
-        }
+            for (int round = 0; round < ROUNDS && !asking.isEmpty(); round++) {
+                survey.read(missing());
+                pass();
+            }
+        } while (unfit.leaveOut(problems));
         asking.forEach((node, u) -> problems.add(Problem.error(
                 where(node),
                 "the step still asks for new reads after " + ROUNDS + " rounds, the last for " + ReadName.of(u.read())
@@ -120,7 +125,7 @@ final class Planner {
     }
 
     List<Problem> problems() {
-        return List.copyOf(problems);
+        return unfit.advised(problems, graph);
     }
 
     private void pass() {
@@ -134,7 +139,10 @@ final class Planner {
         var fleet = new FleetView(cluster, facts, overlay, inventory, CellBox.PLANNED, now);
         for (var host : graph.hosts()) {
             var silence = facts.silence(host);
-            if (silence != null && cluster.leaving().contains(host) && !facts.refuses(host)) {
+            var leftOut = facts.leftOut(host);
+            if (leftOut != null) {
+                problems.add(leftOut);
+            } else if (silence != null && cluster.leaving().contains(host) && !facts.refuses(host)) {
                 problems.add(
                         Problem.warning(
                                 host.name(),
@@ -167,7 +175,7 @@ final class Planner {
                 decide(node, fleet, overlay);
             }
         }
-        problems.addAll(unanswered.problems());
+        problems.addAll(unanswered.problems(unfit));
         var told = new FleetView(cluster, facts, null, inventory, CellBox.PLANNED, now);
         if (graph.has("pki/service-accounts")) { // that step reads the note
             problems.addAll(RotationNote.problems(told, steps));
@@ -177,6 +185,7 @@ final class Planner {
             problems.addAll(RemovedHosts.warnings(told, steps));
             problems.addAll(PulledImages.warnings(told));
             problems.addAll(RemovedApis.warnings(told));
+            problems.addAll(WorkersBehind.warnings(told));
             problems.addAll(Outages.warnings(cluster, steps));
             problems.addAll(NodeAdopted.warnings(told, steps));
         }
@@ -193,8 +202,10 @@ final class Planner {
             if (u.why() == UnknownRead.Why.UNASKED) {
                 ask(node, u);
             } else if (u.why() == UnknownRead.Why.TOO_LARGE) { // what nobody has read whole is not written either
-                problems.add(Problem.error(
-                        where(node), String.valueOf(u.getMessage()), Remedies.of(u) + ", then plan again"));
+                problems.add(unfit.about(
+                        u.host(),
+                        Problem.error(
+                                where(node), String.valueOf(u.getMessage()), Remedies.of(u) + ", then plan again")));
             } else {
                 bound(node, fleet, u, overlay, digests);
             }
@@ -252,7 +263,7 @@ final class Planner {
 
     private void plan(Graph.Node node, Decision decision, boolean open, Overlay overlay, ReadDigests digests) {
         if (decision instanceof Decision.Refused r) {
-            problems.add(Problem.error(r.where(), r.what(), r.remedy()));
+            problems.add(unfit.about(node.host(), Problem.error(r.where(), r.what(), r.remedy())));
         } else if (decision instanceof Decision.Change c) {
             PlacementCheck.in(node, c.ops()).ifPresent(problems::add);
             ungated(node).ifPresent(problems::add);

@@ -102,7 +102,7 @@ final class Schedule {
                         s.diff(),
                         ReadDigests.after(s.seen(), s.host(), changed)))
                 .toList();
-        return Plan.of(plan.cluster(), steps, List.of(), executions, plan.absent());
+        return Plan.of(plan.cluster(), steps, UnfitWorkers.in(plan), executions, plan.absent());
     }
 
     /** Whether all gates on other hosts that a change of this node waits for are done. */
