@@ -54,17 +54,17 @@ public final class Engine implements AutoCloseable {
         this.api = api;
     }
 
-    /** Plans without the hosts in {@code absent}, unless they answer. */
+    /** Plans without the hosts in {@code absent}, unless they answer and are fit. */
     public Plan plan(Cluster cluster, Recipe recipe, Inventory inventory, Set<String> absent)
             throws InterruptedException {
         var before = connections.executions();
-        return planner(cluster, recipe, inventory, absent).result(connections.executions() - before);
+        return planner(cluster, recipe, inventory, absent, new Facts(source::now))
+                .result(connections.executions() - before);
     }
 
-    private Planner planner(Cluster cluster, Recipe recipe, Inventory inventory, Set<String> absent)
+    private Planner planner(Cluster cluster, Recipe recipe, Inventory inventory, Set<String> absent, Facts facts)
             throws InterruptedException {
         connections.tasks().begin();
-        var facts = new Facts(source::now);
         var survey = new Survey(cluster, connections, facts, inventory, api);
         var planner = new Planner(cluster, recipe, facts, survey, inventory, source.now(), absent);
         planner.plan();
@@ -89,7 +89,8 @@ public final class Engine implements AutoCloseable {
         var reporter = new EventReporter(given.cluster().name(), id + "-" + ++runs, source::now, listener);
         if (given.saved()) {
             var before = connections.executions();
-            var planner = planner(given.cluster(), recipe, inventory, absent);
+            var planner = planner(
+                    given.cluster(), recipe, inventory, absent, UnfitWorkers.asIn(given, new Facts(source::now)));
             plan = planner.result(connections.executions() - before);
             var stale = SavedPlanCheck.stale(given, plan, planner::ops);
             if (stale.isPresent()) {
@@ -102,7 +103,7 @@ public final class Engine implements AutoCloseable {
             return new Outcome.Applied(0, 0);
         }
         connections.tasks().begin(idle);
-        var facts = new Facts(source::now);
+        var facts = UnfitWorkers.asIn(plan, new Facts(source::now));
         var survey = new Survey(plan.cluster(), connections, facts, inventory, api);
         try {
             var runner = new Runner(

@@ -125,6 +125,7 @@ public final class StandardRecipe {
     /** The checks that need no API. */
     public static List<Check> checks() {
         return List.of(
+                new HostFitCheck(),
                 new EtcdCheck(),
                 new EtcdServersCheck(),
                 new VipCheck(),
