@@ -147,7 +147,9 @@ public final class Kha implements AutoCloseable {
      * Reads every host and returns the changes that an apply would make. Changes nothing. A host that does not answer is an error in the
      * plan.
      *
-     * @param absent the names of hosts that are allowed to be absent, now and when the plan is applied
+     * @param absent the names of hosts that are allowed to be absent, now and when the plan is applied. A named worker that answers
+     *     is left out too, with a warning, if the plan would otherwise be refused because of it, as for a full disk or a wrong clock. Masters
+     *     and members of etcd that answer are never left out
      * @throws IllegalArgumentException if the cluster has no host of such a name
      * @throws InterruptedRunException if the calling thread is interrupted
      * @throws KhaException if this {@code Kha} is closed
@@ -369,7 +371,20 @@ public final class Kha implements AutoCloseable {
      * this {@code Kha} applies the plan. After an interruption, call this again: the new plan goes on from there.
      */
     public synchronized Plan restore(Cluster cluster, Backup backup) {
-        return planned(() -> resources.restores().plan(engine, cluster, recipe, inventories.read(cluster), backup));
+        return restore(cluster, backup, new String[0]);
+    }
+
+    /**
+     * Like {@link #restore(Cluster, Backup)}, but goes on without workers that do not answer or are unfit. The restore does not restart
+     * their kubelets: run {@code systemctl restart kubelet} on those that kept running.
+     *
+     * @param absent the names of workers that may be left out, as in {@link #plan}
+     * @throws IllegalArgumentException if a name is not that of a worker, or if the worker is a member of etcd
+     */
+    public synchronized Plan restore(Cluster cluster, Backup backup, String... absent) {
+        var names = HostNames.ofWorkers(cluster, absent);
+        return planned(
+                () -> resources.restores().plan(engine, cluster, recipe, inventories.read(cluster), backup, names));
     }
 
     /**

@@ -25,7 +25,8 @@ public final class Restores implements AutoCloseable {
     private @Nullable TemporaryFolder folder;
     private Optional<Restore> last = Optional.empty();
 
-    public Plan plan(Engine engine, Cluster cluster, Recipe recipe, Inventory inventory, Backup backup)
+    public Plan plan(
+            Engine engine, Cluster cluster, Recipe recipe, Inventory inventory, Backup backup, Set<String> absent)
             throws InterruptedException {
         close();
         if (!Files.isRegularFile(backup.file())) {
@@ -56,7 +57,7 @@ public final class Restores implements AutoCloseable {
                             + "take another backup's file",
                     e);
         }
-        return engine.plan(cluster, RestoreRecipe.of(recipe, last.get()), inventory, Set.of());
+        return engine.plan(cluster, RestoreRecipe.of(recipe, last.get()), inventory, absent);
     }
 
     /** The recipe that applies a plan: the given one, with the steps of a restore if the plan has them. */
