@@ -24,6 +24,11 @@ final class HostScripts implements Program {
             case "upgrade" -> new KubeadmUpgrade(host).upgrade(arguments.get(0));
             case "etcd-servers" -> new KubeadmUpgrade(host).etcdServers(arguments.get(0));
             case "renew" -> KubeadmCertificates.renew(host, List.of("renew", "all"));
+            case "renew-expired" -> {
+                KubeadmCertificates.renew(host, List.of("renew", "all"));
+                host.parts().files.flush();
+            }
+            case "renew-kubelet" -> Kubelet.renewed(host, arguments);
             case "leave-docker" -> {
                 host.write(
                         Kubelet.FLAGS,
@@ -65,7 +70,14 @@ final class HostScripts implements Program {
                     "rotate-objects",
                     "restart-workloads" -> objects(host); // these only need the API
             case "reboot-if-needed" -> reboot(host);
-            case "reset" -> reset(host, arguments.get(0));
+            case "reset" -> {
+                ResetMounts.check(host, arguments);
+                reset(host, arguments.get(0));
+            }
+            case "etcd-quota" -> EtcdSpace.setQuota(host, arguments.get(0));
+            case "etcd-space" -> {
+                return EtcdSpace.makeRoom(host, arguments);
+            }
             case "etcd-member" -> {
                 return member(host, arguments.get(0), arguments.get(1), new String(input, StandardCharsets.UTF_8));
             }
@@ -141,7 +153,8 @@ final class HostScripts implements Program {
                 .flatMap(folder -> host.below(folder).stream())
                 .filter(path -> (path.contains("kha") || host.text(path).contains("cluster from binaries"))
                         && !path.equals("/var/lib/kha/cluster")
-                        && !path.contains("docker"))
+                        && !path.equals("/var/lib/kha/identity")
+                        && (!path.contains("docker") || path.endsWith("kha-etcd-data.conf")))
                 .forEach(host::delete);
         host.parts().runs.forget();
         host.parts().routes.clear();

@@ -56,7 +56,7 @@ public final class Engine implements AutoCloseable {
         this.api = api;
     }
 
-    /** Plans without the hosts in {@code absent}, unless they answer. */
+    /** Plans without the hosts in {@code absent}, unless they answer and are fit. */
     public Plan plan(Cluster cluster, Recipe recipe, Inventory inventory, Set<String> absent)
             throws InterruptedException {
         var before = connections.executions();
@@ -92,7 +92,7 @@ public final class Engine implements AutoCloseable {
         var reporter = new EventReporter(given.cluster().name(), id + "-" + ++runs, source::now, listener);
         if (given.saved()) {
             var before = connections.executions();
-            var facts = new Facts(source::now);
+            var facts = UnfitWorkers.asIn(given, new Facts(source::now));
             var planner = planner(
                     given.cluster(),
                     given.format() == 1 ? Safeguard.without(recipe) : recipe,
@@ -113,7 +113,7 @@ public final class Engine implements AutoCloseable {
             return new Outcome.Applied(0, 0);
         }
         connections.tasks().begin(idle);
-        var facts = new Facts(source::now);
+        var facts = UnfitWorkers.asIn(plan, new Facts(source::now));
         var survey = new Survey(plan.cluster(), connections, facts, inventory, api);
         try {
             var runner = new Runner(

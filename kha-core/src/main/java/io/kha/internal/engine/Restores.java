@@ -48,7 +48,6 @@ public final class Restores implements AutoCloseable {
     /** The plan that gives the last restore up, or undoes it. */
     public static Plan undo(Engine engine, Cluster cluster, Recipe recipe, Inventory inventory, Set<String> absent)
             throws InterruptedException {
-        requireWorkers(cluster, absent);
         var members = members(engine, cluster);
         var restore = Restore.undoing(members);
         if (restore.isPresent()) {
@@ -67,18 +66,6 @@ public final class Restores implements AutoCloseable {
         return engine.read(cluster, cluster.etcdMembers(), host -> Restore.reads(cluster));
     }
 
-    private static void requireWorkers(Cluster cluster, Set<String> absent) {
-        var needed = Stream.concat(cluster.masters().stream(), cluster.etcdMembers().stream())
-                .map(Host::name)
-                .filter(absent::contains)
-                .distinct()
-                .toList();
-        if (!needed.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "only workers can be left out of a restore, but these are masters or members of etcd: " + needed);
-        }
-    }
-
     private static Plan plan(
             Engine engine, Restore restore, Fleet members, Recipe recipe, Inventory inventory, Set<String> absent)
             throws InterruptedException {
@@ -93,7 +80,6 @@ public final class Restores implements AutoCloseable {
     public Plan plan(
             Engine engine, Cluster cluster, Recipe recipe, Inventory inventory, Backup backup, Set<String> absent)
             throws InterruptedException {
-        requireWorkers(cluster, absent);
         close();
         if (!Files.isRegularFile(backup.file())) {
             throw new KhaException(backup.file() + " is not a file: give the path of a backup");

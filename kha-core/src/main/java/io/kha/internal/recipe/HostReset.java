@@ -25,6 +25,7 @@ record HostReset(String id, String title) implements MaintenanceStep, Destructiv
                 Read.text(HostClaim.MARK),
                 Read.text(HostNames.PATH),
                 Read.text(HostNames.TEMPLATE),
+                ResetScope.read(scope.cluster()),
                 new Read.Unit(Firewall.FIREWALLD)));
         reads.addAll(Ownership.READS);
         reads.addAll(RuntimeAccess.none(scope.cluster()).reads());
@@ -44,6 +45,11 @@ record HostReset(String id, String title) implements MaintenanceStep, Destructiv
             return new Ownership(fleet).mixedMasters().map(Decision.class::cast).orElseGet(Decision::satisfied);
         }
         var cluster = fleet.cluster();
+        var scope = ResetScope.of(seen, cluster);
+        var refusal = scope.refusal();
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
         var ops = new ArrayList<Op>();
         if (cluster.runtime().engine() == Engine.DOCKER) {
             ops.addAll(new DockerLogins(cluster).removed(seen));
@@ -53,6 +59,8 @@ record HostReset(String id, String title) implements MaintenanceStep, Destructiv
                         cluster.etcd().dataDir(),
                         String.valueOf(PodRoutes.PROTOCOL),
                         cluster.network().podSubnet())
+                .with(scope.lacksData() ? List.of("without-data") : List.of())
+                .using(ResetScope.FUNCTIONS)
                 .attached(Duration.ofMinutes(10), Map.of()));
         ops.addAll(RuntimeAccess.none(cluster).ops(seen));
         ops.addAll(DockerBridge.undo(seen, cluster));

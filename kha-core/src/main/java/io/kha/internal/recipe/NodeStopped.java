@@ -20,11 +20,13 @@ record NodeStopped(String id) implements MaintenanceStep, Destructive {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return List.of(
+        var reads = new ArrayList<Read<?>>(List.of(
                 Read.text(HostClaim.MARK),
                 KubeadmRun.KUBELET,
                 Read.file(EtcdFormed.MARK),
-                new Read.Unit(KubeletRuns.UNIT));
+                new Read.Unit(KubeletRuns.UNIT)));
+        reads.addAll(KubeletExpired.READS);
+        return reads;
     }
 
     @Override
@@ -45,7 +47,9 @@ record NodeStopped(String id) implements MaintenanceStep, Destructive {
         var ops = new ArrayList<>(NeededOps.off(seen, KubeletRuns.UNIT));
         if (evicts(host, fleet)) {
             ops.addAll(0, StackedEtcd.leave(host, fleet));
-            ops.add(0, DrainingStep.drain(host, cluster));
+            if (!KubeletExpired.hasExpired(seen, fleet)) { // a node drains itself, which the API would refuse
+                ops.add(0, DrainingStep.drain(host, cluster));
+            }
         }
         return Decision.of("the kubelet is on", ops);
     }

@@ -65,6 +65,8 @@ public final class StandardRecipe {
                 Placement.on(kubeadmNodes, new KubernetesPresent()),
                 Placement.on(kubeadmNodes, new KubeletDriver()),
                 Placement.on(BinariesRecipe.kubeadm(KubeletFlags::nodes), new KubeletFlags()),
+                Placement.on(KubeadmRenewed::masters, new KubeadmExpired()),
+                Placement.on(KubeletExpired::nodes, new KubeletExpired()).after("pki/authorities"),
                 Placement.on(kubeadmNodes, new KubeletRuns()),
                 Placement.on(StandardRecipe::runtimes, new ImagesLoaded()),
                 Placement.on(members, new EtcdProgram()),
@@ -94,7 +96,7 @@ public final class StandardRecipe {
         all.addAll(BinariesRecipe.units());
         all.addAll(MaintenanceRecipe.changes());
         var settled = Stream.concat(
-                        Stream.of("kubeadm/init", "kubeadm/etcd-servers", "upgrade/control-plane", "kubeadm/renewed"),
+                        Stream.of("kubeadm/init", "kubeadm/etcd-servers", "upgrade/control-plane"),
                         MaintenanceRecipe.SETTINGS.stream())
                 .toArray(String[]::new);
         all.add(Placement.on(SettingNotes.on(StandardRecipe::nodes), new SettingsNoted())
@@ -113,7 +115,7 @@ public final class StandardRecipe {
         if (api != null) {
             api.placements().forEach(placement -> all.add(onApi(placement)));
         }
-        return Recipe.of(all);
+        return Recipe.of(FullEtcd.into(all, api != null));
     }
 
     /** A step that waits for kubeadm's nodes waits for those from binaries too. */
@@ -131,6 +133,7 @@ public final class StandardRecipe {
     public static List<Check> checks() {
         return List.of(
                 new RestoreFinished(),
+                new HostFitCheck(),
                 new IdentityCheck(),
                 new EtcdCheck(),
                 new EtcdServersCheck(),
