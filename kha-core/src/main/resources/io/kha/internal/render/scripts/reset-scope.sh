@@ -57,7 +57,7 @@ scope() {
   # A disk of its own may hold other things too.
   ! elsewhere /var/lib/kubelet || of_kubelet=(/var/lib/kubelet/{pods,plugins,plugins_registry,plugin-containers,pod-resources,device-plugins}
     /var/lib/kubelet/{checkpoints,image_manager,pki,config.yaml,instance-config.yaml,kubeadm-flags.env,*_state})
-  files=(${data:+"$data/member" "$data/restored" "$data/restored.db" "$data/before-restore"} /etc/kubernetes/* /etc/kha "${of_kubelet[@]}"
+  files=(${data:+"$data/member" "$data/restored" "$data/restored.db" "$data/before-restore" "$data/undone-restore"} /etc/kubernetes/* /etc/kha "${of_kubelet[@]}"
     /var/lib/cni /var/lib/dockershim /run/flannel
     /var/log/pods /var/log/containers /etc/cni/net.d/*{kha,flannel,calico,cilium}* /etc/keepalived/kha-check /usr/local/sbin/kha-{apiservers,pod-routes,drill}
     "${settings[@]}" "${folders[@]}" "${units[@]}" /etc/systemd/system/{kube*,flanneld,nginx,keepalived}.service.d/*kha*.conf
