@@ -69,7 +69,7 @@ final class Kubelet implements Daemon {
                 && !isCertifiedByKha(host)
                 && host.reachable()
                 && host.unit("kubelet.service").isActive()) {
-            host.fleet().world().apis.all().stream().findFirst().ifPresent(api -> new KubeadmCertificates(host)
+            host.fleet().world().apis.of(host).stream().findFirst().ifPresent(api -> new KubeadmCertificates(host)
                     .kubelet(api.host()));
         }
     }

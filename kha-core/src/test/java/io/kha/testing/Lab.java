@@ -154,7 +154,7 @@ final class Lab {
         }
     }
 
-    private static SecureRandom seeded(int seed) {
+    static SecureRandom seeded(int seed) {
         try {
             var random = SecureRandom.getInstance("SHA1PRNG");
             random.setSeed(seed);

@@ -2,12 +2,233 @@ package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Backup;
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.Kha;
+import io.kha.KhaException;
+import io.kha.Plan;
+import io.kha.Problem;
+import io.kha.Rotation;
+import io.kha.Version;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** Somebody who does what kha's messages say, and nothing else. */
 final class Operator {
     private static final Pattern COMMANDS = Pattern.compile("on (h\\d) run `([^`]+)`");
+    private static final Pattern HOST = Pattern.compile("\\b(?:h|10\\.0\\.0\\.)([1-8])\\b");
+    private static final int PATIENCE = 14;
+
+    /** Plans and applies; returns the plan's problems and the failure. */
+    interface Controller {
+        /** @param loses whether the operator means to give objects up */
+        List<Problem> carryOut(Function<Kha, Plan> planning, boolean loses);
+    }
+
+    private final Site site;
+    private final List<String> log;
+    private final Controller controller;
+
+    /** The newest first, each with the version that its definition had. */
+    private final List<Map.Entry<Backup, Version>> backups = new ArrayList<>();
+
+    Operator(Site site, List<String> log, Controller controller) {
+        this.site = site;
+        this.log = log;
+        this.controller = controller;
+    }
+
+    static String describe(Cluster cluster) {
+        return cluster.endpoint().address() + " " + cluster.kubernetes() + " "
+                + cluster.etcd().isStacked() + " " + cluster.masters() + cluster.workers() + " leaving "
+                + cluster.leaving();
+    }
+
+    List<Backup> backups() {
+        return backups.stream().map(Map.Entry::getKey).toList();
+    }
+
+    /** A nightly job, which nobody watches. */
+    void backUp(Cluster cluster) {
+        try {
+            backups.add(0, Map.entry(site.backup(cluster), cluster.kubernetes()));
+            log.add("backup " + backups().get(0).file().getFileName() + " " + describe(cluster));
+        } catch (KhaException refused) {
+            log.add("backup " + describe(cluster) + ": " + refused.getMessage());
+        }
+    }
+
+    /** Follows the remedies until a definition's cluster is healthy, and returns the definition as it is then. */
+    Cluster mend(Cluster given) {
+        var cluster = given;
+        for (int round = 0; round < PATIENCE; round++) {
+            var now = cluster;
+            log.add("mend " + describe(now));
+            var problems = new ArrayList<>(controller.carryOut(kha -> kha.plan(now), false));
+            if (errors(problems).isEmpty()) {
+                var findings = site.with(kha -> kha.verify(now).findings());
+                if (findings.isEmpty() && site.plan(now).isUpToDate()) {
+                    return now;
+                }
+                findings.forEach(
+                        finding -> problems.add(Problem.error(finding.host(), finding.what(), finding.remedy())));
+                log.add("  verify: " + findings);
+            }
+            cluster = follow(now, problems);
+        }
+        throw new AssertionError("the remedies do not lead to a healthy cluster");
+    }
+
+    private static List<Problem> errors(List<Problem> problems) {
+        return problems.stream()
+                .filter(problem -> problem.severity() == Problem.Severity.ERROR)
+                .toList();
+    }
+
+    private static Optional<Problem> saying(List<Problem> problems, String remedy) {
+        return problems.stream()
+                .filter(problem ->
+                        Pattern.compile(remedy).matcher(problem.remedy()).find())
+                .findFirst();
+    }
+
+    private static String word(Problem problem, String pattern) {
+        return Pattern.compile(pattern)
+                .matcher(problem.remedy())
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+    }
+
+    private static List<Host> hostsIn(String text) {
+        return Site.hosts(HOST.matcher(text)
+                .results()
+                .map(found -> "h" + found.group(1))
+                .distinct()
+                .toList());
+    }
+
+    /** Does what one of the remedies says, the harmless ones first. Any other remedy is "plan and apply again". */
+    private Cluster follow(Cluster cluster, List<Problem> all) {
+        var problems = errors(all);
+        Optional<Problem> found;
+        var unmounted = Site.NAMES.stream()
+                .filter(site::isUnmounted)
+                .filter(name -> problems.toString().contains(name))
+                .toList();
+        if (saying(problems, "mount (it|etcd's disk|its disk)").isPresent() && !unmounted.isEmpty()) {
+            log.add("mount " + unmounted);
+            unmounted.forEach(site::mount);
+        } else if ((found = saying(problems, "take the other cluster's hosts out")).isPresent()) {
+            var masters = hostsIn(found.get().what());
+            return without(cluster, masters.subList(1, masters.size()));
+        } else if ((found = saying(problems, "take the host out of|keep the host's role|leave the host out"))
+                .isPresent()) {
+            return without(
+                    cluster,
+                    hostsIn(found.get().where() + " " + found.get().what()).subList(0, 1));
+        } else if (saying(problems, "take the hosts out of leaving").isPresent()) {
+            return cluster.with(c -> c.leaving(List.of()));
+        } else if ((found = saying(problems, "define (1\\.\\S+) or a later")).isPresent()) {
+            var version = word(found.get(), "define (\\S+)");
+            return cluster.with(c -> c.kubernetes(version));
+        } else if (saying(problems, "kha.undoRestore").isPresent()) {
+            return inTurn(cluster, "undoRestore", true, kha -> kha.undoRestore(cluster));
+        } else if ((found = saying(problems, "kha.backup\\(cluster, backup, ")).isPresent()) {
+            return fromSurvivor(cluster, word(found.get(), "backup, \"(\\w+)"));
+        } else if ((found = saying(problems, COMMANDS.pattern())).isPresent()) {
+            log.add("run " + found.get().remedy());
+            run(site, found.get().remedy());
+        } else if ((found = saying(problems, "kha.restore|restore a backup")).isPresent()) {
+            return restored(cluster, found.get());
+        } else if ((found = saying(problems, "Rotation\\.(\\w+)")).isPresent()) {
+            var stage = Rotation.valueOf(word(found.get(), "Rotation\\.(\\w+)"));
+            return inTurn(cluster, "rotate " + stage, false, kha -> kha.rotate(cluster, stage));
+        } else if ((found = saying(all, "leaving\\(")).isPresent()) {
+            var going = new LinkedHashSet<>(cluster.leaving());
+            going.addAll(hostsIn(found.get().where() + " " + found.get().what()));
+            going.removeAll(cluster.hosts());
+            return cluster.with(c -> c.leaving(List.copyOf(going)));
+        }
+        return cluster;
+    }
+
+    /** An operation that a remedy names may be refused with a remedy of its own. */
+    private Cluster inTurn(Cluster cluster, String what, boolean loses, Function<Kha, Plan> planning) {
+        log.add(what);
+        var problems = errors(controller.carryOut(planning, loses));
+        return problems.isEmpty()
+                        || log.subList(Math.max(0, log.size() - 6), log.size()).stream()
+                                        .filter(what::equals)
+                                        .count()
+                                > 2
+                ? cluster
+                : follow(cluster, problems);
+    }
+
+    private Cluster fromSurvivor(Cluster cluster, String survivor) {
+        var file = site.newFile();
+        log.add("backup from " + survivor);
+        try {
+            site.with(kha -> kha.backup(cluster, file, survivor));
+        } catch (KhaException refused) {
+            return follow(cluster, List.of(Problem.error("", "", refused.getMessage())));
+        }
+        backups.add(0, Map.entry(file, cluster.kubernetes()));
+        return restored(cluster, Problem.error("", "", ""));
+    }
+
+    /** Restores the newest backup that kha takes. Without one, the cluster is given up, if the remedy offers that. */
+    private Cluster restored(Cluster given, Problem cause) {
+        var staying = given.with(c -> c.leaving(List.of()));
+        for (var backup : backups) {
+            var cluster = staying.with(c -> c.kubernetes(backup.getValue().toString()));
+            var errors = site.with(kha -> kha.restore(cluster, backup.getKey())).errors();
+            log.add("restore " + backup.getKey().file().getFileName() + " " + errors);
+            if (errors.isEmpty()) {
+                controller.carryOut(kha -> kha.restore(cluster, backup.getKey()), true);
+                return cluster;
+            }
+            if (errors.size() == 1
+                    && errors.get(0).remedy().startsWith("add them to the definition, or switch them off")) {
+                hostsIn(errors.get(0).what()).forEach(host -> site.fleet.crash(site.fleet.host(host.name())));
+            }
+        }
+        return cause.remedy().contains("resetCluster")
+                ? inTurn(given, "resetCluster", true, kha -> kha.resetCluster(given))
+                : given;
+    }
+
+    /** A definition that has lost its last master gets a host that nobody needs. */
+    private Cluster without(Cluster cluster, List<Host> hosts) {
+        UnaryOperator<List<Host>> kept =
+                role -> role.stream().filter(host -> !hosts.contains(host)).toList();
+        var masters = new ArrayList<>(kept.apply(cluster.masters()));
+        var workers = new ArrayList<>(kept.apply(cluster.workers()));
+        if (masters.isEmpty()) {
+            var spare = Site.hosts(Site.NAMES).stream()
+                    .filter(host -> site.served(host.name()).isEmpty() && !site.isUnmounted(host.name()))
+                    .min(Comparator.comparing(site::isClaimed))
+                    .orElseThrow();
+            site.reinstall(spare.name());
+            masters.add(spare);
+            workers.remove(spare);
+        }
+        return cluster.with(c -> c.masters(masters)
+                .workers(workers)
+                .leaving(kept.apply(cluster.leaving()).stream()
+                        .filter(host -> !masters.contains(host))
+                        .toList()));
+    }
 
     /** Runs the commands of a remedy on the host that it names. */
     static void run(Site site, String remedy) {

@@ -143,6 +143,10 @@ final class Site {
         names.forEach(name -> fleet.boot(fleet.host(name)));
     }
 
+    boolean isClaimed(Host host) {
+        return fleet.host(host.name()).file("/var/lib/kha/cluster").exists();
+    }
+
     boolean isUnmounted(String name) {
         return unmounted.containsKey(name);
     }

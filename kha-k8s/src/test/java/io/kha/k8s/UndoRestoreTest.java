@@ -1,7 +1,5 @@
 package io.kha.k8s;
 
-import io.kha.Loss;
-import java.util.Collections;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -18,6 +16,7 @@ import io.kha.Host;
 import io.kha.Hosts;
 import io.kha.Kha;
 import io.kha.KhaException;
+import io.kha.Loss;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Programs;
@@ -31,6 +30,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -196,7 +196,10 @@ class UndoRestoreTest {
                 "takes back every change since the restore",
                 "revision goes back",
                 "deletes /var/lib/etcd/undone-restore");
-        says(ids(undo), "restore/restarted"); assertEquals(Collections.nCopies(3, Loss.ETCD_DATA), undo.destroys().stream().map(Loss::kind).toList());
+        says(ids(undo), "restore/restarted");
+        assertEquals(
+                Collections.nCopies(3, Loss.ETCD_DATA),
+                undo.destroys().stream().map(Loss::kind).toList());
         var saved = applied(undo);
         has("later");
 

@@ -212,8 +212,7 @@ public final class Ownership {
                 .filter(host -> {
                     var now = ownership.of(host);
                     return planned.isEmpty()
-                            ? plan.steps().stream().anyMatch(s -> s.id().contains("destroy"))
-                                    && now.id().isPresent()
+                            ? plan.isDestructive() && now.id().isPresent()
                             : now.names().findAny().isPresent()
                                     && Stream.concat(now.names(), now.authorities().stream())
                                             .noneMatch(planned::contains);
