@@ -51,8 +51,7 @@ class FullDatabaseTest {
                 case "stacked, v1beta3" -> c.etcd(Etcd.stacked()).kubernetes("1.30.9");
                 case "apart" -> c.etcd(Etcd.external(e -> e.members("10.0.0.21", "10.0.0.22", "10.0.0.23")));
                 case "binaries" ->
-                    c.network(Cni.flannel("10.244.0.0/16"))
-                            .programs(Programs.folder(programs()))
+                    c.programs(Programs.folder(programs()))
                             .binaries(Binaries.units());
                 case "single" -> c.masters("10.0.0.1");
                 default -> {}
