@@ -5,6 +5,7 @@ import io.kha.internal.render.KubeadmSettings;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +42,21 @@ public record StaticPod(String program, JsonNode spec) {
                 .filter(volume -> names.contains(volume.path("name")))
                 .map(volume -> volume.at("/hostPath/path").asText())
                 .findFirst();
+    }
+
+    /** Where the host has a file of the container; the same path if no volume holds it. */
+    public String onHost(String path) {
+        return Documents.items(container().path("volumeMounts"))
+                .map(mount -> mount.path("mountPath").asText())
+                .filter(mount -> (path + "/").startsWith(folder(mount) + "/"))
+                .max(Comparator.comparing(String::length))
+                .flatMap(mount -> hostPath(mount)
+                        .map(host -> folder(host) + path.substring(folder(mount).length())))
+                .orElse(path);
+    }
+
+    private static String folder(String path) {
+        return path.replaceFirst("/+$", "");
     }
 
     private List<String> words() {

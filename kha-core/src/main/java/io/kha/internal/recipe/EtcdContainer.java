@@ -39,6 +39,11 @@ record EtcdContainer(Cluster cluster, Host host, Inventory inventory) {
                 .orElse(choice);
     }
 
+    /** The image that the container was made with; without a container, the one that it would get. */
+    String imageInUse(Seen seen) {
+        return label(seen, IMAGE).isEmpty() ? image(seen) : label(seen, IMAGE);
+    }
+
     private static String label(Seen seen, String name) {
         return seen.get(READ).labels().getOrDefault(name, "");
     }

@@ -24,12 +24,16 @@ public interface MaintenanceStep extends Step {
         return 1;
     }
 
+    /** The id of the step that a plan must show, or this one is left out. */
+    default String shownAs() {
+        return id();
+    }
+
     /** Returns a recipe in which maintenance steps that a plan does not show have no hosts. */
     static Recipe onlyPlanned(Recipe recipe, Plan plan) {
         var shown = plan.steps().stream().map(PlannedStep::id).collect(Collectors.toSet());
         return Recipe.of(recipe.placements().stream()
-                .map(p -> p.step() instanceof MaintenanceStep
-                                && !shown.contains(p.step().id())
+                .map(p -> p.step() instanceof MaintenanceStep step && !shown.contains(step.shownAs())
                         ? Placement.on(cluster -> List.of(), p.step())
                         : p)
                 .toList());
