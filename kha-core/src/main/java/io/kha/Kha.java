@@ -7,6 +7,7 @@ import io.kha.internal.engine.DrillTarget;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.HostNames;
 import io.kha.internal.engine.InventoryReader;
+import io.kha.internal.engine.KeptSnapshots;
 import io.kha.internal.recipe.ResetRecipe;
 import io.kha.internal.recipe.RotationRecipe;
 import io.kha.step.Check;
@@ -18,6 +19,7 @@ import io.kha.step.StatusPart;
 import io.kha.transport.Transport;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -362,6 +364,46 @@ public final class Kha implements AutoCloseable {
      */
     public synchronized long backup(Cluster cluster, Backup backup) {
         return calls.run(() -> new BackupRun(engine, cluster, inventories.read(cluster), backup).run());
+    }
+
+    /**
+     * Writes a backup from the disk of one member of etcd, for when the quorum is lost for good. The member need not run, and its data is
+     * only read. The backup has every write that had reached this member. Needs one master, for the keys.
+     *
+     * @param survivor the name of a member that has its data
+     * @return the size of the snapshot in bytes, without compression
+     * @throws IllegalArgumentException if etcd has no member of that name in the definition
+     * @throws KhaException if another member that answers has newer data; the message names it
+     */
+    public synchronized long backup(Cluster cluster, Backup backup, String survivor) {
+        return calls.run(() -> new BackupRun(engine, cluster, inventories.read(cluster), backup).from(survivor));
+    }
+
+    /**
+     * Returns the snapshots that kha has kept before upgrades, rotations and restores, the newest first. Masters that do not answer are left
+     * out. A reset deletes a master's snapshots, so {@link #copy} one first.
+     */
+    public synchronized List<KeptSnapshot> snapshots(Cluster cluster) {
+        return calls.run(() -> new KeptSnapshots(engine, cluster).list(KeptSnapshot::new)).stream()
+                .sorted(Comparator.comparing(KeptSnapshot::taken).reversed())
+                .toList();
+    }
+
+    /**
+     * Writes a kept snapshot with its keys into a new backup file, and checks the file. Needs only the snapshot's master.
+     *
+     * @return the size of the snapshot in bytes, without compression
+     */
+    public synchronized long copy(Cluster cluster, KeptSnapshot snapshot, Backup backup) {
+        return calls.run(() ->
+                new BackupRun(engine, cluster, Inventory.EMPTY, backup).copy(snapshot.master(), snapshot.folder()));
+    }
+
+    /** Checks a kept snapshot, and returns a plan that <b>takes the cluster back</b> to it, as {@link #restore(Cluster, Backup)} does. */
+    public synchronized Plan restore(Cluster cluster, KeptSnapshot snapshot) {
+        return planned(() -> new KeptSnapshots(engine, cluster)
+                .restore(
+                        snapshot.master(), snapshot.folder(), resources.restores(), recipe, inventories.read(cluster)));
     }
 
     /**

@@ -1,18 +1,22 @@
 package io.kha.testing;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.transport.CommandAnswer;
 import io.kha.transport.Digests;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
@@ -24,15 +28,86 @@ final class Snapshots {
     static void take(SimulatedHost host, List<String> arguments) {
         var folder = arguments.get(1);
         host.delete(folder);
-        if (arguments.get(0).equals("remove")) {
-            return;
+        if (arguments.get(0).equals("take")) {
+            save(host, folder, asked(host, Flags.value(arguments, "--endpoints")));
         }
-        var cluster = host.fleet()
+    }
+
+    private static EtcdCluster asked(SimulatedHost host, String urls) {
+        var etcd = host.fleet().world().etcd;
+        return Stream.of(urls.split(" "))
+                .flatMap(url -> etcd.at(url, host).stream())
+                .map(EtcdClusters.Running::cluster)
+                .filter(etcd::hasQuorum)
+                .findFirst()
+                .orElseThrow(() -> new OpFailure(1, "context deadline exceeded"));
+    }
+
+    /** {@code snapshot-replay FOLDER DATA ..}. All members share their objects, so one that fell behind gives those of the others. */
+    static void replay(SimulatedHost host, List<String> arguments) {
+        save(
+                host,
+                arguments.get(0),
+                host.fleet()
+                        .world()
+                        .etcd
+                        .onDisk(host, arguments.get(1) + "/member")
+                        .orElseThrow(() ->
+                                new OpFailure(1, "etcd does not start on a copy of " + arguments.get(1) + "/member")));
+    }
+
+    /** {@code snapshot-keep FOLDER OPERATION PREFIX ABOUT OLD OPTIONAL MEMBERS KEY..}. */
+    static void keep(SimulatedHost host, List<String> arguments, String script) {
+        var top = arguments.get(0);
+        var command = script.lines()
+                .filter(line -> line.startsWith("etcdctl() {"))
+                .findFirst()
+                .orElseThrow()
+                .replace("'", "");
+        var words = List.of(command.split(" "));
+        for (var word : words) {
+            if (word.matches("/usr/(local/)?bin/etcdctl") && !host.hasProgram(word)
+                    || word.matches("--(cacert|cert|key)=.*")
+                            && !host.file(word.substring(word.indexOf('=') + 1)).isFile()) {
+                throw new OpFailure(1, word + ": No such file or directory");
+            }
+        }
+        var cluster = asked(host, arguments.get(6));
+        var folder = top + "/"
+                + host.now().truncatedTo(ChronoUnit.SECONDS).toString().replaceAll("[-:]", "") + "-" + arguments.get(1);
+        host.parts().files.mkdir(top, "0700", "root:root");
+        for (var key : arguments.subList(7, arguments.size())) {
+            host.write(
+                    folder + "/keys" + key,
+                    "0600",
+                    "root:root",
+                    Objects.requireNonNull(host.parts().files.node(key)).bytes());
+        }
+        host.write(folder + "/backup.json", arguments.get(3) + "\n");
+        save(host, folder, cluster);
+        Stream.of(arguments.get(4).split(" "))
+                .filter(old -> !old.isEmpty())
+                .forEach(old -> host.delete(top + "/" + old));
+    }
+
+    /** {@code sh -c .. etcd-log MEMBER}. */
+    static CommandAnswer log(SimulatedHost host, String member) {
+        return host.fleet()
                 .world()
                 .etcd
-                .at(Flags.value(arguments, "--endpoints"), host)
-                .orElseThrow(() -> new OpFailure(1, "context deadline exceeded"))
-                .cluster();
+                .logEnd(host, member)
+                .map(index -> Program.ok("2 " + index + " 2 " + index + " 0 0 0.wal\n"))
+                .orElseGet(() -> Program.failed(2, "cd: can't cd to " + member + "/wal"));
+    }
+
+    private static void save(SimulatedHost host, String folder, EtcdCluster cluster) {
+        host.write(
+                folder + "/nodes",
+                cluster.objects.all().values().stream()
+                        .filter(object -> object.path("kind").asText().equals("Node"))
+                        .map(node -> node.at("/metadata/name").asText() + "\n")
+                        .sorted()
+                        .collect(Collectors.joining()));
         var all = Json.object();
         all.putObject("objects").setAll(cluster.objects.all());
         cluster.keys.forEach(all.putObject("keys")::put);

@@ -16,9 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
@@ -44,17 +42,8 @@ record BackupFile(BackupContents contents, long bytes) {
         var zip = new ZipOutputStream(new BufferedOutputStream(out, 1 << 16));
         zip.setLevel(Deflater.NO_COMPRESSION);
         zip.putNextEntry(new ZipEntry(ABOUT));
-        zip.write(JSON.writeValueAsBytes(new TreeMap<>(Map.of(
-                "format",
-                1,
-                "taken",
-                contents.taken().toString(),
-                "settings",
-                contents.settings(),
-                "endpoint",
-                contents.endpoint(),
-                "nodes",
-                contents.nodes()))));
+        zip.write(JSON.writeValueAsBytes(
+                contents.about().put("taken", contents.taken().toString())));
         for (var key : contents.keys().entrySet()) {
             zip.putNextEntry(new ZipEntry(key.getKey().substring(1)));
             zip.write(key.getValue().reveal());
@@ -86,20 +75,8 @@ record BackupFile(BackupContents contents, long bytes) {
             if (about.path("format").asInt() != 1 || bytes == 0 || keys.isEmpty()) {
                 throw new IOException("the file is no whole backup of format 1");
             }
-            var settings = new TreeMap<String, String>();
-            about.path("settings")
-                    .properties()
-                    .forEach(each -> settings.put(each.getKey(), each.getValue().asText()));
-            var nodes = new ArrayList<String>();
-            about.path("nodes").forEach(name -> nodes.add(name.asText()));
             return new BackupFile(
-                    new BackupContents(
-                            Instant.parse(about.path("taken").asText()),
-                            settings,
-                            about.path("endpoint").asText(),
-                            nodes,
-                            keys),
-                    bytes);
+                    BackupContents.from(about, Instant.parse(about.path("taken").asText()), keys), bytes);
         } catch (DateTimeParseException | IllegalArgumentException e) {
             throw new IOException("the file is damaged", e);
         }

@@ -1,5 +1,8 @@
 package io.kha.internal.recipe;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.KhaException;
@@ -9,8 +12,10 @@ import io.kha.internal.pki.CertificateAuthority;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.PkiFiles;
 import io.kha.step.Fleet;
+import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +28,7 @@ import java.util.stream.Stream;
  * What a backup has beside the snapshot of etcd.
  *
  * @param settings what a definition must share with the backup's cluster
- * @param nodes the names of the definition's nodes
+ * @param nodes the names of the snapshot's nodes
  * @param keys the authorities and the service-account keys, by their paths on masters
  */
 public record BackupContents(
@@ -35,8 +40,9 @@ public record BackupContents(
             .toList();
 
     private static final String ENCRYPTION = "encryptionKeys";
+    private static final String OTHER_NODES = "otherNodes";
 
-    /** With the file of the keys that encrypt Secrets, without which a snapshot is worthless. */
+    /** The files that a definition names, with that of the keys that encrypt Secrets, without which a snapshot is worthless. */
     static List<String> paths(Cluster cluster) {
         var encryption = cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER).entrySet().stream()
                 .filter(flag -> flag.getKey().endsWith("encryption-provider-config")
@@ -62,42 +68,174 @@ public record BackupContents(
         return path.replaceFirst("/+$", "");
     }
 
+    /** What a backup first reads of a master. */
     static List<Read<?>> reads(Cluster cluster) {
-        return Stream.<Read<?>>concat(
-                        paths(cluster).stream().map(Read::secret),
-                        Stream.of(Read.secret(EncryptionConfig.PATH), EncryptionFile.READ, RotationNote.READ))
+        var reads = new ArrayList<>(RunningSettings.reads());
+        reads.addAll(
+                List.of(Leaving.CLAIM, Read.secret(EncryptionConfig.PATH), EncryptionFile.READ, RotationNote.READ));
+        Stream.concat(PATHS.stream(), paths(cluster).stream())
+                .distinct()
+                .map(Read::secret)
+                .forEach(reads::add);
+        return reads;
+    }
+
+    /** The read of an encryption file that only the master's apiserver names; empty if {@link #reads} has all. */
+    public static Optional<Read<?>> furtherRead(Seen master, Cluster cluster) {
+        return usersEncryption(master, cluster)
+                .filter(path -> path.startsWith("/") && !paths(cluster).contains(path))
+                .map(Read::secret);
+    }
+
+    private static Optional<String> usersEncryption(Seen master, Cluster cluster) {
+        return new RunningSettings(master, cluster)
+                .encryptionFile()
+                .filter(path -> !path.equals(EncryptionConfig.PATH));
+    }
+
+    /** The files that a restore cannot do without. */
+    private static Stream<String> needed(Seen master, Cluster cluster) {
+        return Stream.concat(
+                paths(cluster).stream().filter(PATHS::contains), usersEncryption(master, cluster).stream());
+    }
+
+    /** The files that a backup takes if the master has them. Those of the definition are there for a restore with that definition. */
+    static List<String> files(Seen master, Cluster cluster) {
+        return Stream.of(PATHS.stream(), paths(cluster).stream(), needed(master, cluster))
+                .flatMap(each -> each)
+                .filter(path -> path.startsWith("/"))
+                .distinct()
                 .toList();
     }
 
-    /** Takes the keys from a master that has all. */
-    public static BackupContents of(Fleet fleet) {
+    /** The masters whose files tell what the cluster runs with. While encryption is turned on, only some name its file; they come first. */
+    static List<Host> masters(Fleet fleet) {
         var cluster = fleet.cluster();
+        return fleet.answering(cluster.masters()).stream()
+                .filter(master ->
+                        Leaving.isOurs(master, fleet) && new RunningSettings(fleet.seen(master), cluster).known())
+                .sorted(Comparator.comparing(master -> new RunningSettings(fleet.seen(master), cluster)
+                        .encryptionFile()
+                        .isEmpty()))
+                .toList();
+    }
 
-        for (var master : fleet.answering(cluster.masters())) {
-            var keys = new TreeMap<String, Secret>();
-            paths(cluster).forEach(path -> Optional.ofNullable(
-                            fleet.seen(master).get(Read.secret(path)).secret())
-                    .ifPresent(key -> keys.put(path, key)));
-            if (keys.size() == paths(cluster).size() && Leaving.isOurs(master, fleet)) {
-                var settings = new TreeMap<>(settings(cluster));
-                var encrypting = EncryptionFile.names(fleet.seen(master), cluster);
-                if (!encrypting.isEmpty()) {
-                    settings.put(ENCRYPTION, String.join(" ", encrypting));
-                }
-                RotationNote.of(fleet).ifPresent(note -> note.keys()
-                        .forEach(key -> new RotatedKey(key).authority().ifPresent(ca -> keepSigner(ca, keys))));
-                ControlPlaneUpgraded.running(fleet.seen(master), cluster)
-                        .ifPresent(version -> settings.put("kubernetes", version)); // before an upgrade
-                return new BackupContents(
-                        fleet.now(),
-                        settings,
-                        cluster.endpoint().hostPort(),
-                        StandardRecipe.nodes(cluster).stream().map(Host::name).toList(),
-                        keys);
-            }
+    /** The first master that has all files which a restore needs. */
+    public static Seen source(Fleet fleet) {
+        var cluster = fleet.cluster();
+        var masters = masters(fleet).stream().map(fleet::seen).toList();
+        if (masters.isEmpty()) {
+            throw new KhaException(
+                    "no backup was made, because no master of " + cluster.name()
+                            + " that answers has the keys and an apiserver's settings: check the masters, or apply a plan first");
         }
-        throw new KhaException("no master of " + cluster.name() + " that answers has all of " + paths(cluster)
-                + ": apply a plan first, or check the masters");
+        var first = masters.get(0);
+        if (new RunningSettings(first, cluster).binaries() != cluster.binaries().isPresent()) {
+            throw new KhaException("no backup was made, because " + first.host()
+                    + (cluster.binaries().isPresent()
+                            ? " was made by kubeadm, but the definition has binaries"
+                            : " was made from binaries, but the definition has none")
+                    + ": use the cluster's current definition");
+        }
+        return masters.stream()
+                .filter(master -> usersEncryption(master, cluster).equals(usersEncryption(first, cluster))
+                        && lacking(master, cluster).isEmpty())
+                .findFirst()
+                .orElseThrow(
+                        () -> new KhaException(
+                                "no backup was made, because a restore would need "
+                                        + String.join(", ", lacking(first, cluster)) + ", which " + first.host()
+                                        + " does not have as a regular file, and no other master that answers has all keys: put the file there, and make the backup again"));
+    }
+
+    private static List<String> lacking(Seen master, Cluster cluster) {
+        return needed(master, cluster)
+                .filter(path ->
+                        !path.startsWith("/") || master.get(Read.secret(path)).secret() == null)
+                .toList();
+    }
+
+    /** All but the keys, as a master runs with it. Backups and kept snapshots both begin here. */
+    static BackupContents withoutKeys(Seen master, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var running = new RunningSettings(master, cluster);
+        var settings = new TreeMap<>(settings(cluster));
+        settings.putAll(Map.of(
+                "kubernetes",
+                running.version(),
+                "network",
+                running.network(),
+                "serviceSubnet",
+                running.serviceSubnet(),
+                "dnsDomain",
+                running.dnsDomain()));
+        var encrypting = EncryptionFile.names(master, cluster);
+        if (!encrypting.isEmpty()) {
+            settings.put(ENCRYPTION, String.join(" ", encrypting));
+        }
+        return new BackupContents(
+                fleet.now(),
+                settings,
+                running.endpoint(),
+                StandardRecipe.nodes(cluster).stream().map(Host::name).toList(),
+                Map.of());
+    }
+
+    /** Takes the settings and keys from a master that {@link #source} has chosen. */
+    public static BackupContents of(Seen master, Fleet fleet) {
+        var keys = new TreeMap<String, Secret>();
+        files(master, fleet.cluster()).forEach(path -> Optional.ofNullable(
+                        master.get(Read.secret(path)).secret())
+                .ifPresent(key -> keys.put(path, key)));
+        RotationNote.of(fleet).ifPresent(note -> note.keys()
+                .forEach(key -> new RotatedKey(key).authority().ifPresent(ca -> keepSigner(ca, keys))));
+        var rest = withoutKeys(master, fleet);
+        return new BackupContents(rest.taken, rest.settings, rest.endpoint, rest.nodes, keys);
+    }
+
+    /** With the nodes that the snapshot has, in place of the definition's. Without any, the objects are not where etcdctl finds them. */
+    public BackupContents withNodes(List<String> found) {
+        if (found.isEmpty()) {
+            return this;
+        }
+        var more = new TreeMap<>(settings);
+        var others = found.stream().filter(name -> !nodes.contains(name)).toList();
+        if (!others.isEmpty()) {
+            more.put(OTHER_NODES, String.join(" ", others));
+        }
+        return new BackupContents(taken, more, endpoint, found, keys);
+    }
+
+    /** The nodes that the backup's definition did not name, such as those of a join command. */
+    List<String> otherNodes() {
+        return otherNodes(settings);
+    }
+
+    private static List<String> otherNodes(Map<String, String> settings) {
+        return settings.containsKey(OTHER_NODES)
+                ? List.of(settings.get(OTHER_NODES).split(" "))
+                : List.of();
+    }
+
+    /** All but the time and the keys, as {@code backup.json} has it. Earlier releases delete every lost node of "nodes", so the others are not there. */
+    public ObjectNode about() {
+        var about = JsonNodeFactory.instance.objectNode().put("format", 1).put("endpoint", endpoint);
+        var others = otherNodes();
+        nodes.stream().filter(name -> !others.contains(name)).forEach(about.putArray("nodes")::add);
+        new TreeMap<>(settings).forEach(about.putObject("settings")::put);
+        return about;
+    }
+
+    /** The reverse of {@link #about}. */
+    public static BackupContents from(JsonNode about, Instant taken, Map<String, Secret> keys) {
+        var settings = new TreeMap<String, String>();
+        about.path("settings")
+                .properties()
+                .forEach(each -> settings.put(each.getKey(), each.getValue().asText()));
+        var nodes = new ArrayList<String>();
+        about.path("nodes").forEach(name -> nodes.add(name.asText()));
+        nodes.addAll(otherNodes(settings));
+        return new BackupContents(taken, settings, about.path("endpoint").asText(), nodes, keys);
     }
 
     /** A restored cluster is in no rotation, so it gets only the authority that signs. */

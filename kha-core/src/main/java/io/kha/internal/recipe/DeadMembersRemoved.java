@@ -57,7 +57,7 @@ final class DeadMembersRemoved implements MaintenanceStep {
             return Decision.refused(
                     seen.host().name(),
                     "hosts are to join or leave, but etcd does not return its member list",
-                    "bring this member and more than half of all members back with their data");
+                    SurvivingMembers.remedy(fleet));
         }
         if (!bare.isEmpty() && !list.forgotten(cluster).isEmpty()) {
             return Decision.refused(

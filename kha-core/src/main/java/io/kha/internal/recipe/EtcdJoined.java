@@ -97,9 +97,7 @@ final class EtcdJoined implements MaintenanceStep {
         if (dead.size() >= voters.size() + live.size()
                 && voters.stream().noneMatch(m -> member(m, fleet).mayServe(fleet.seen(m)))) {
             return Decision.refused(
-                    "etcd",
-                    "a member is to be added, but etcd has no quorum",
-                    "bring more than half of etcd's members back with their data, or restore a snapshot");
+                    "etcd", "a member is to be added, but etcd has no quorum", SurvivingMembers.remedy(fleet));
         }
         var etcdctl = Etcdctl.apart(seen, fleet);
         var ops = new ArrayList<>(List.of(etcdctl.awaitHealthy(voters)));

@@ -32,12 +32,14 @@ public final class RotationRecipe {
     /** Each step ends on all hosts before the next begins. */
     public static Recipe of(Rotation stage, Rotation.Key... named) {
         var keys = Set.copyOf(List.of(named));
-        var all = new ArrayList<>(List.of(
-                Placement.on(
-                        cluster -> Stream.concat(cluster.hosts().stream(), Stream.of(Fleet.API))
-                                .toList(),
-                        new RotationAllowed(stage, keys)),
-                Placement.on(Cluster::masters, new RotationNoted(stage, false, keys))));
+        var all = new ArrayList<>(List.of(Placement.on(
+                cluster -> Stream.concat(cluster.hosts().stream(), Stream.of(Fleet.API))
+                        .toList(),
+                new RotationAllowed(stage, keys))));
+        if (stage == Rotation.TRUST_BOTH) {
+            all.addAll(SnapshotBefore.placements(new SnapshotOccasion.BeforeRotation()));
+        }
+        all.add(Placement.on(Cluster::masters, new RotationNoted(stage, false, keys)));
         all.addAll(work(stage));
         all.add(Placement.on(Cluster::masters, new RotationNoted(stage, true, keys)));
         if (stage == Rotation.DISTRUST_OLD) {

@@ -1,7 +1,9 @@
 package io.kha.internal.recipe;
 
+import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.KhaException;
+import io.kha.internal.render.EtcdUnit;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -12,17 +14,36 @@ import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A snapshot of etcd on a member's host, for as long as the controller reads it. The snapshot is compressed and split into pieces that
- * every transport can read.
+ * A snapshot of etcd on a member's host, for as long as the controller reads it.
  *
- * @param wanted false to remove the snapshot
+ * @param prefix what the keys of Kubernetes' objects begin with
  */
-public record SnapshotKept(String name, boolean wanted) implements Step {
+public record SnapshotKept(SnapshotFolder folder, String prefix, Work work) implements Step {
+    /** What is to be done. */
+    public enum Work {
+        /** Asks the running member. */
+        TAKE,
+        /** Replays a copy of the member's disk. */
+        REPLAY,
+        REMOVE
+    }
+
+    /** A snapshot under a new name, for the cluster of this master. */
+    public static SnapshotKept of(long random, Seen master, Cluster cluster, Work work) {
+        return new SnapshotKept(
+                new SnapshotFolder("/var/lib/kha/snapshot-" + Long.toHexString(random)),
+                new RunningSettings(master, cluster).etcdPrefix(),
+                work);
+    }
+
+    public SnapshotKept removed() {
+        return new SnapshotKept(folder, prefix, Work.REMOVE);
+    }
+
     @Override
     public String id() {
         return "backup/snapshot";
@@ -33,65 +54,90 @@ public record SnapshotKept(String name, boolean wanted) implements Step {
         return "a snapshot is on the host while kha reads it";
     }
 
-    private String folder() {
-        return "/var/lib/kha/snapshot-" + name;
-    }
-
-    /** The file with the number of pieces, which is written last. */
-    public Read.File count() {
-        return Read.text(folder() + "/count");
-    }
-
-    public Read.File piece(int index) {
-        return Read.secret(folder() + String.format(Locale.ROOT, "/%06d", index));
-    }
-
-    /** The reads for {@link #source} and {@link BackupContents#of}. */
+    /** The reads for {@link #source} and {@link BackupContents#source}. */
     public static List<Read<?>> firstReads(Scope scope) {
         var reads = new ArrayList<Read<?>>(List.of(Leaving.CLAIM));
         if (scope.cluster().masters().contains(scope.host())) {
             reads.addAll(BackupContents.reads(scope.cluster()));
-            reads.addAll(ControlPlaneUpgraded.versionReads());
         }
         if (scope.cluster().etcdMembers().contains(scope.host())) {
             reads.add(EtcdMember.of(scope).healthRead());
+            reads.add(SurvivingMembers.data(scope.cluster()));
         }
         return reads;
     }
 
-    /** A member that has just shown, with a quorum, that its data is current. */
+    /** Whether a member has just shown, with a quorum, that its data is current. */
+    public static boolean isCurrent(Host member, Fleet fleet, Inventory inventory) {
+        return Leaving.isOurs(member, fleet)
+                && new EtcdMember(fleet.cluster(), member, inventory).healthy(fleet.seen(member));
+    }
+
+    /** The first member whose data is current. */
     public static Host source(Fleet fleet, Inventory inventory) {
         return fleet.cluster().etcdMembers().stream()
-                .filter(host -> Leaving.isOurs(host, fleet)
-                        && new EtcdMember(fleet.cluster(), host, inventory).healthy(fleet.seen(host)))
+                .filter(host -> isCurrent(host, fleet, inventory))
                 .findFirst()
-                .orElseThrow(() -> new KhaException(
-                        "no member of etcd is healthy, so a backup could be out of date: verify the cluster"));
+                .orElseThrow(() -> new KhaException("no member of etcd is healthy, so a backup could be out of date: "
+                        + SurvivingMembers.remedy(fleet)));
     }
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return Stream.concat(EtcdMember.of(scope).reads().stream(), Stream.of(count()))
+        return Stream.concat(EtcdMember.of(scope).reads().stream(), Stream.of(folder.count()))
                 .toList();
     }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        if (seen.get(count()).exists() == wanted) {
+        if (seen.get(folder.count()).exists() == (work != Work.REMOVE)) {
             return Decision.satisfied();
         }
         var cluster = fleet.cluster();
-        var etcdctl = new Etcdctl(cluster, List.of("etcdctl"))
-                .command(Etcdctl.url(seen.host().address(), cluster));
-        return Decision.change(
-                "a backup is made",
-                HostScript.of(
-                                "snapshot",
-                                wanted ? "take" : "remove",
-                                folder(),
-                                cluster.etcd().dataDir())
-                        .with(etcdctl)
-                        .defining("tool", Etcdctl.tools(seen, fleet))
-                        .attached(Duration.ofHours(1), Map.of()));
+        var data = cluster.etcd().dataDir();
+        var script =
+                switch (work) {
+                    case TAKE ->
+                        SnapshotFolder.script("snapshot", "take", folder.path(), data, prefix)
+                                .with(new Etcdctl(cluster, List.of("etcdctl"))
+                                        .command(Etcdctl.url(seen.host().address(), cluster)))
+                                .defining("tool", Etcdctl.tools(seen, fleet));
+                    case REPLAY ->
+                        SnapshotFolder.script("snapshot-replay", folder.path(), data, prefix)
+                                .with(isolated(seen, fleet))
+                                .defining("log_end", EtcdLog.COMMAND);
+                    case REMOVE -> HostScript.of("snapshot", "remove", folder.path());
+                };
+        return Decision.change("a backup is made", script.attached(Duration.ofHours(1), Map.of()));
+    }
+
+    /** How the host runs a program of the member's etcd in the folder, without a network: a copy of a member must not reach the other members. */
+    private List<String> isolated(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var path = folder.path();
+        if (cluster.etcd().isStacked()) {
+            return StackedRestore.tools(cluster).stream()
+                    .map(word -> word.equals(cluster.etcd().dataDir()) ? path : word)
+                    .toList();
+        }
+        if (cluster.etcd().containers(cluster.runtime())) {
+            return List.of(
+                    "docker",
+                    "run",
+                    "--rm",
+                    "--network=none",
+                    "--env=ETCDCTL_API=3",
+                    "--entrypoint=",
+                    "--volume=" + path + ":" + path,
+                    "--workdir=" + path,
+                    new EtcdContainer(cluster, seen.host(), fleet.inventory()).imageInUse(seen));
+        }
+        // A stale definition may not know that kha has sent etcd.
+        return List.of(
+                "unshare",
+                "--net",
+                "env",
+                "ETCDCTL_API=3",
+                "PATH=" + EtcdProgram.path("", seen.text(EtcdUnit.PATH).contains(EtcdProgram.path("etcd", true))));
     }
 }

@@ -1,0 +1,81 @@
+package io.kha.internal.recipe;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.KhaException;
+import io.kha.step.Fleet;
+import io.kha.transport.Read;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The members that still have etcd's data after the quorum is lost, and the way from their disks to a whole cluster. */
+public final class SurvivingMembers {
+    private SurvivingMembers() {}
+
+    /** The read of a member's host for {@link #of} and {@link #remedy}. */
+    static Read.File data(Cluster cluster) {
+        return Read.file(cluster.etcd().dataDir() + "/member");
+    }
+
+    /** The read of a member's host for {@link #newest}. It goes through the log, so only a backup asks for it. */
+    public static Read<?> log(Cluster cluster) {
+        return EtcdLog.read(cluster);
+    }
+
+    /** The definition's members that answer and have data. */
+    static List<Host> of(Fleet fleet) {
+        return fleet.answering(fleet.cluster().etcdMembers()).stream()
+                .filter(host -> fleet.seen(host).get(data(fleet.cluster())).exists())
+                .toList();
+    }
+
+    /** What to do about an etcd without a quorum. */
+    static String remedy(Fleet fleet) {
+        var survivors = of(fleet);
+        if (survivors.isEmpty()) {
+            return "bring more than half of etcd's members back with their data; or restore a backup, or a snapshot of kha.snapshots(cluster)";
+        }
+        return "if more than half of etcd's members can come back with their data, start them. If not, save the data of the surviving member "
+                + survivors.get(0) + " with " + call(survivors.get(0))
+                + (survivors.size() > 1
+                        ? ", which tells if one of " + survivors.subList(1, survivors.size()) + " has newer data"
+                        : "")
+                + ", then apply the plan of kha.restore(cluster, backup). For the restore, define bare hosts in place of the lost ones or leave them out,"
+                + " name none in leaving, and keep lost hosts switched off";
+    }
+
+    private static String call(Host survivor) {
+        return "kha.backup(cluster, backup, \"" + survivor.name() + "\")";
+    }
+
+    /** The member of that name, if it has this cluster's data and no other member that answers has newer data. */
+    public static Host newest(String name, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var named = cluster.host(name);
+        var logs = new LinkedHashMap<Host, EtcdLog>();
+        of(fleet).stream()
+                .filter(host -> Leaving.isOurs(host, fleet))
+                .forEach(host -> EtcdLog.of(fleet.seen(host), cluster).ifPresent(log -> logs.put(host, log)));
+        var best = logs.entrySet().stream().max(Map.Entry.comparingByValue(EtcdLog.NEWER));
+        var own = logs.get(named);
+        if (own == null || best.isEmpty()) {
+            throw new KhaException("no backup was made, because " + name
+                    + (fleet.answers(named)
+                            ? " has no log of this cluster's etcd in "
+                                    + data(cluster).path()
+                            : " does not answer")
+                    + ": "
+                    + best.map(other ->
+                                    "take the surviving member " + other.getKey() + ", with " + call(other.getKey()))
+                            .orElse("bring back a member with its data, or restore a backup"));
+        }
+        if (EtcdLog.NEWER.compare(best.get().getValue(), own) > 0) {
+            var newer = best.get().getKey();
+            throw new KhaException("no backup was made, because the surviving member " + newer + " has newer data than "
+                    + name + ": call " + call(newer) + ". If that data turns out to be damaged, move "
+                    + data(cluster).path() + " aside on " + newer + ", and take " + name);
+        }
+        return named;
+    }
+}

@@ -1,0 +1,77 @@
+# plan: make a snapshot in $1 from a copy of the member's data in $2
+# The database file lags behind the log, so a temporary etcd replays the log on a copy. It has no network, and the member's own files are only read.
+folder=$1 member=$2/member prefix=$3
+shift 3
+isolated=("$@") copy=$folder/copy etcd=''
+rm -rf "${folder%/*}"/snapshot-* # of backups that were interrupted
+size=$(stat -c %s "$member/snap/db")
+room $((2 * size + $(du -sb "$member" | cut -f1))) "${folder%/*}"
+umask 077
+mkdir -p "$copy/member"
+cd "$folder"
+
+stop() {
+  [ -n "$etcd" ] || return 0
+  kill "$etcd" 2>/dev/null || true
+  wait "$etcd" || true
+  etcd=''
+}
+trap 'stop; [ -e "$folder/count" ] || rm -rf "$folder"' EXIT
+
+# start WORDS FLAG..: runs etcd on the copy until it has logged these words.
+start() {
+  local awaited=$1 end=$((SECONDS + 900))
+  shift
+  rm -f peer:0 client:0
+  : >log
+  timeout --foreground -k 30 3600 "${isolated[@]}" etcd "--data-dir=$copy" --listen-peer-urls=unix://peer:0 --listen-client-urls=unix://client:0 \
+    --advertise-client-urls=unix://client:0 "--quota-backend-bytes=$((size + 2 ** 31))" "$@" >>log 2>&1 &
+  etcd=$!
+  until grep -qE "$awaited" log; do
+    kill -0 "$etcd" 2>/dev/null && [ $SECONDS -lt $end ] || grep -qE "$awaited" log ||
+      fail "etcd does not start on a copy of $member, so this data may be damaged:"$'\n'"$(grep -E 'panic|fatal| C \|' log | head -n 3 || true; tail -n 5 log)"
+    sleep 0.2
+  done
+}
+
+# varint NUMBER: its bytes in protobuf, as numbers.
+varint() {
+  local n=$1
+  while ((n > 127)); do echo $((n & 127 | 128)) && n=$((n >> 7)); done
+  echo "$n"
+}
+
+# commit_all: appends a record to the copy's log that declares every entry committed.
+# A follower learns of a commit only after the client, and --force-new-cluster drops entries that it does not know as committed.
+commit_all() {
+  local told index term commit offset crc file state record frame byte i
+  told=$(log_end "$copy/member")
+  read -r _ index term commit offset crc file <<<"$told"
+  [ "$index" -gt "$commit" ] || return 0
+  mapfile -t state < <(echo 8 && varint "$term" && echo 16 && echo 0 && echo 24 && varint "$index")
+  crc=$((crc ^ 0xffffffff)) # CRC-32C, which goes on from record to record
+  for byte in "${state[@]}"; do
+    crc=$((crc ^ byte))
+    for ((i = 0; i < 8; i++)); do crc=$((crc >> 1 ^ (crc & 1) * 0x82f63b78)); done
+  done
+  mapfile -t record < <(printf '%s\n' 8 3 16 && varint $((crc ^ 0xffffffff)) && printf '%s\n' 26 ${#state[@]} "${state[@]}")
+  i=$((-${#record[@]} & 7))
+  frame=(${#record[@]} 0 0 0 0 0 0 $((i ? 128 | i : 0)) "${record[@]}")
+  for (( ; i > 0; i--)); do frame+=(0); done
+  printf '%b' "$(printf '\\x%02x' "${frame[@]}")" | dd "of=$copy/member/wal/$file" bs=1 "seek=$offset" conv=notrunc status=none
+}
+
+# The database first: the log may be ahead of it, but not behind.
+cp -rL "$member/snap" "$copy/member/"
+mkdir "$copy/member/wal"
+cp "$member"/wal/*.wal "$copy/member/wal/"
+cmp -s "$member/snap/db" "$copy/member/snap/db" || fail "$member changed while it was copied, so etcd may have a quorum again: make the backup again"
+
+# The first start cuts off a record that a power cut has left half written.
+start 'restarting (local )?member'
+stop
+commit_all
+start 'ready to serve client requests' --force-new-cluster
+save "$folder" "$prefix" "${isolated[@]}" etcdctl --endpoints=unix://client:0 --dial-timeout=60s
+stop
+rm -rf "$copy" log peer:0 client:0

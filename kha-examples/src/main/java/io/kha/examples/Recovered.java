@@ -1,0 +1,30 @@
+package io.kha.examples;
+
+import io.kha.Backup;
+import io.kha.Cluster;
+import io.kha.Kha;
+import io.kha.Plan;
+import java.nio.file.Path;
+
+/** The ways back without a backup. */
+final class Recovered {
+    private Recovered() {}
+
+    static Plan fromAKeptSnapshot(Kha kha, Cluster cluster) {
+        // tag::keptSnapshot[]
+        var newest = kha.snapshots(cluster).get(0);
+        kha.copy(cluster, newest, Backup.at(Path.of(newest.name() + ".backup")));
+        var plan = kha.restore(cluster, newest);
+        // end::keptSnapshot[]
+        return plan;
+    }
+
+    static Plan fromTheLastMember(Kha kha, Cluster cluster) {
+        // tag::lastMember[]
+        var backup = Backup.at(Path.of("survivor.backup"));
+        kha.backup(cluster, backup, "master-3");
+        var plan = kha.restore(cluster, backup);
+        // end::lastMember[]
+        return plan;
+    }
+}

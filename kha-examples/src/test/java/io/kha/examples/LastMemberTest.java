@@ -1,0 +1,149 @@
+package io.kha.examples;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Backup;
+import io.kha.Cancellation;
+import io.kha.Cluster;
+import io.kha.Etcd;
+import io.kha.Event;
+import io.kha.Finding;
+import io.kha.KeptSnapshot;
+import io.kha.Kha;
+import io.kha.KhaException;
+import io.kha.Progress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/** Two of three masters are wiped, and there is no backup. With {@code KHA_LAB_ETCD=stacked}, etcd is kubeadm's. */
+@Tag("proof")
+@Tag("kept")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class LastMemberTest extends OnTheLab {
+    private static final String SURVIVOR = "master-3";
+
+    private final Cluster defined = !"stacked".equals(lab.env().get("KHA_LAB_ETCD"))
+            ? cluster
+            : cluster.with(c -> c.etcd(Etcd.stacked())
+                    .images(i -> i.archives(
+                            Stream.concat(i.archives().stream(), Stream.of(Path.of(lab.get("LAB_IMAGES"), "etcd.tar")))
+                                    .toArray(Path[]::new))));
+
+    @Test
+    @Order(1)
+    void theClusterIsWholeAgainWithTheLastConfirmedWrite() {
+        kha.apply(kha.plan(defined), Progress.console()).orThrow();
+        var confirmed = writeUntilTwoAreWiped();
+        kha.close();
+        kha = Kha.over(lab.ssh()); // with the new host keys
+
+        var backup = Backup.at(file("survivor"));
+        var way = "kha.backup(cluster, backup, \"" + SURVIVOR + "\")";
+        for (var said : List.of(
+                assertThrows(KhaException.class, () -> kha.backup(defined, backup))
+                        .getMessage(),
+                kha.plan(defined).errors().toString())) {
+            System.out.println("    " + said);
+            assertTrue(said.contains(way), said);
+        }
+        System.out.println("    " + kha.backup(defined, backup, SURVIVOR) + " bytes from the surviving member");
+        var plan = kha.restore(defined, backup);
+        System.out.print(plan.summary());
+        kha.apply(plan, Progress.console()).orThrow();
+
+        var there = maps();
+        System.out.println(
+                "    confirmed: " + confirmed.size() + " writes, the last " + confirmed.get(confirmed.size() - 1));
+        assertEquals(
+                List.of(),
+                confirmed.stream().filter(name -> !there.contains(name)).toList());
+        healthy();
+    }
+
+    private List<String> writeUntilTwoAreWiped() {
+        var server = "--server=https://" + defined.host(SURVIVOR).address() + ":"
+                + defined.kubeadm().bindPort();
+        persistently("get", "nodes"); // fetches the kubeconfig, on this thread
+        var confirmed = new CopyOnWriteArrayList<String>();
+        var over = new AtomicBoolean();
+        var writer = CompletableFuture.runAsync(() -> {
+            for (int i = 0; !over.get(); i++) {
+                if (kubectl(server, "--request-timeout=5s", "create", "configmap", "write-" + i)
+                        .ok()) {
+                    confirmed.add("write-" + i);
+                }
+            }
+        });
+        try {
+            for (var master : List.of("master-1", "master-2")) {
+                int wanted = confirmed.size() + 5;
+                eventually(
+                        "writes go on",
+                        Duration.ofMinutes(2),
+                        () -> confirmed.size() >= wanted ? "" : confirmed.toString());
+                script.wipe(master);
+            }
+        } finally {
+            over.set(true);
+            writer.join();
+        }
+        return confirmed;
+    }
+
+    @Test
+    @Order(2)
+    void theSnapshotFromBeforeARestoreIsRestored() {
+        persistently("create", "configmap", "before-the-snapshot");
+        var cancellation = Cancellation.create();
+        kha.apply(
+                kha.restore(defined, Backup.at(file("survivor"))),
+                event -> {
+                    System.out.println(event);
+                    if (event instanceof Event.Proven && event.step().equals("snapshot/restore")) {
+                        cancellation.cancel();
+                    }
+                },
+                cancellation);
+        var kept = kha.snapshots(defined);
+        System.out.println("    " + kept);
+        assertEquals(List.of("restore"), kept.stream().map(KeptSnapshot::before).toList());
+        assertEquals(
+                "700 root",
+                script.ssh(kept.get(0).master().name(), "stat -c '%a %U' /var/lib/kha/backups")
+                        .strip());
+        assertTrue(kha.copy(defined, kept.get(0), Backup.at(file("copy"))) > 0);
+        persistently("create", "configmap", "after-the-snapshot");
+
+        kha.apply(kha.restore(defined, kept.get(0)), Progress.console()).orThrow();
+        assertEquals(
+                List.of("before-the-snapshot"),
+                maps().stream().filter(name -> name.endsWith("-snapshot")).toList());
+        assertEquals(2, kha.snapshots(defined).size());
+        healthy();
+    }
+
+    private List<String> maps() {
+        return List.of(persistently("get", "configmaps", "-o", "jsonpath={.items[*].metadata.name}")
+                .split(" "));
+    }
+
+    private void healthy() {
+        eventually("healthy", Duration.ofMinutes(4), () -> kha.verify(defined).findings().stream()
+                .map(Finding::toString)
+                .filter(finding -> !finding.contains("all DNS pods are on this node")) // the scheduler's choice
+                .collect(Collectors.joining("\n")));
+    }
+}

@@ -1,0 +1,85 @@
+package io.kha.k8s;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The quorum is lost for good, one member has the data, and there is no backup. */
+class SurvivingMemberTest extends WithSnapshots {
+    private static final String WAY =
+            "the surviving member ip-10-0-0-3 with kha.backup(cluster, backup, \"ip-10-0-0-3\")";
+
+    private void threeMasters(String layout) throws IOException {
+        cluster = cluster.with(c -> c.masters(hosts.subList(0, 3)));
+        build(layout);
+        create("orders");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"units,replaced", "containers,left out", "stacked,left out", "stacked,wiped", "binaries,wiped"})
+    void theMessagesLeadToAWholeCluster(String layout, String lost) throws IOException {
+        threeMasters(layout);
+        var survivor = host(2);
+        var replaced = cluster.with(c -> c.masters(hosts.subList(2, 5)));
+        var alone = cluster.with(c -> c.masters(hosts.get(2)));
+        if (lost.equals("wiped")) {
+            List.of(survivor, host(5)).forEach(fleet::cut);
+            apply(kha.resetCluster(cluster, survivor.name(), host(5).name()));
+            List.of(survivor, host(5)).forEach(fleet::heal);
+            says(WAY, kha.plan(cluster).errors());
+        } else {
+            List.of(host(0), host(1)).forEach(fleet::crash);
+            says(WAY, kha.plan(cluster, host(0).name(), host(1).name()).errors());
+            says(
+                    WAY,
+                    kha.plan(replaced.with(c -> c.leaving(hosts.subList(0, 2)))).errors());
+        }
+        fleet.crash(survivor);
+        fleet.boot(survivor);
+        says(WAY, kha.plan(alone.with(c -> c.leaving(hosts.subList(0, 2)))).errors());
+        says(WAY, refusal(() -> kha.backup(cluster, newFile())));
+
+        var backup = newFile();
+        kha.backup(cluster, backup, survivor.name());
+        var wanted = lost.equals("wiped") ? cluster : lost.equals("replaced") ? replaced : alone;
+        apply(kha.restore(wanted, backup));
+        assertTrue(exists("orders"));
+        var again = kha.plan(wanted);
+        assertTrue(again.isEmpty() && again.errors().isEmpty(), again::diff);
+    }
+
+    @Test
+    void onlyTheNewestDataIsTaken() throws IOException {
+        threeMasters("units");
+        kha.backup(cluster, newFile(), host(1).name()); // with a quorum, any member will do
+        host(1).stop("kha-etcd.service");
+        create("later");
+        host(2).stop("kha-etcd.service");
+        fleet.crash(host(0));
+        says(
+                "the surviving member ip-10-0-0-3 has newer data than ip-10-0-0-2",
+                refusal(() -> kha.backup(cluster, newFile(), host(1).name())));
+        says(
+                "ip-10-0-0-1 does not answer: take the surviving member ip-10-0-0-3",
+                refusal(() -> kha.backup(cluster, newFile(), host(0).name())));
+        assertThrows(IllegalArgumentException.class, () -> kha.backup(cluster, newFile(), host(5).name()));
+        kha.backup(cluster, newFile(), host(2).name());
+    }
+
+    @Test
+    void aStoppedMemberIsStartedWhileADeadWorkerLeaves() throws IOException {
+        build("units");
+        host(0).stop("kha-etcd.service");
+        fleet.crash(host(5));
+        var errors = kha.plan(cluster.with(c -> c.workers(hosts.get(4)).leaving(hosts.subList(5, 6))))
+                .errors()
+                .toString();
+        assertFalse(errors.contains("surviving"), errors);
+    }
+}
