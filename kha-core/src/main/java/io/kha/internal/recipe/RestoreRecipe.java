@@ -48,7 +48,11 @@ public final class RestoreRecipe {
         for (var placement : recipe.placements()) {
             all.addAll(
                     switch (placement.step().id()) {
-                        case "etcd/whole", KUBELET -> List.of();
+                        case "etcd/whole", EtcdQuorum.ID, "snapshot/upgrade-awaited", KUBELET -> List.of();
+                        case "snapshot/upgrade" ->
+                            SnapshotBefore.placements(
+                                    new SnapshotOccasion.BeforeRestore(restore),
+                                    placement.after().toArray(String[]::new));
                         case "pki/service-accounts" ->
                             List.of(
                                     Placement.on(Cluster::masters, new RestoredKeys(restore)),

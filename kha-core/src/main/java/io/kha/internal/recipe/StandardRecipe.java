@@ -25,7 +25,10 @@ public final class StandardRecipe {
         all.addAll(List.of(
                 Placement.on(Cluster::hosts, new HostFacts()),
                 Placement.on(Cluster::hosts, new HostAddress()),
-                Placement.on(Cluster::hosts, new HostClaim()).after("host/facts", "adopt/node"),
+                Placement.on(Cluster::hosts, new HostClaim()).after("host/facts", "adopt/node")));
+        all.add(Placement.on(Cluster::etcdMembers, new EtcdQuorum()));
+        all.addAll(SnapshotBefore.placements(new SnapshotOccasion.BeforeUpgrade(), "host/claim"));
+        all.addAll(List.of(
                 Placement.on(Cluster::hosts, new ProxyPlaced()),
                 Placement.on(Cluster::hosts, new RepositoriesPlaced())));
         all.addAll(BinariesRecipe.programs());
