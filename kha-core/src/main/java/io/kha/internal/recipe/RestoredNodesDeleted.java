@@ -33,8 +33,13 @@ record RestoredNodesDeleted(Restore restore) implements Step {
                         || fleet.seen(host).get(KubeadmRun.KUBELET).exists())
                 .map(Host::name)
                 .toList();
+        var defined =
+                StandardRecipe.nodes(fleet.cluster()).stream().map(Host::name).toList();
+        var others = restore.contents().otherNodes();
         return restore.contents().nodes().stream()
                 .filter(name -> !kept.contains(name))
+                // A node that no definition names, as after a join command, may well live.
+                .filter(name -> !others.contains(name) || defined.contains(name))
                 .map(name -> new Host(name, "", 0))
                 .toList();
     }
