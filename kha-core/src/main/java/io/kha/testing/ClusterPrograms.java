@@ -45,7 +45,9 @@ final class ClusterPrograms {
                         ? HomeProgram.run(host, argv)
                         : argv.indexOf("etcd-pod") == 3
                                 ? KubeadmEtcd.etcdctl(host, argv, input)
-                                : etcdHealth(fleet, host, argv, input));
+                                : argv.indexOf("etcd-log") == 3
+                                        ? Snapshots.log(host, argv.get(4))
+                                        : etcdHealth(fleet, host, argv, input));
         fleet.program("ip", (host, argv, input) -> ip(fleet, host, argv));
     }
 

@@ -23,6 +23,7 @@ final class Defaults {
         fleet.program("date", (host, argv, input) -> Program.ok(host.now().getEpochSecond() + "\n"));
         fleet.program("df", Defaults::df);
         fleet.program("cat", Defaults::cat);
+        fleet.program("ls", Defaults::ls);
         fleet.program("test", Defaults::test);
         fleet.program("systemctl", Defaults::systemctl);
         fleet.program("swapoff", (host, argv, input) -> {
@@ -40,6 +41,20 @@ final class Defaults {
                 .append(host.diskFull() ? "0" : "34921880")
                 .append("      11% /\n"));
         return Program.ok(out.toString());
+    }
+
+    private static CommandAnswer ls(SimulatedHost host, List<String> argv, byte[] input) {
+        if (argv.size() != 3 || !argv.get(1).equals("-1")) {
+            return unknown(argv);
+        }
+        var folder = argv.get(2);
+        return !host.file(folder).exists()
+                ? Program.failed(2, "ls: cannot access '" + folder + "': No such file or directory")
+                : Program.ok(host.below(folder).stream()
+                        .map(path -> path.substring(folder.length() + 1).replaceFirst("/.*", "") + "\n")
+                        .distinct()
+                        .sorted()
+                        .collect(Collectors.joining()));
     }
 
     private static CommandAnswer cat(SimulatedHost host, List<String> argv, byte[] input) {

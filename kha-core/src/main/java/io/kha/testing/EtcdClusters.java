@@ -1,5 +1,6 @@
 package io.kha.testing;
 
+import io.kha.internal.recipe.Memo;
 import io.kha.transport.Digests;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -22,6 +23,8 @@ final class EtcdClusters {
     private final Changes.Memo<List<Running>> running;
     private final Map<Long, EtcdCluster> clusters = new LinkedHashMap<>();
     private final Map<Launch, EtcdSettings> settings = new IdentityHashMap<>();
+
+    private long looks;
 
     EtcdClusters(SimulatedFleet fleet, Changes changes) {
         this.running = changes.new Memo<>();
@@ -47,7 +50,28 @@ final class EtcdClusters {
             }
             more = all.size() > before.size();
         }
+        // Whatever was written since the last look has reached the members that take part in a quorum.
+        looks++;
+        all.stream()
+                .filter(r -> voting(r.cluster(), all) >= r.cluster().quorum())
+                .forEach(r -> r.member().logEnd = looks);
         return all;
+    }
+
+    /** The etcd whose data a host has in a member's folder, whether the member runs or not. */
+    Optional<EtcdCluster> onDisk(SimulatedHost host, String member) {
+        var ids = host.text(member + "/snap/db").strip();
+        return clusters.values().stream()
+                .filter(cluster -> ids.startsWith(Long.toHexString(cluster.id) + " "))
+                .findFirst();
+    }
+
+    /** The index of the last entry in that member's log. */
+    Optional<Long> logEnd(SimulatedHost host, String member) {
+        var ids = host.text(member + "/snap/db").strip();
+        return onDisk(host, member)
+                .map(cluster -> cluster.members.get(Long.parseUnsignedLong(ids.substring(ids.indexOf(' ') + 1), 16)))
+                .map(found -> found.logEnd);
     }
 
     /** How a process was told to be. */

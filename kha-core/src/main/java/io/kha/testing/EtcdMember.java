@@ -8,6 +8,7 @@ final class EtcdMember {
     String clientUrl = "";
     boolean learner;
     boolean started;
+    long logEnd;
 
     EtcdMember(long id, String name, String peerUrl, boolean learner) {
         this.id = id;

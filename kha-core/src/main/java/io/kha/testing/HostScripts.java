@@ -33,6 +33,8 @@ final class HostScripts implements Program {
             case "request" -> Openssl.request(host, arguments);
             case "docker-bridge" -> FlannelDaemon.bridge(host);
             case "snapshot" -> Snapshots.take(host, arguments);
+            case "snapshot-replay" -> Snapshots.replay(host, arguments);
+            case "snapshot-keep" -> Snapshots.keep(host, arguments, new String(input, StandardCharsets.UTF_8));
             case "restore-prepare" -> Snapshots.prepare(host, arguments);
             case "restore-swap" -> Snapshots.swap(host, arguments.get(0));
             case "end-control-plane" -> host.stop("kubelet.service"); // simulated static pods end with their kubelet

@@ -130,7 +130,34 @@ final class KubeadmConfig {
         return texts;
     }
 
-    /** A program's further flags, as the last lines of its manifest. */
+    /** The flag with which a program gets its network, as a line of its manifest. */
+    static String networks(String program, JsonNode cluster) {
+        var apiserver = program.equals("kube-apiserver");
+        var subnet = cluster.at(apiserver ? "/networking/serviceSubnet" : "/networking/podSubnet")
+                .asText();
+        return subnet.isEmpty() || program.equals("kube-scheduler")
+                ? ""
+                : "        - --" + (apiserver ? "service-cluster-ip-range=" : "cluster-cidr=") + subnet + "\n";
+    }
+
+    /** A program's further volumes, as the lines after its flags. */
+    static String extraVolumes(JsonNode program) {
+        var mounts = Json.object().arrayNode();
+        var volumes = Json.object().arrayNode();
+        for (var volume : program.path("extraVolumes")) {
+            var name = volume.path("name").asText();
+            mounts.addObject()
+                    .put("name", name)
+                    .put("mountPath", volume.path("mountPath").asText());
+            volumes.addObject()
+                    .put("name", name)
+                    .putObject("hostPath")
+                    .put("path", volume.path("hostPath").asText());
+        }
+        return mounts.isEmpty() ? "" : "      volumeMounts: " + mounts + "\n  volumes: " + volumes + "\n";
+    }
+
+    /** A program's further flags, as lines of its manifest. */
     static String extraArgs(JsonNode program) {
         return KubeadmSettings.arguments(program.path("extraArgs")).entrySet().stream()
                 .map(flag -> "        - " + new TextNode("--" + flag) + "\n")

@@ -76,7 +76,10 @@ final class KubeadmNode {
 
     /** Configures the kubelet and starts it anew. */
     void startKubelet(ObjectNode registration, String configuration) {
-        write(Kubelet.CONFIG, "0644", configuration);
+        var domain = configuration.contains("clusterDomain")
+                ? ""
+                : "\nclusterDomain: " + cluster.at("/networking/dnsDomain").asText("cluster.local") + "\n";
+        write(Kubelet.CONFIG, "0644", configuration + domain);
         var socket = registration.path("criSocket").asText();
         boolean instance = KubernetesPrograms.kubeadm(host) >= 36;
         if (instance) {
@@ -116,7 +119,10 @@ final class KubeadmNode {
             write(
                     StaticPods.FOLDER + "/" + pod + ".yaml",
                     "0600",
-                    Json.text(pod + ".yaml", values) + KubeadmConfig.extraArgs(cluster.path(section)));
+                    Json.text(pod + ".yaml", values)
+                            + KubeadmConfig.networks(pod, cluster)
+                            + KubeadmConfig.extraArgs(cluster.path(section))
+                            + KubeadmConfig.extraVolumes(cluster.path(section)));
         }
     }
 
