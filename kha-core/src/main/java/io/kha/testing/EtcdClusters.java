@@ -24,6 +24,8 @@ final class EtcdClusters {
     private final Map<Long, EtcdCluster> clusters = new LinkedHashMap<>();
     private final Map<Launch, EtcdSettings> settings = new IdentityHashMap<>();
 
+    private long looks;
+
     EtcdClusters(SimulatedFleet fleet, Changes changes) {
         this.running = changes.new Memo<>();
         this.fleet = fleet;
@@ -48,6 +50,11 @@ final class EtcdClusters {
             }
             more = all.size() > before.size();
         }
+        // Whatever was written since the last look has reached the members that take part in a quorum.
+        looks++;
+        all.stream()
+                .filter(r -> voting(r.cluster(), all) >= r.cluster().quorum())
+                .forEach(r -> r.member().logEnd = looks);
         return all;
     }
 
@@ -56,6 +63,19 @@ final class EtcdClusters {
         return database.isBlank()
                 ? Optional.empty()
                 : Optional.ofNullable(clusters.get(Long.parseUnsignedLong(database.split(" ")[0], 16)));
+    }
+
+    /** The etcd whose data a host has in a member's folder, whether the member runs or not. */
+    Optional<EtcdCluster> onDisk(SimulatedHost host, String member) {
+        return of(host.text(member + "/snap/db"));
+    }
+
+    /** The index of the last entry in that member's log. */
+    Optional<Long> logEnd(SimulatedHost host, String member) {
+        var ids = host.text(member + "/snap/db").strip();
+        return onDisk(host, member)
+                .map(cluster -> cluster.members.get(Long.parseUnsignedLong(ids.substring(ids.indexOf(' ') + 1), 16)))
+                .map(found -> found.logEnd);
     }
 
     /** How a process was told to be. */

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kha.Backup;
 import io.kha.Binaries;
 import io.kha.Cluster;
-import io.kha.Cni;
 import io.kha.Etcd;
 import io.kha.Host;
 import io.kha.KhaException;
@@ -50,9 +49,7 @@ class FullDatabaseTest {
                 case "stacked" -> c.etcd(Etcd.stacked());
                 case "stacked, v1beta3" -> c.etcd(Etcd.stacked()).kubernetes("1.30.9");
                 case "apart" -> c.etcd(Etcd.external(e -> e.members("10.0.0.21", "10.0.0.22", "10.0.0.23")));
-                case "binaries" ->
-                    c.programs(Programs.folder(programs()))
-                            .binaries(Binaries.units());
+                case "binaries" -> c.programs(Programs.folder(programs())).binaries(Binaries.units());
                 case "single" -> c.masters("10.0.0.1");
                 default -> {}
             }

@@ -107,14 +107,14 @@ final class EtcdCheck implements Check {
         }
         findings.addAll(alarms.findings(ID));
         if (healthy > 0 || !dataless) { // no advice to restore where a mount may do
-            margin(healthy, fleet.cluster().etcdMembers().size() + strangers.size())
+            margin(healthy, fleet.cluster().etcdMembers().size() + strangers.size(), SurvivingMembers.remedy(fleet))
                     .ifPresent(findings::add);
         }
         return findings;
     }
 
     /** The finding if etcd has lost its quorum, or would with one more failure; empty otherwise. */
-    static Optional<Finding> margin(int healthy, int members) {
+    static Optional<Finding> margin(int healthy, int members, String withoutQuorum) {
         int quorum = members / 2 + 1;
         if (healthy == members || healthy > quorum) {
             return Optional.empty();
@@ -125,8 +125,6 @@ final class EtcdCheck implements Check {
                 ID,
                 "",
                 healthy == quorum ? seen + "; if the others are down, one more failure stops etcd and the API" : seen,
-                healthy == quorum
-                        ? "repair the other members first"
-                        : "start more members; if most members have lost their data, restore a snapshot"));
+                healthy == quorum ? "repair the other members first" : withoutQuorum));
     }
 }

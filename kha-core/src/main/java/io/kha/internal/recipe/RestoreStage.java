@@ -142,7 +142,7 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Destructive
     private List<Op> commit(Seen seen) {
         var text = restore.backup()
                 .map(backup -> RestoreProgress.committing(
-                        backup.snapshot().sha256(), backup.contents().nodes()))
+                        backup.snapshot().sha256(), backup.contents().definedNodes()))
                 .orElse(RestoreProgress.committing("", List.of()));
         return restore.swaps() || seen.text(RestoreProgress.BEGUN.path()).isEmpty()
                 ? NeededOps.text(seen, RestoreProgress.BEGUN.path(), text)
