@@ -66,15 +66,15 @@ final class Walk {
         operator = new Operator(site, log, (plan, loses) -> carryOut(plan, loses, false));
         // Companies give one authority to all their clusters, which then tells none apart.
         var issuer = new Issuer(Lab.seeded(1), () -> Lab.KEYS.get(0));
-        var authority = issuer.authority(
-                "company", Duration.ofDays(3650), site.fleet.clock().instant());
-        var given = Authority.of(authority.certificate(), authority.key());
+        var authority = issuer.authority("company", Duration.ofDays(3650), site.fleet.clock().instant());
+var ofEtcd = new Issuer(Lab.seeded(2), () -> Lab.KEYS.get(1)).authority("company's etcd", Duration.ofDays(3650), site.fleet.clock().instant());
+        
         for (int team = 0; team < 2; team++) {
             var cluster = team == 0 ? Site.cluster(0, "h1 h2 h3", "h4") : Site.cluster(1, "h5", "h6");
             definitions.add(new ArrayList<>(List.of(cluster.with(c -> {
                 c.etcd(random.nextInt(3) == 0 ? Etcd.stacked() : Etcd.external());
                 if (seed % 2 == 0) {
-                    c.pki(p -> p.clusterCa(given).etcdCa(given));
+                    c.pki(p -> p.clusterCa(authority.certificate(), authority.key()).etcdCa(ofEtcd.certificate(), ofEtcd.key()));
                 }
             }))));
         }
