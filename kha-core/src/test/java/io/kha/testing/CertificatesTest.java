@@ -122,7 +122,8 @@ class CertificatesTest {
         assertEquals(
                 List.of("ip-10-0-0-1", "ip-10-0-0-11"),
                 findings.stream().map(Finding::host).toList());
-        assertTrue(findings.get(1).remedy().contains("system:node:ip-10-0-0-11"), findings::toString);
+        assertTrue(
+                findings.get(1).remedy().endsWith("apply a plan; kha gives the kubelet a new one"), findings::toString);
     }
 
     @Test

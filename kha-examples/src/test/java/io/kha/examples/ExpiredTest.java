@@ -70,7 +70,7 @@ class ExpiredTest extends OnTheLab {
         var cause = report.findings().get(0);
         assertTrue(
                 cause.what().contains("certificates have expired")
-                        && cause.remedy().startsWith("plan and apply"),
+                        && cause.remedy().startsWith("apply a plan"),
                 report::toString);
 
         become(defined);

@@ -68,7 +68,7 @@ class ExpiredCertificatesTest {
                         .filter(finding -> finding.check().equals("pki/ends"))
                         .count());
         assertTrue(findings.stream().anyMatch(finding -> finding.host().equals(Fleet.API.name())), findings::toString);
-        findings.forEach(finding -> assertTrue(finding.remedy().contains("plan and apply"), finding::toString));
+        findings.forEach(finding -> assertTrue(finding.remedy().contains("apply a plan"), finding::toString));
 
         Converged.to(kha, cluster);
         assertTrue(worker.below("/").stream().noneMatch(path -> path.endsWith("ca.key")));

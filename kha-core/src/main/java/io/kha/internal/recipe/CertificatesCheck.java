@@ -179,7 +179,7 @@ final class CertificatesCheck implements Check {
         if (path.equals(KUBELET) || path.equals(KUBELET_CONF)) {
             return "read in `journalctl -u kubelet` on the host why the kubelet does not renew it. If the certificate has expired, "
                     + (Release.of(cluster).isMaintained()
-                            ? "plan and apply: kha gives the kubelet a new one"
+                            ? "apply a plan; kha gives the kubelet a new one"
                             : "make a new " + KUBELET_CONF
                                     + " on a master with `kubeadm alpha kubeconfig user --org system:nodes --client-name system:node:"
                                     + host.name() + "`, copy it to the host and restart the kubelet");

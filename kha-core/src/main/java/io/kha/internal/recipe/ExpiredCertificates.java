@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 public final class ExpiredCertificates {
     /** The remedy for every expired certificate that an apply replaces. */
     static final String REMEDY =
-            "plan and apply: kha renews expired certificates over SSH, and needs no running API for that";
+            "apply a plan; kha renews expired certificates over SSH, and needs no running API for that";
 
     private static final String CONSEQUENCE = "the cause may be the expired certificates that " + CertificatesCheck.ID
-            + " reports: plan and apply first, then verify again";
+            + " reports: apply a plan first, then verify again";
 
     /** The groups of checks that fail when certificates have expired. */
     private static final List<String> DEPENDENT = List.of(
@@ -27,6 +27,8 @@ public final class ExpiredCertificates {
             "kube-proxy/",
             "network/",
             "flannel/",
+            "flanneld/",
+            "controller-manager/",
             "dns/");
 
     private static final int NAMED = 5;

@@ -20,15 +20,6 @@ import java.util.stream.Stream;
 final class KubeadmExpired implements MaintenanceStep {
     private static final Unfinished UNFINISHED = new Unfinished("expired-control-plane");
     private static final Read.Certificates APISERVER = new Read.Certificates(PkiFiles.FOLDER + "apiserver.crt");
-    private static final List<String> NAMES = List.of(
-            "apiserver",
-            "apiserver-kubelet-client",
-            "front-proxy-client",
-            "admin.conf",
-            "controller-manager.conf",
-            "scheduler.conf");
-    private static final List<String> STACKED =
-            List.of("etcd-server", "etcd-peer", "etcd-healthcheck-client", "apiserver-etcd-client");
 
     @Override
     public String id() {
@@ -63,10 +54,7 @@ final class KubeadmExpired implements MaintenanceStep {
         var changed = new ArrayList<>(KubeadmRenewed.CHANGED);
         StackedEtcd.certificates(cluster).forEach(changed::add);
         var renew = HostScript.of("renew-expired")
-                .with(NAMES)
-                .with(cluster.etcd().isStacked() ? STACKED : List.of())
-                .defining(
-                        "renew", List.of(Release.of(cluster).renewCertificate().split(" ")))
+                .with(List.of(Release.of(cluster).renewCertificate().split(" ")))
                 .detached(Duration.ofMinutes(15), ApiLists.disturbedAnd(changed));
         return Decision.change(reason.get(), UNFINISHED.around(List.of(NodeBack.AWAITED.begin(), renew)));
     }
