@@ -15,6 +15,7 @@ import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
+import io.kha.Etcd;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.KhaException;
@@ -327,6 +328,19 @@ class DestructivePlansTest {
                 Fault.exit(1, "stop here"));
         assertInstanceOf(Outcome.Failed.class, kha.apply(bare));
         kha.apply(saved(bare)).orThrow();
+    }
+
+    @Test
+    void aStackedEtcdIsNamedToo(@TempDir Path folder) {
+        var stacked = cluster.with(c -> c.etcd(Etcd.stacked()));
+        build(stacked);
+        var backup = Backup.at(folder.resolve("backup"));
+        kha.backup(stacked, backup);
+        assertEquals(List.of("etcd-data m1 m1 restore/swapped"), named(kha.restore(stacked, backup)));
+        var reset = kha.resetCluster(stacked);
+        assertTrue(reset.destroys().get(0).what().contains("etcd's data"), reset::summary);
+        kha.apply(reset).orThrow();
+        assertEquals(List.of(), named(kha.restore(stacked, backup)));
     }
 
     @Test
