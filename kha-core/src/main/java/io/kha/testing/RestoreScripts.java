@@ -61,9 +61,10 @@ final class RestoreScripts {
 
     /** Replaces a folder by another, if that exists. */
     private static void move(SimulatedHost host, String from, String to) {
-        if (host.file(from).isFile()) { host.delete(from); // the file that keeps a container from starting
-}
-if (!host.file(from).exists()) {
+        if (host.file(from).isFile()) {
+            host.delete(from); // the file that keeps a container from starting
+        }
+        if (!host.file(from).exists()) {
             return;
         }
         var files = host.parts().files;

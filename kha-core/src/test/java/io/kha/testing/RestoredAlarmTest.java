@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Backup;
 import io.kha.Kha;
-import io.kha.step.Recipe;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -23,7 +22,7 @@ class RestoredAlarmTest {
     void theAlarmOfABackupDoesNotComeBack(@TempDir Path folder) {
         lab.apply().orThrow();
         var backup = Backup.at(folder.resolve("backup"));
-        try (var kha = Kha.over(lab.fleet, o -> o.recipe(Recipe.standard(null)).executor(Runnable::run))) {
+        try (var kha = Kha.over(lab.fleet, o -> o.api(Lab.API).executor(Runnable::run))) {
             etcd().alarms.put(1L, "NOSPACE");
             kha.backup(lab.cluster, backup);
             etcd().alarms.clear();
@@ -31,7 +30,7 @@ class RestoredAlarmTest {
             assertEquals(Map.of(), etcd().alarms);
 
             var outcome = kha.apply(kha.restore(lab.cluster, backup), event -> {
-                if (event.step().equals("restore/done")) {
+                if (event.step().equals("restore/serving")) {
                     etcd().alarms.put(1L, "NOSPACE");
                 }
             });

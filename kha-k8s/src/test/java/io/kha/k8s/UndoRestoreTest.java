@@ -1,7 +1,5 @@
 package io.kha.k8s;
 
-import io.kha.Loss;
-import java.util.Collections;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -18,6 +16,7 @@ import io.kha.Host;
 import io.kha.Hosts;
 import io.kha.Kha;
 import io.kha.KhaException;
+import io.kha.Loss;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Programs;
@@ -31,6 +30,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -196,7 +196,10 @@ class UndoRestoreTest {
                 "takes back every change since the restore",
                 "revision goes back",
                 "deletes /var/lib/etcd/undone-restore");
-        says(ids(undo), "restore/restarted"); assertEquals(Collections.nCopies(3, Loss.ETCD_DATA), undo.destroys().stream().map(Loss::kind).toList());
+        says(ids(undo), "restore/restarted");
+        assertEquals(
+                Collections.nCopies(3, Loss.ETCD_DATA),
+                undo.destroys().stream().map(Loss::kind).toList());
         var saved = applied(undo);
         has("later");
 
@@ -377,6 +380,37 @@ class UndoRestoreTest {
         says(kha.restore(cluster, backup).problems(), "begins anew");
         applied(kha.undoRestore(cluster));
         has("later");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theWayBackLeadsPastAMasterThatTheRestoreHasReplaced(boolean swapped) {
+        var backup = backedUp();
+        fleet.crash(host(0));
+        cluster = cluster.with(c -> c.masters(hosts.get(1), hosts.get(2), hosts.get(4)));
+        stopAt(swapped ? "restore-write" : "restore-swap", hosts, kha.restore(cluster, backup));
+        says(kha.undoRestore(cluster).errors(), "members that the definition lacks", ".leaving(..)");
+        var leaving = cluster.with(c -> c.leaving(hosts.subList(0, 1)));
+        if (swapped) {
+            says(kha.undoRestore(leaving).errors(), "make these hosts bare");
+            reinstall(4);
+        }
+        applied(kha.undoRestore(leaving));
+        has("later");
+    }
+
+    @Test
+    void aRestoreThatHasLostItsQuorumBeginsAnewOnlyWhenTold() {
+        var backup = backedUp();
+        stopAt("restore-write", hosts, kha.restore(cluster, backup));
+        reinstall(1);
+        reinstall(2);
+        var refused = kha.restore(cluster, backup);
+        assertFalse(refused.errors().isEmpty(), refused::summary);
+        says(refused.problems(), "remove /var/lib/kha/restore on all members");
+        host(0).delete("/var/lib/kha/restore");
+        applied(kha.restore(cluster, backup));
+        has();
     }
 
     @Test

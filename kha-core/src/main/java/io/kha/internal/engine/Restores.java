@@ -2,7 +2,6 @@ package io.kha.internal.engine;
 
 import io.kha.Backup;
 import io.kha.Cluster;
-import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Plan;
 import io.kha.Problem;
@@ -74,7 +73,10 @@ public final class Restores implements AutoCloseable {
     }
 
     private static Plan with(Plan plan, List<Problem> warnings) {
-        return plan.with(plan.steps(), Stream.concat(plan.problems().stream(), warnings.stream()).toList(), plan.executions());
+        return plan.with(
+                plan.steps(),
+                Stream.concat(plan.problems().stream(), warnings.stream()).toList(),
+                plan.executions());
     }
 
     public Plan plan(

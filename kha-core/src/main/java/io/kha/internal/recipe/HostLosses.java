@@ -66,14 +66,32 @@ final class HostLosses {
             return List.of();
         }
         var host = seen.host().name();
-if (restore.kind() != Restore.Kind.RESTORE) {
-    var stays = restore.kind() == Restore.Kind.GIVE_UP || FormerCluster.of(fleet).filter(former -> former.isIn("member", seen, fleet)).isPresent();
-    return stays ? List.of() : List.of(Loss.of(Loss.ETCD_DATA, host, host, step, "etcd's data is replaced by the data from before the last restore, and every change since that restore is lost"));
-}
-// A run that ended between the swap and its note has left the backup's own data there.
+        if (restore.kind() != Restore.Kind.RESTORE) {
+            var stays = restore.kind() == Restore.Kind.GIVE_UP
+                    || FormerCluster.of(fleet)
+                            .filter(former -> former.isIn("member", seen, fleet))
+                            .isPresent();
+            return stays
+                    ? List.of()
+                    : List.of(
+                            Loss.of(
+                                    Loss.ETCD_DATA,
+                                    host,
+                                    host,
+                                    step,
+                                    "etcd's data is replaced by the data from before the last restore, and every change since that restore is lost"));
+        }
+        // A run that ended between the swap and its note has left the backup's own data there.
         if (restore.reached(Restore.Stage.PREPARED, seen)
                 && !seen.file(cluster.etcd().dataDir() + "/restored/member").exists()) {
-            return List.of(); } return List.of(Loss.of( Loss.ETCD_DATA, host, host, step, "etcd's data is replaced by the backup of "
+            return List.of();
+        }
+        return List.of(Loss.of(
+                Loss.ETCD_DATA,
+                host,
+                host,
+                step,
+                "etcd's data is replaced by the backup of "
                         + restore.contents().taken().truncatedTo(ChronoUnit.SECONDS)
                         + ", and every change since then is lost"));
     }

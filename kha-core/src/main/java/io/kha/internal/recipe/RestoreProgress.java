@@ -110,7 +110,9 @@ record RestoreProgress(Fleet fleet) {
 
     /** Whether a member has a file or folder in etcd's folder. */
     boolean has(Seen seen, String name) {
-        return name.equals("member") ? EtcdData.exists(seen, fleet.cluster()) : seen.file(fleet.cluster().etcd().dataDir() + "/" + name).exists();
+        return name.equals("member")
+                ? EtcdData.exists(seen, fleet.cluster())
+                : seen.file(fleet.cluster().etcd().dataDir() + "/" + name).exists();
     }
 
     /** The members that have made data for the last restore, and now have nothing in etcd's folder. */

@@ -51,24 +51,29 @@ public final class RestoreRecipe {
         if (!ids.containsAll(needed)) {
             throw new KhaException("a restore needs a recipe with the standard steps " + String.join(", ", needed));
         }
-        var origin = restore.backup().map(backup -> backup.contents().identity()).orElse(Identity.NONE);
-var replaces = restore.backup().isPresent() || restore.kind() == Restore.Kind.UNDO && restore.swaps();
-var all = new ArrayList<Placement>();
+        var origin =
+                restore.backup().map(backup -> backup.contents().identity()).orElse(Identity.NONE);
+        var replaces = restore.backup().isPresent() || restore.kind() == Restore.Kind.UNDO && restore.swaps();
+        var all = new ArrayList<Placement>();
         for (var placement : recipe.placements()) {
             all.addAll(
                     switch (placement.step().id()) {
                         case "etcd/whole", KUBELET -> List.of();
-case FoundingAllowed.ID, EtcdUndivided.ID -> restore.swaps() ? List.of() : List.of(placement);
-case EtcdDataChecked.ID -> List.of(
-    Placement.on(BinariesRecipe.when(cluster -> replaces, Cluster::hosts), new RestoreAllowed(origin)),
-    with(placement, new EtcdDataChecked(restore.swaps())));
-case "host/claim" -> List.of(with(placement, new HostClaim(restore.backup().isPresent())));
-case "host/identity" -> List.of(with(placement, new HostIdentity(origin)));
+                        case FoundingAllowed.ID, EtcdUndivided.ID -> restore.swaps() ? List.of() : List.of(placement);
+                        case EtcdDataChecked.ID ->
+                            List.of(
+                                    Placement.on(
+                                            BinariesRecipe.when(cluster -> replaces, Cluster::hosts),
+                                            new RestoreAllowed(origin)),
+                                    with(placement, new EtcdDataChecked(restore.swaps())));
+                        case "host/claim" ->
+                            List.of(with(
+                                    placement, new HostClaim(restore.backup().isPresent())));
+                        case "host/identity" -> List.of(with(placement, new HostIdentity(origin)));
                         case "pki/service-accounts" ->
                             List.of(
                                     Placement.on(
-                                            BinariesRecipe.when(
-                                                    cluster -> replaces, Cluster::masters),
+                                            BinariesRecipe.when(cluster -> replaces, Cluster::masters),
                                             new RestoredKeys(restore)),
                                     placement.after("restore/keys"));
                         case "etcd/formed" ->

@@ -1,9 +1,9 @@
 package io.kha.internal.recipe;
 
-import io.kha.Loss;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
+import io.kha.Loss;
 import io.kha.internal.model.Release;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.KubeadmDocuments;
@@ -11,7 +11,6 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
@@ -53,10 +52,11 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Destructive
     }
 
     @Override
-public List<Loss> losses(Seen seen, Fleet fleet, Workloads workloads) {
-return stage == Restore.Stage.SWAPPED ? HostLosses.restored(id(), restore, seen, fleet) : List.of(); }
+    public List<Loss> losses(Seen seen, Fleet fleet, Workloads workloads) {
+        return stage == Restore.Stage.SWAPPED ? HostLosses.restored(id(), restore, seen, fleet) : List.of();
+    }
 
-/** Clients first. flanneld too, whose lease is in etcd. */
+    /** Clients first. flanneld too, whose lease is in etcd. */
     private static List<String> units(Host host, Cluster cluster) {
         var units = new ArrayList<String>();
         HostUnit.programs(host, cluster).forEach(program -> units.add(0, program.unit()));

@@ -3,6 +3,7 @@ package io.kha.internal.recipe;
 import io.kha.Problem;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -43,7 +44,10 @@ public final class RestoreWarnings {
         }
         if (restore.kind() == Restore.Kind.UNDO) {
             warn.accept(
-                    "this plan stops the API, and takes back every change since the restore",
+                    "this plan stops the API, and takes back every change since the restore"
+                            + FormerCluster.of(fleet)
+                                    .map(former -> " of " + Instant.ofEpochSecond(Restore.second(former.id())))
+                                    .orElse(""),
                     "make a backup first if you need these changes; the restored data stays in " + data
                             + FormerCluster.UNDONE);
         }
