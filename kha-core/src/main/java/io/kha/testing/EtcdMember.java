@@ -8,6 +8,7 @@ final class EtcdMember {
     String clientUrl = "";
     boolean learner;
     boolean started;
+    long logEnd;
 
     /** The size of its database, which only a defragmentation shrinks. */
     long bytes = EtcdSpace.EMPTY;

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Problem;
 import io.kha.step.Fleet;
@@ -30,14 +31,20 @@ public final class BackupAllowed {
         var healthy = members.stream()
                 .filter(host -> new EtcdMember(cluster, host, fleet.inventory()).healthy(fleet.seen(host)))
                 .toList();
-        var problems = Stream.concat(cluster.masters().stream(), members.stream())
+        require(fleet, healthy.isEmpty() ? members : healthy);
+    }
+
+    /** @param sources the members whose data may be taken */
+    public static void require(Fleet fleet, List<Host> sources) {
+        var cluster = fleet.cluster();
+        var problems = Stream.concat(cluster.masters().stream(), cluster.etcdMembers().stream())
                 .flatMap(host -> Ownership.refusal(host, fleet).stream())
                 .distinct()
                 .toList();
         if (problems.isEmpty()) {
             problems = Stream.concat(
-                            (healthy.isEmpty() ? members : healthy)
-                                    .stream().flatMap(host -> EtcdData.trouble(fleet.seen(host), fleet).stream()),
+                            fleet.answering(sources).stream()
+                                    .flatMap(host -> EtcdData.trouble(fleet.seen(host), fleet).stream()),
                             EtcdUndivided.refusal(fleet).stream())
                     .map(why -> Problem.error(why.where(), why.what(), why.remedy()))
                     .toList();

@@ -23,7 +23,7 @@ final class EtcdData {
         return Read.text(member(cluster).path() + "/kha-identity");
     }
 
-    private static Read.File member(Cluster cluster) {
+    static Read.File member(Cluster cluster) {
         return Read.file(cluster.etcd().dataDir() + "/member");
     }
 
@@ -98,11 +98,11 @@ final class EtcdData {
                         !host.equals(seen.host()) && (!fleet.answers(host) || exists(fleet.seen(host), cluster)))
                 .toList();
         if (others.isEmpty()) {
-            return "restore a backup: kha.restore(cluster, backup)";
+            return "restore a backup by kha.restore(cluster, backup); kha.snapshots(cluster) lists what the masters have kept. Without any, only a new cluster is left, after kha.resetCluster(cluster)";
         }
         return others.size() > cluster.etcdMembers().size() / 2
                 ? "and the other members are healthy: "
                         + new EtcdInstructions(new EtcdMember(cluster, seen.host(), fleet.inventory())).replacement()
-                : "SURVIVOR";
+                : "etcd has no quorum: " + SurvivingMembers.remedy(fleet);
     }
 }

@@ -59,7 +59,8 @@ public final class RestoreRecipe {
             all.addAll(
                     switch (placement.step().id()) {
                         case "etcd/whole", KUBELET -> List.of();
-                        case FoundingAllowed.ID, EtcdUndivided.ID -> restore.swaps() ? List.of() : List.of(placement);
+                        case FoundingAllowed.ID, EtcdUndivided.ID, EtcdQuorum.ID, "snapshot/upgrade-awaited" ->
+                            restore.swaps() ? List.of() : List.of(placement);
                         case EtcdDataChecked.ID ->
                             List.of(
                                     Placement.on(
@@ -70,6 +71,14 @@ public final class RestoreRecipe {
                             List.of(with(
                                     placement, new HostClaim(restore.backup().isPresent())));
                         case "host/identity" -> List.of(with(placement, new HostIdentity(origin)));
+                        case "snapshot/upgrade" ->
+                            !restore.swaps()
+                                    ? List.of(placement)
+                                    : restore.backup().isEmpty()
+                                            ? List.of()
+                                            : SnapshotBefore.placements(
+                                                    new SnapshotOccasion.BeforeRestore(restore),
+                                                    placement.after().toArray(String[]::new));
                         case "pki/service-accounts" ->
                             List.of(
                                     Placement.on(

@@ -34,11 +34,13 @@ record RestoredNodesDeleted(Restore restore) implements Step {
                         || fleet.seen(host).get(KubeadmRun.KUBELET).exists())
                 .map(Host::name)
                 .toList();
-        var had = restore.backup().map(backup -> backup.contents().nodes()).orElseGet(() -> new RestoreProgress(fleet)
-                .nodes());
-        return Stream.concat(
-                        had.stream(),
-                        StandardRecipe.nodes(fleet.cluster()).stream().map(Host::name))
+        var defined =
+                StandardRecipe.nodes(fleet.cluster()).stream().map(Host::name).toList();
+        // A node that no definition names, as after a join command, may well live.
+        var had = restore.backup()
+                .map(backup -> backup.contents().definedNodes())
+                .orElseGet(() -> new RestoreProgress(fleet).nodes());
+        return Stream.concat(had.stream(), defined.stream())
                 .distinct()
                 .filter(name -> !kept.contains(name))
                 .map(name -> new Host(name, "", 0))

@@ -27,7 +27,11 @@ public final class StandardRecipe {
                 Placement.on(Cluster::hosts, new HostAddress()),
                 Placement.on(StandardRecipe::nodes, new FoundingAllowed()),
                 Placement.on(Cluster::etcdMembers, new EtcdDataChecked(false)),
-                Placement.on(Cluster::hosts, new HostClaim(false)).after("host/facts", "adopt/node"),
+                Placement.on(Cluster::hosts, new HostClaim(false)).after("host/facts", "adopt/node")));
+        all.add(Placement.on(Cluster::etcdMembers, new EtcdQuorum()));
+        all.addAll(SnapshotBefore.placements(new SnapshotOccasion.BeforeUpgrade(), "host/claim"));
+        all.addAll(List.of(
+                // After the snapshot, whose plan could not know a new identity.
                 Placement.on(Cluster::hosts, new HostIdentity(Identity.NONE)),
                 Placement.on(Cluster::hosts, new ProxyPlaced()),
                 Placement.on(Cluster::hosts, new RepositoriesPlaced())));

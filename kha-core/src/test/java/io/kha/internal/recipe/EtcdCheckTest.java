@@ -10,7 +10,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A finding says when one more loss would stop etcd. */
 class EtcdCheckTest {
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
         0 | 0 |
         1 | 1 |
         3 | 3 |
@@ -23,6 +26,7 @@ class EtcdCheckTest {
         """)
     void margin(int healthy, int members, String what) {
         assertEquals(
-                Optional.ofNullable(what), EtcdCheck.margin(healthy, members).map(Finding::what));
+                Optional.ofNullable(what),
+                EtcdCheck.margin(healthy, members, "").map(Finding::what));
     }
 }
