@@ -27,7 +27,7 @@ final class Overlay {
     private final Facts facts;
     private final Map<Host, Map<Read<?>, Object>> laid = new HashMap<>();
 
-    /** Lists of the API that programs on hosts change, whatever is selected from them. */
+    /** Lists of the API that programs on hosts change, whatever is selected from them; "/" stands for all objects. */
     private final Set<String> lists = new HashSet<>();
 
     Overlay(Facts facts) {
@@ -37,7 +37,8 @@ final class Overlay {
     /** The planned answer to a read: a value, {@code UNSETTLED}, or null if no operation affects the read. */
     @Nullable
     Object get(Host host, Read<?> read) {
-        if (read instanceof Read.Api api && lists.contains(api.path().replaceFirst("\\?.*", ""))) {
+        if (read instanceof Read.Api api
+                && (lists.contains("/") || lists.contains(api.path().replaceFirst("\\?.*", "")))) {
             return Op.Unsettled.UNSETTLED;
         }
         return made(laid.getOrDefault(host, Map.of()).get(read), read);
