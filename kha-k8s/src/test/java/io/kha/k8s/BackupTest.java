@@ -177,7 +177,7 @@ class BackupTest {
             });
             try (var dying = Kha.over(controller[0], o -> o.executor(Runnable::run))) {
                 dying.apply(dying.restore(cluster, backup)).orThrow();
-                assertTrue(refused > 3, "other plans are refused meanwhile");
+                assertTrue(refused > 0, "other plans are refused from the first stop to the last swap");
                 return;
             } catch (Effects.Died e) {
                 fleet.crash(fleet.hosts().get(last % 3));

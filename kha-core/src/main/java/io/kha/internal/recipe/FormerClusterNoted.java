@@ -29,6 +29,7 @@ record FormerClusterNoted(Restore restore) implements Step {
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<>(Restore.reads(scope.cluster()));
         reads.add(EtcdMember.of(scope).membersRead());
+        reads.addAll(EtcdData.reads(scope.cluster()));
         return reads;
     }
 
@@ -43,7 +44,8 @@ record FormerClusterNoted(Restore restore) implements Step {
         }
         var text = FormerCluster.before(restore, fleet).text();
         var ops = new ArrayList<Op>();
-        if (progress.has(seen, "member")) {
+        // What an etcd has made anew in an emptied folder is nothing to go back to.
+        if (progress.has(seen, "member") && EtcdData.trouble(seen, fleet).isEmpty()) {
             ops.addAll(NeededOps.file(
                     seen, FormerCluster.copy("member", fleet.cluster()).path(), "0600", Content.of(text)));
         }

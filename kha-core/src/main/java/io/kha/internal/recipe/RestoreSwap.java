@@ -74,6 +74,8 @@ record RestoreSwap(Restore restore, Seen seen, Fleet fleet) {
     List<Op> swap() {
         var keeps = restore.kind() == Restore.Kind.RESTORE || UndoObstacles.hasData(restore, seen, fleet);
         var makes = new HashMap<>(ApiLists.DISTURBED);
+        // Any object may be another afterwards, and a saved plan has to hold while the API is stopped.
+        makes.put(new Read.Api("/"), Op.Unsettled.UNSETTLED);
         makes.put(Read.file(data() + "/member"), keeps ? FOLDER : FileState.ABSENT);
         var ops = new ArrayList<Op>();
         if (keeps && restore.kind() != Restore.Kind.GIVE_UP) {

@@ -63,7 +63,10 @@ final class UndoObstacles {
                             + " the data from before the restore, and etcd needs more than half of its members",
                     OTHER_WAY);
         }
-        if (undoes) {
+        if (!undoes) {
+            having.forEach(host -> EtcdData.trouble(fleet.seen(host), fleet)
+                    .ifPresent(trouble -> reasons.add("on " + host + " " + trouble.what(), trouble.remedy())));
+        } else {
             changes(former.orElseThrow(), fleet, reasons);
             var later = FormerCluster.nodes(fleet).stream()
                     .filter(host -> !former.orElseThrow().all("node").contains(host.name())
