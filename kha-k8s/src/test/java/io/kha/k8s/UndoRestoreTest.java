@@ -382,6 +382,37 @@ class UndoRestoreTest {
         has("later");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theWayBackLeadsPastAMasterThatTheRestoreHasReplaced(boolean swapped) {
+        var backup = backedUp();
+        fleet.crash(host(0));
+        cluster = cluster.with(c -> c.masters(hosts.get(1), hosts.get(2), hosts.get(4)));
+        stopAt(swapped ? "restore-write" : "restore-swap", hosts, kha.restore(cluster, backup));
+        says(kha.undoRestore(cluster).errors(), "members that the definition lacks", ".leaving(..)");
+        var leaving = cluster.with(c -> c.leaving(hosts.subList(0, 1)));
+        if (swapped) {
+            says(kha.undoRestore(leaving).errors(), "make these hosts bare");
+            reinstall(4);
+        }
+        applied(kha.undoRestore(leaving));
+        has("later");
+    }
+
+    @Test
+    void aRestoreThatHasLostItsQuorumBeginsAnewOnlyWhenTold() {
+        var backup = backedUp();
+        stopAt("restore-write", hosts, kha.restore(cluster, backup));
+        reinstall(1);
+        reinstall(2);
+        var refused = kha.restore(cluster, backup);
+        assertFalse(refused.errors().isEmpty(), refused::summary);
+        says(refused.problems(), "remove /var/lib/kha/restore on all members");
+        host(0).delete("/var/lib/kha/restore");
+        applied(kha.restore(cluster, backup));
+        has();
+    }
+
     @Test
     void aWorkerCanBeLeftOut() {
         cluster = cluster.with(c -> c.workers(hosts.subList(3, 5)));
