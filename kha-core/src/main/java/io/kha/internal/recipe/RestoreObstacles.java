@@ -10,7 +10,8 @@ import java.util.Optional;
 
 /** Why a backup cannot be restored: first what the definition or the file lacks, then what is in the way on the hosts. */
 record RestoreObstacles(Restore restore, Fleet fleet) {
-    private static final String RESET = "make a backup, then resetCluster, and restore onto the bare hosts";
+    private static final String RESET = "make a backup, then resetCluster, and restore onto the bare hosts"
+            + " (a reset deletes kept snapshots, so first save those that you need with kha.copy)";
 
     /** All reasons at once; empty if there is none. */
     Optional<Decision> refusal() {
