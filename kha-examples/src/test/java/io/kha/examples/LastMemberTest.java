@@ -55,7 +55,8 @@ class LastMemberTest extends OnTheLab {
         for (var said : List.of(
                 assertThrows(KhaException.class, () -> kha.backup(defined, backup))
                         .getMessage(),
-                kha.plan(defined).errors().toString())) {
+                kha.plan(defined).errors().toString(),
+                kha.verify(defined).findings().toString())) {
             System.out.println("    " + said);
             assertTrue(said.contains(way), said);
         }

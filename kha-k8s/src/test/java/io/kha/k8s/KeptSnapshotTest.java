@@ -65,11 +65,12 @@ class KeptSnapshotTest extends WithSnapshots {
         kha.copy(newer(), snapshot, backup);
         apply(kha.resetCluster(newer()));
         says("does not have /var/lib/kha/backups/", refusal(() -> kha.restore(cluster, snapshot)));
-        // A reset leaves the newer programs, so the restore is seen as far as its plan.
-        assertFalse(kha.restore(cluster, backup).errors().toString().contains("backup"));
+
         says(
                 "kubernetes (" + cluster.kubernetes() + " -> ",
                 kha.restore(newer(), backup).errors());
+        apply(kha.restore(cluster, backup));
+        assertEquals(List.of(true, false), List.of(exists("before"), exists("after")));
     }
 
     @Test

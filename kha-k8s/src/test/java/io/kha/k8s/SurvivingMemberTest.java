@@ -44,6 +44,7 @@ class SurvivingMemberTest extends WithSnapshots {
         fleet.boot(survivor);
         says(WAY, kha.plan(alone.with(c -> c.leaving(hosts.subList(0, 2)))).errors());
         says(WAY, refusal(() -> kha.backup(cluster, newFile())));
+        says(WAY, kha.verify(cluster).findings());
 
         var backup = newFile();
         kha.backup(cluster, backup, survivor.name());
@@ -52,6 +53,21 @@ class SurvivingMemberTest extends WithSnapshots {
         assertTrue(exists("orders"));
         var again = kha.plan(wanted);
         assertTrue(again.isEmpty() && again.errors().isEmpty(), again::diff);
+    }
+
+    @Test
+    void membersThatHaveLostOnlyTheirDataDoNotStandInTheWay() throws IOException {
+        threeMasters("units");
+        for (var lost : List.of(host(0), host(1))) {
+            lost.stop("kha-etcd.service");
+            lost.delete("/var/lib/etcd/member");
+        }
+        says(WAY, kha.plan(cluster).errors());
+        says(WAY, refusal(() -> kha.backup(cluster, newFile())));
+        var backup = newFile();
+        kha.backup(cluster, backup, host(2).name());
+        apply(kha.restore(cluster, backup));
+        assertTrue(exists("orders"));
     }
 
     @Test

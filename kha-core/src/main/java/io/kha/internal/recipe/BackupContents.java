@@ -114,7 +114,7 @@ public record BackupContents(
         var cluster = fleet.cluster();
         return fleet.answering(cluster.masters()).stream()
                 .filter(master ->
-                        Leaving.isOurs(master, fleet) && new RunningSettings(fleet.seen(master), cluster).known())
+                        Ownership.hasName(master, fleet) && new RunningSettings(fleet.seen(master), cluster).known())
                 .sorted(Comparator.comparing(master -> new RunningSettings(fleet.seen(master), cluster)
                         .encryptionFile()
                         .isEmpty()))

@@ -64,7 +64,8 @@ record SnapshotBefore(SnapshotOccasion occasion) implements Safeguard {
                 return List.of();
             }
             var member = EtcdMember.of(scope);
-            return Stream.concat(member.reads().stream(), Stream.of(member.healthRead()))
+            return Stream.of(member.reads(), EtcdData.reads(scope.cluster()), List.of(member.healthRead()))
+                    .<Read<?>>flatMap(List::stream)
                     .toList();
         }
 
@@ -114,7 +115,8 @@ record SnapshotBefore(SnapshotOccasion occasion) implements Safeguard {
             return Decision.satisfied();
         }
         var sources = SurvivingMembers.of(fleet).stream()
-                .filter(host -> serves(host, fleet))
+                .filter(host -> serves(host, fleet)
+                        && EtcdData.trouble(fleet.seen(host), fleet).isEmpty())
                 .toList();
         // A stacked etcd's etcdctl is that of the master's own running member.
         var able = masters.stream()

@@ -50,7 +50,8 @@ public final class SurvivingMembers {
         var named = cluster.host(name);
         var logs = new LinkedHashMap<Host, EtcdLog>();
         of(fleet).stream()
-                .filter(host -> Leaving.isOurs(host, fleet))
+                .filter(host -> Leaving.isOurs(host, fleet)
+                        && EtcdData.trouble(fleet.seen(host), fleet).isEmpty())
                 .forEach(host -> EtcdLog.of(fleet.seen(host), cluster).ifPresent(log -> logs.put(host, log)));
         var best = logs.entrySet().stream().max(Map.Entry.comparingByValue(EtcdLog.NEWER));
         var own = logs.get(named);
