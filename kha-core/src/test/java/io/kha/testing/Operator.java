@@ -47,8 +47,7 @@ final class Operator {
     }
 
     static String describe(Cluster cluster) {
-        return cluster.endpoint().address() + " " + cluster.kubernetes() + " "
-                + cluster.etcd().isStacked() + " " + cluster.masters() + cluster.workers() + " leaving "
+        return cluster.endpoint().address() + " " + cluster.kubernetes() + (cluster.etcd().isStacked() ? " stacked " : " ") + cluster.masters() + cluster.workers() + " leaving "
                 + cluster.leaving();
     }
 
@@ -208,15 +207,15 @@ final class Operator {
                 : given;
     }
 
-    /** A definition that has lost its last master gets a host that nobody needs. */
+    /** A master is replaced by a host that has no data, a free one if there is any. */
     private Cluster without(Cluster cluster, List<Host> hosts) {
         UnaryOperator<List<Host>> kept =
                 role -> role.stream().filter(host -> !hosts.contains(host)).toList();
         var masters = new ArrayList<>(kept.apply(cluster.masters()));
         var workers = new ArrayList<>(kept.apply(cluster.workers()));
-        if (masters.isEmpty()) {
+        if (masters.size() % 2 == 0) {
             var spare = Site.hosts(Site.NAMES).stream()
-                    .filter(host -> site.served(host.name()).isEmpty() && !site.isUnmounted(host.name()))
+                    .filter(host -> site.stored(host.name()).isEmpty() && !masters.contains(host))
                     .min(Comparator.comparing(site::isClaimed))
                     .orElseThrow();
             site.reinstall(spare.name());

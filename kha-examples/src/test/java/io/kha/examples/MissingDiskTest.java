@@ -13,13 +13,13 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** All masters boot without the disk that has etcd's data. With {@code KHA_LAB_STACKED}, that etcd is kubeadm's own. */
+/** All masters boot without the disk that has etcd's data. With {@code KHA_LAB_LAYOUT=stacked}, that etcd is kubeadm's own. */
 @Tag("proof")
 @Tag("kept")
 class MissingDiskTest extends OnTheLab {
     private static final String PODS = "pgrep -x pause | sort";
 
-    private final Cluster defined = lab.env().containsKey("KHA_LAB_STACKED") ? lab.stacked(cluster) : cluster;
+    private final Cluster defined = lab.env().getOrDefault("KHA_LAB_LAYOUT", "").equals("stacked") ? lab.stacked(cluster) : cluster;
 
     @Test
     void noPodEndsAndMountingTheDisksBringsEverythingBack() {
