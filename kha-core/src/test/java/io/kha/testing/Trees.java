@@ -13,6 +13,7 @@ final class Trees {
     private static final Pattern GIVEN = Pattern.compile(
             ".*/(bootID|kernelVersion|machineID|osImage|systemUUID|uid|resourceVersion|generation|observedGeneration"
                     + "|creationTimestamp|renewTime|acquireTime|leaseTransitions|holderIdentity|message|reason|startTime|podIP|hash|pod-template-hash)"
+                    + "|.*/config\\.mirror|.*/ownerReferences\\[[^]]*-\\*]/name"
                     + "|/items\\[coredns-[^]]*]/spec/nodeName|/items\\[[^]]*]/metadata/name");
 
     /** The end of a pod's name. */
@@ -73,6 +74,11 @@ final class Trees {
 
     /** What an element is known by; of a pod that a controller has made with its node. */
     private static String name(JsonNode element) {
+        if (element.path("kind").asText().equals("ReplicaSet") && element.has("name")) {
+            return element.path("name")
+                    .asText()
+                    .replaceFirst("-[^-]+$", "-*"); // an owner, whose name ends in the template's hash
+        }
         var name = element.at("/metadata/name").asText();
         if (name.isEmpty()) {
             return List.of("name", "type", "key").stream()
