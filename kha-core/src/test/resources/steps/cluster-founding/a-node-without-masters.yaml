@@ -1,4 +1,4 @@
 given:
   m1: {files: {/var/lib/kha/cluster: "prod\n", /etc/kubernetes/kubelet.conf: x}}
 expect:
-  refused: {where: m1, what: "no master has that cluster any more", remedy: kha.restore}
+  refused: {where: new cluster, what: "these hosts are nodes of one: [m1]", remedy: kha.restore}

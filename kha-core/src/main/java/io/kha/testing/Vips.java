@@ -32,11 +32,12 @@ final class Vips {
         return Optional.ofNullable(able.get(holders.getOrDefault(address, "")));
     }
 
-    /** Whether the keepalived of any host is told of an address, also one that does not run. */
+    /** Whether the keepalived of any host is or was told of an address, also one that does not run. */
     boolean known(String address) {
-        return fleet.hosts().stream()
-                .flatMap(h -> Stream.of(h.text("/etc/kha/keepalived.conf"), h.text(USUAL)))
-                .anyMatch(config -> addresses(config).contains(address));
+        return holders.containsKey(address)
+                || fleet.hosts().stream()
+                        .flatMap(h -> Stream.of(h.text("/etc/kha/keepalived.conf"), h.text(USUAL)))
+                        .anyMatch(config -> addresses(config).contains(address));
     }
 
     /** The configuration of each keepalived that runs on a host. */

@@ -127,7 +127,7 @@ class IdentityTest {
         var backup = site.backup(first);
         site.reinstall("h1");
         assertHas(
-                "an apply would found a new, empty one: bring the cluster back by kha.restore",
+                "An apply would found a new, empty cluster: bring the cluster back by kha.restore",
                 site.plan(first).errors());
         var moved = Site.cluster(1, "h4", "h2 h3");
         assertHas("hosts that the definition lacks: 10.0.0.1", site.plan(moved).errors());
@@ -151,6 +151,9 @@ class IdentityTest {
         site.apply(now.with(c -> c.leaving(Site.hosts(List.of("h1", "h5")))));
 
         assertHas("hosts that the definition lacks: 10.0.0.4", site.plan(first).errors());
+        assertHas(
+                "would found a new, empty cluster",
+                site.with(kha -> kha.plan(first, "h2", "h3")).errors());
         assertTrue(site.with(kha -> kha.resetCluster(first)).isEmpty());
         assertHas(
                 "still serves at 10.0.0.81:8443",

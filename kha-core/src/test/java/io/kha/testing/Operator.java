@@ -47,7 +47,8 @@ final class Operator {
     }
 
     static String describe(Cluster cluster) {
-        return cluster.endpoint().address() + " " + cluster.kubernetes() + (cluster.etcd().isStacked() ? " stacked " : " ") + cluster.masters() + cluster.workers() + " leaving "
+        return cluster.endpoint().address() + " " + cluster.kubernetes()
+                + (cluster.etcd().isStacked() ? " stacked " : " ") + cluster.masters() + cluster.workers() + " leaving "
                 + cluster.leaving();
     }
 
@@ -124,7 +125,9 @@ final class Operator {
                 .filter(site::isUnmounted)
                 .filter(name -> problems.toString().contains(name))
                 .toList();
-        if (saying(problems, "mount (it|etcd's disk|its disk)").isPresent() && !unmounted.isEmpty()) {
+        if (saying(problems, "make h. reachable").isPresent()) {
+            site.fleet.hosts().forEach(site.fleet::boot);
+        } else if (saying(problems, "mount (it|etcd's disk|its disk)").isPresent() && !unmounted.isEmpty()) {
             log.add("mount " + unmounted);
             unmounted.forEach(site::mount);
         } else if ((found = saying(problems, "take the other cluster's hosts out")).isPresent()) {
@@ -197,9 +200,10 @@ final class Operator {
                 controller.carryOut(kha -> kha.restore(cluster, backup.getKey()), true);
                 return cluster;
             }
-            if (errors.size() == 1
-                    && errors.get(0).remedy().startsWith("add them to the definition, or switch them off")) {
+            if (errors.size() == 1 && errors.get(0).what().startsWith("members that the definition lacks still run")) {
                 hostsIn(errors.get(0).what()).forEach(host -> site.fleet.crash(site.fleet.host(host.name())));
+                controller.carryOut(kha -> kha.restore(cluster, backup.getKey()), true);
+                return cluster;
             }
         }
         return cause.remedy().contains("resetCluster")

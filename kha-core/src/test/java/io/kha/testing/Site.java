@@ -147,6 +147,15 @@ final class Site {
         return fleet.host(host.name()).file("/var/lib/kha/cluster").exists();
     }
 
+    /** Forgets the disks of hosts that were reset, or have got other data meanwhile. */
+    void discardUnusedDisks() {
+        unmounted
+                .keySet()
+                .removeIf(name ->
+                        !fleet.host(name).file("/var/lib/kha/etcd-formed").exists()
+                                || fleet.host(name).file(DATA + "/member/snap").exists());
+    }
+
     boolean isUnmounted(String name) {
         return unmounted.containsKey(name);
     }

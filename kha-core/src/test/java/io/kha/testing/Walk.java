@@ -2,7 +2,6 @@ package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.kha.Authority;
 import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Etcd;
@@ -66,15 +65,21 @@ final class Walk {
         operator = new Operator(site, log, (plan, loses) -> carryOut(plan, loses, false));
         // Companies give one authority to all their clusters, which then tells none apart.
         var issuer = new Issuer(Lab.seeded(1), () -> Lab.KEYS.get(0));
-        var authority = issuer.authority("company", Duration.ofDays(3650), site.fleet.clock().instant());
-var ofEtcd = new Issuer(Lab.seeded(2), () -> Lab.KEYS.get(1)).authority("company's etcd", Duration.ofDays(3650), site.fleet.clock().instant());
-        
+        var authority = issuer.authority(
+                "company", Duration.ofDays(3650), site.fleet.clock().instant());
+        var ofEtcd = new Issuer(Lab.seeded(2), () -> Lab.KEYS.get(1))
+                .authority(
+                        "company's etcd",
+                        Duration.ofDays(3650),
+                        site.fleet.clock().instant());
+
         for (int team = 0; team < 2; team++) {
             var cluster = team == 0 ? Site.cluster(0, "h1 h2 h3", "h4") : Site.cluster(1, "h5", "h6");
             definitions.add(new ArrayList<>(List.of(cluster.with(c -> {
                 c.etcd(random.nextInt(3) == 0 ? Etcd.stacked() : Etcd.external());
                 if (seed % 2 == 0) {
-                    c.pki(p -> p.clusterCa(authority.certificate(), authority.key()).etcdCa(ofEtcd.certificate(), ofEtcd.key()));
+                    c.pki(p -> p.clusterCa(authority.certificate(), authority.key())
+                            .etcdCa(ofEtcd.certificate(), ofEtcd.key()));
                 }
             }))));
         }
@@ -314,6 +319,7 @@ var ofEtcd = new Issuer(Lab.seeded(2), () -> Lab.KEYS.get(1)).authority("company
     private void keeping(Set<String> mayLose, Runnable work) {
         var lost = stored();
         work.run();
+        site.discardUnusedDisks();
         lost.keySet().removeAll(stored().keySet());
         lost.values().removeAll(mayLose);
         assertEquals(Map.of(), lost, "objects are lost, and no plan for their cluster said so");

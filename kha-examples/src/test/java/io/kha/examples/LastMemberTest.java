@@ -28,14 +28,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Two of three masters are wiped, and there is no backup. With {@code KHA_LAB_ETCD=stacked}, etcd is kubeadm's. */
+/** Two of three masters are wiped, and there is no backup. With {@code KHA_LAB_LAYOUT=stacked}, etcd is kubeadm's. */
 @Tag("proof")
 @Tag("kept")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LastMemberTest extends OnTheLab {
     private static final String SURVIVOR = "master-3";
 
-    private final Cluster defined = !"stacked".equals(lab.env().get("KHA_LAB_ETCD"))
+    private final Cluster defined = !"stacked".equals(lab.env().get("KHA_LAB_LAYOUT"))
             ? cluster
             : cluster.with(c -> c.etcd(Etcd.stacked())
                     .images(i -> i.archives(

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 class MissingDiskTest extends OnTheLab {
     private static final String PODS = "pgrep -x pause | sort";
 
-    private final Cluster defined = lab.env().getOrDefault("KHA_LAB_LAYOUT", "").equals("stacked") ? lab.stacked(cluster) : cluster;
+    private final Cluster defined =
+            lab.env().getOrDefault("KHA_LAB_LAYOUT", "").equals("stacked") ? lab.stacked(cluster) : cluster;
 
     @Test
     void noPodEndsAndMountingTheDisksBringsEverythingBack() {

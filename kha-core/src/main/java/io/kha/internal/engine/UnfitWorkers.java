@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Plan;
 import io.kha.Problem;
+import io.kha.internal.recipe.FoundingAllowed;
 import io.kha.internal.recipe.RestoreRecipe;
 import java.util.Collection;
 import java.util.HashMap;
@@ -68,6 +69,9 @@ final class UnfitWorkers {
 
     /** Leaves out the named workers that cause errors; false if there are none. */
     boolean leaveOut(Collection<Problem> problems) {
+        if (errors(problems).anyMatch(error -> error.where().equals(FoundingAllowed.WHERE))) {
+            return false; // a worker may be all that shows the earlier cluster
+        }
         var unfit = new LinkedHashMap<Host, Problem>();
         errors(problems).forEach(error -> hosts(error).stream()
                 .filter(host -> named.contains(host.name()) && mayBeLeftOut(host))

@@ -113,7 +113,7 @@ final class EtcdCheck implements Check {
         return findings;
     }
 
-    /** The finding if etcd has lost its quorum, or would with one more failure; empty otherwise. */
+    /** The finding if etcd has lost its quorum, or would with one more failure. A member that is healthy proves a quorum. */
     static Optional<Finding> margin(int healthy, int members, String withoutQuorum) {
         int quorum = members / 2 + 1;
         if (healthy == members || healthy > quorum) {
@@ -125,6 +125,6 @@ final class EtcdCheck implements Check {
                 ID,
                 "",
                 healthy == quorum ? seen + "; if the others are down, one more failure stops etcd and the API" : seen,
-                healthy == quorum ? "repair the other members first" : withoutQuorum));
+                healthy > 0 ? "repair the other members first" : withoutQuorum));
     }
 }

@@ -9,8 +9,11 @@ import io.kha.transport.Read;
 import java.util.List;
 
 /** Refuses to found a cluster while hosts of the definition are nodes of an earlier one, whose backups would no longer fit. */
-final class FoundingAllowed implements Step {
+public final class FoundingAllowed implements Step {
     static final String ID = "cluster/founding";
+
+    /** The place that the refusal names. */
+    public static final String WHERE = "new cluster";
 
     @Override
     public String id() {
@@ -27,19 +30,28 @@ final class FoundingAllowed implements Step {
         return Ownership.READS;
     }
 
+    /** Runs on masters, so that leaving a worker out is no way around it. */
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        if (!Ownership.hasName(seen.host(), fleet)
-                || !seen.get(KubeadmRun.KUBELET).exists()
-                || ControlPlane.existingCluster(fleet).isPresent()
-                || !ControlPlane.allAnswer(fleet) // kubeadm/init refuses that
-                || !Ownership.isOurs(seen.host(), fleet)) { // and host/claim this
+        if (ControlPlane.existingCluster(fleet).isPresent()
+                || !ControlPlane.allAnswer(fleet)) { // kubeadm/init refuses the latter
             return Decision.satisfied();
         }
+        var nodes = StandardRecipe.nodes(fleet.cluster()).stream()
+                .filter(host -> Ownership.hasName(host, fleet)
+                        && fleet.seen(host).get(KubeadmRun.KUBELET).exists())
+                .toList();
+        if (nodes.isEmpty()) {
+            return Decision.satisfied();
+        }
+        var others =
+                nodes.stream().filter(host -> !Ownership.isOurs(host, fleet)).toList();
         return Decision.refused(
-                seen.host().name(),
-                "the host is a node of the cluster " + fleet.cluster().name()
-                        + ", but no master has that cluster any more, so an apply would found a new, empty one",
-                "bring the cluster back by kha.restore(cluster, backup), which keeps the pods running. If nobody needs the cluster any more, kha.resetCluster(cluster) removes it from the hosts");
+                WHERE,
+                "no master has the cluster any more, but these hosts are nodes of one: "
+                        + (others.isEmpty() ? nodes : others) + ". An apply would found a new, empty cluster",
+                others.isEmpty()
+                        ? "bring the cluster back by kha.restore(cluster, backup), which keeps the pods running. If nobody needs the cluster any more, kha.resetCluster(cluster) removes it from the hosts"
+                        : "first solve the problems that are listed for these hosts");
     }
 }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** What is lost on a host's own disk by a reset or a restore. */
 final class HostLosses {
-    private static final Read.File SNAPSHOTS = Read.file("/var/lib/kha/backups");
+    private static final Read.File SNAPSHOTS = Read.file(SnapshotName.FOLDER);
 
     /** Without one of these, a reset takes etcd's folder for somebody else's and leaves it. */
     private static final List<Read.File> MEMBER =

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import io.kha.Host;
 import io.kha.internal.model.Release;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -38,28 +39,30 @@ record RestoreAllowed(Identity backup) implements MaintenanceStep {
     public Decision decide(Seen seen, Fleet fleet) {
         var host = seen.host();
         var ownership = new Ownership(fleet);
-        if (!Ownership.hasName(host, fleet) || !ownership.isInUse(host)) {
-            return Decision.satisfied();
-        }
+        var inUse = Ownership.hasName(host, fleet) && ownership.isInUse(host);
+        return (inUse ? otherCluster(host, ownership).or(() -> formerMembers(seen, fleet)) : Optional.<Decision>empty())
+                .or(() -> host.equals(fleet.cluster().masters().get(0)) ? formerMasters(fleet) : Optional.empty())
+                .orElseGet(Decision::satisfied);
+    }
+
+    private Optional<Decision> otherCluster(Host host, Ownership ownership) {
         var has = ownership.of(host);
         var first = ownership.witnesses().get(0);
         if (has.isNotFrom(backup)) {
-            return Decision.refused(
+            return Optional.of(Decision.refused(
                     host.name(),
                     "the host belongs to another cluster (" + has + ") than the backup (" + backup + ")",
-                    "take a backup of the host's own cluster, or restore onto other hosts");
+                    "take a backup of the host's own cluster, or restore onto other hosts"));
         }
         if (ownership.masters().isEmpty() && (has.trustsOthers(backup) || has.differsFrom(ownership.of(first)))) {
-            return Decision.refused(
+            return Optional.of(Decision.refused(
                     host.name(),
                     has.trustsOthers(backup)
                             ? "the host does not trust the backup's authorities: it belongs to another cluster, or they were rotated since"
                             : "the host belongs to another cluster than " + first,
-                    "take a later backup, or leave the host out of the definition");
+                    "take a later backup, or leave the host out of the definition"));
         }
-        return formerMembers(seen, fleet)
-                .or(() -> host.equals(first) ? formerMasters(fleet) : Optional.empty())
-                .orElseGet(Decision::satisfied);
+        return Optional.empty();
     }
 
     private static Optional<Decision> formerMembers(Seen seen, Fleet fleet) {

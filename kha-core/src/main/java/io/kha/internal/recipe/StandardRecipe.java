@@ -25,7 +25,7 @@ public final class StandardRecipe {
         all.addAll(List.of(
                 Placement.on(Cluster::hosts, new HostFacts()),
                 Placement.on(Cluster::hosts, new HostAddress()),
-                Placement.on(StandardRecipe::nodes, new FoundingAllowed()),
+                Placement.on(Cluster::masters, new FoundingAllowed()),
                 Placement.on(Cluster::etcdMembers, new EtcdDataChecked(false)),
                 Placement.on(Cluster::hosts, new HostClaim(false)).after("host/facts", "adopt/node")));
         all.add(Placement.on(Cluster::etcdMembers, new EtcdQuorum()));
