@@ -176,7 +176,7 @@ class ResetMountsTest extends OnTheLab {
 
     @Test
     void volumesAreUnmounted_linksAreNamed_andASharedHomeKeepsItsKubeconfig() {
-        run("mkdir '/var/lib/kubelet/my volume' /root/.kube; mount --bind /srv/share '/var/lib/kubelet/my volume';"
+        run("mkdir -p '/var/lib/kubelet/my volume' /root/.kube; mount --bind /srv/share '/var/lib/kubelet/my volume';"
                 + " ln -s /srv/share /etc/kubernetes/pki; echo authority >/srv/share/ca.crt; mount -t tmpfs server:/home /root/.kube;"
                 + " echo \" server: $(base64 /srv/share/ca.crt)\" >/root/.kube/config");
         assertEquals(
