@@ -88,6 +88,11 @@ public final class RestoreRecipe {
                         case "etcd/formed" ->
                             Stream.concat(swapping(restore).stream(), Stream.of(placement.after(COMMITTED)))
                                     .toList();
+                        case "etcd/joined" ->
+                            List.of(
+                                    Placement.on(placement.where(), new RestoredQuorumAwaited())
+                                            .after("etcd/formed"),
+                                    placement.after(RestoredQuorumAwaited.ID));
                         case "endpoint/keepalived" ->
                             List.of(
                                     placement.step() instanceof KeepalivedRuns

@@ -4,6 +4,7 @@ import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
+import io.kha.transport.CommandAnswer;
 import io.kha.transport.FileState;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -77,6 +78,12 @@ record RestoreSwap(Restore restore, Seen seen, Fleet fleet) {
         // Any object may be another afterwards, and a saved plan has to hold while the API is stopped.
         makes.put(new Read.Api("/"), Op.Unsettled.UNSETTLED);
         makes.put(Read.file(data() + "/member"), keeps ? FOLDER : FileState.ABSENT);
+        if (restore.kind() == Restore.Kind.UNDO) {
+            // The former etcd may have other members than the one that answers while the plan is made.
+            var member = new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory());
+            Stream.of(member.membersRead(), member.healthRead())
+                    .forEach(read -> makes.put(read, new CommandAnswer(1, "", "")));
+        }
         var ops = new ArrayList<Op>();
         if (keeps && restore.kind() != Restore.Kind.GIVE_UP) {
             ops.addAll(NeededOps.text(seen, EtcdFormed.MARK, ""));
