@@ -1,5 +1,6 @@
 package io.kha.testing;
 
+import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Backup;
@@ -84,7 +85,8 @@ final class Operator {
             }
             cluster = follow(now, problems);
         }
-        throw new AssertionError("the remedies do not lead to a healthy cluster");
+        Site.NAMES.forEach(n -> log.add("DBG " + n + site.fleet.host(n).running().keySet() + site.fleet.host(n).unit("kubelet.service").active() + site.fleet.host(n).below("/etc/cni") + site.served(n).map(o -> o.list("nodes", "").stream().map(x -> x.at("/metadata/name") + " " + x.at("/status/conditions/0/message")).toList())));
+throw new AssertionError("the remedies do not lead to a healthy cluster");
     }
 
     private static List<Problem> errors(List<Problem> problems) {
@@ -132,15 +134,16 @@ final class Operator {
             unmounted.forEach(site::mount);
         } else if ((found = saying(problems, "take the other cluster's hosts out")).isPresent()) {
             var masters = hostsIn(found.get().what());
-            return without(cluster, masters.subList(1, masters.size()));
+            var identities = found.get().what().split("identity ");
+            return without(cluster, masters.stream().filter(master -> !identities[masters.indexOf(master) + 1].startsWith(identities[1].substring(0, 8))).toList());
         } else if ((found = saying(problems, "take the host out of|keep the host's role|leave the host out"))
                 .isPresent()) {
             return without(
                     cluster,
                     hostsIn(found.get().where() + " " + found.get().what()).subList(0, 1));
         } else if (saying(problems, "take the hosts out of leaving").isPresent()) {
-            return cluster.with(c -> c.leaving(List.of()));
-        } else if ((found = saying(problems, "define (1\\.\\S+) or a later")).isPresent()) {
+            var masters = Stream.concat(cluster.masters().stream(), cluster.leaving().stream().filter(host -> site.stored(host.name()).isPresent())).toList();
+            return with(cluster, masters, cluster.workers(), List.of()); } else if ((found = saying(problems, "define (1\\.\\S+) or a later")).isPresent()) {
             var version = word(found.get(), "define (\\S+)");
             return cluster.with(c -> c.kubernetes(version));
         } else if (saying(problems, "kha.undoRestore").isPresent()) {
@@ -211,12 +214,16 @@ final class Operator {
                 : given;
     }
 
-    /** A master is replaced by a host that has no data, a free one if there is any. */
+    
     private Cluster without(Cluster cluster, List<Host> hosts) {
         UnaryOperator<List<Host>> kept =
                 role -> role.stream().filter(host -> !hosts.contains(host)).toList();
-        var masters = new ArrayList<>(kept.apply(cluster.masters()));
-        var workers = new ArrayList<>(kept.apply(cluster.workers()));
+        return with(cluster, kept.apply(cluster.masters()), kept.apply(cluster.workers()), kept.apply(cluster.leaving()));
+    }
+
+    /** A master that is missing for an odd number is a host that has no data, a free one if there is any. */
+    private Cluster with(Cluster cluster, List<Host> givenMasters, List<Host> givenWorkers, List<Host> leaving) {
+var masters = new ArrayList<>(givenMasters); var workers = new ArrayList<>(givenWorkers);
         if (masters.size() % 2 == 0) {
             var spare = Site.hosts(Site.NAMES).stream()
                     .filter(host -> site.stored(host.name()).isEmpty() && !masters.contains(host))
@@ -228,7 +235,7 @@ final class Operator {
         }
         return cluster.with(c -> c.masters(masters)
                 .workers(workers)
-                .leaving(kept.apply(cluster.leaving()).stream()
+                .leaving(leaving.stream()
                         .filter(host -> !masters.contains(host))
                         .toList()));
     }

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import io.kha.Host;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -28,7 +29,7 @@ final class ClusterStays implements MaintenanceStep {
     public Decision decide(Seen seen, Fleet fleet) {
         var holding = fleet.cluster().leaving().stream()
                 .filter(host -> !fleet.answers(host)
-                        || Ownership.hasName(host, fleet)
+                        || mayBeOurs(host, fleet)
                                 && (KubeadmRun.node(fleet.seen(host))
                                         || fleet.seen(host)
                                                 .file(EtcdFormed.MARK)
@@ -44,5 +45,10 @@ final class ClusterStays implements MaintenanceStep {
                 "no host that stays has " + (ControlPlane.existing(fleet).isEmpty() ? "a control plane" : "etcd's data")
                         + ", so the cluster would end with " + holding,
                 "add the new hosts first, and let the old ones leave in a second apply; for a new cluster, take the hosts out of leaving");
+    }
+
+    /** Where no master that stays tells which cluster is meant, any host of its name may have it. */
+    private static boolean mayBeOurs(Host host, Fleet fleet) {
+        return new Ownership(fleet).masters().isEmpty() ? Ownership.hasName(host, fleet) : Ownership.isOurs(host, fleet);
     }
 }

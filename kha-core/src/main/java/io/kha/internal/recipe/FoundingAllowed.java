@@ -39,7 +39,7 @@ public final class FoundingAllowed implements Step {
         }
         var nodes = StandardRecipe.nodes(fleet.cluster()).stream()
                 .filter(host -> Ownership.hasName(host, fleet)
-                        && fleet.seen(host).get(KubeadmRun.KUBELET).exists())
+                        && KubeadmRun.node(fleet.seen(host)))
                 .toList();
         if (nodes.isEmpty()) {
             return Decision.satisfied();
