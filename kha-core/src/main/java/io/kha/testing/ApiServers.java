@@ -38,12 +38,14 @@ final class ApiServers {
         return all;
     }
 
-    /** The apiservers that a host trusts: its own first, then those that share its endpoint. */
+    /** The apiservers that a host trusts: its own first, then those that share its endpoint, then those that it knows by name. */
     List<ApiServer> of(SimulatedHost host) {
         return all().stream()
                 .filter(server -> !Trust.differ(host, server.host(), "ca.crt"))
                 .sorted(Comparator.<ApiServer, Boolean>comparing(server -> server.host() != host)
-                        .thenComparing(server -> !endpoint(server.host()).equals(endpoint(host))))
+                        .thenComparing(server -> !endpoint(server.host()).equals(endpoint(host)))
+                        .thenComparing(server ->
+                                !host.text("/etc/hosts").contains(server.host().address() + " ")))
                 .toList();
     }
 

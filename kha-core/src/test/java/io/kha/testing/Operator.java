@@ -1,6 +1,5 @@
 package io.kha.testing;
 
-import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Backup;
@@ -21,6 +20,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Somebody who does what kha's messages say, and nothing else. */
 final class Operator {
@@ -85,8 +85,14 @@ final class Operator {
             }
             cluster = follow(now, problems);
         }
-        Site.NAMES.forEach(n -> log.add("DBG " + n + site.fleet.host(n).running().keySet() + site.fleet.host(n).unit("kubelet.service").active() + site.fleet.host(n).below("/etc/cni") + site.served(n).map(o -> o.list("nodes", "").stream().map(x -> x.at("/metadata/name") + " " + x.at("/status/conditions/0/message")).toList())));
-throw new AssertionError("the remedies do not lead to a healthy cluster");
+        Site.NAMES.forEach(
+                n -> log.add("DBG " + n + site.fleet.host(n).running().keySet()
+                        + site.fleet.host(n).unit("kubelet.service").active()
+                        + site.fleet.host(n).below("/etc/cni")
+                        + site.served(n).map(o -> o.list("nodes", "").stream()
+                                .map(x -> x.at("/metadata/name") + " " + x.at("/status/conditions/0/message"))
+                                .toList())));
+        throw new AssertionError("the remedies do not lead to a healthy cluster");
     }
 
     private static List<Problem> errors(List<Problem> problems) {
@@ -135,15 +141,25 @@ throw new AssertionError("the remedies do not lead to a healthy cluster");
         } else if ((found = saying(problems, "take the other cluster's hosts out")).isPresent()) {
             var masters = hostsIn(found.get().what());
             var identities = found.get().what().split("identity ");
-            return without(cluster, masters.stream().filter(master -> !identities[masters.indexOf(master) + 1].startsWith(identities[1].substring(0, 8))).toList());
+            return without(
+                    cluster,
+                    masters.stream()
+                            .filter(master ->
+                                    !identities[masters.indexOf(master) + 1].startsWith(identities[1].substring(0, 8)))
+                            .toList());
         } else if ((found = saying(problems, "take the host out of|keep the host's role|leave the host out"))
                 .isPresent()) {
             return without(
                     cluster,
                     hostsIn(found.get().where() + " " + found.get().what()).subList(0, 1));
         } else if (saying(problems, "take the hosts out of leaving").isPresent()) {
-            var masters = Stream.concat(cluster.masters().stream(), cluster.leaving().stream().filter(host -> site.stored(host.name()).isPresent())).toList();
-            return with(cluster, masters, cluster.workers(), List.of()); } else if ((found = saying(problems, "define (1\\.\\S+) or a later")).isPresent()) {
+            var masters = Stream.concat(
+                            cluster.masters().stream(),
+                            cluster.leaving().stream()
+                                    .filter(host -> site.stored(host.name()).isPresent()))
+                    .toList();
+            return with(cluster, masters, cluster.workers(), List.of());
+        } else if ((found = saying(problems, "define (1\\.\\S+) or a later")).isPresent()) {
             var version = word(found.get(), "define (\\S+)");
             return cluster.with(c -> c.kubernetes(version));
         } else if (saying(problems, "kha.undoRestore").isPresent()) {
@@ -214,16 +230,17 @@ throw new AssertionError("the remedies do not lead to a healthy cluster");
                 : given;
     }
 
-    
     private Cluster without(Cluster cluster, List<Host> hosts) {
         UnaryOperator<List<Host>> kept =
                 role -> role.stream().filter(host -> !hosts.contains(host)).toList();
-        return with(cluster, kept.apply(cluster.masters()), kept.apply(cluster.workers()), kept.apply(cluster.leaving()));
+        return with(
+                cluster, kept.apply(cluster.masters()), kept.apply(cluster.workers()), kept.apply(cluster.leaving()));
     }
 
     /** A master that is missing for an odd number is a host that has no data, a free one if there is any. */
     private Cluster with(Cluster cluster, List<Host> givenMasters, List<Host> givenWorkers, List<Host> leaving) {
-var masters = new ArrayList<>(givenMasters); var workers = new ArrayList<>(givenWorkers);
+        var masters = new ArrayList<>(givenMasters);
+        var workers = new ArrayList<>(givenWorkers);
         if (masters.size() % 2 == 0) {
             var spare = Site.hosts(Site.NAMES).stream()
                     .filter(host -> site.stored(host.name()).isEmpty() && !masters.contains(host))
@@ -235,9 +252,8 @@ var masters = new ArrayList<>(givenMasters); var workers = new ArrayList<>(given
         }
         return cluster.with(c -> c.masters(masters)
                 .workers(workers)
-                .leaving(leaving.stream()
-                        .filter(host -> !masters.contains(host))
-                        .toList()));
+                .leaving(
+                        leaving.stream().filter(host -> !masters.contains(host)).toList()));
     }
 
     /** Runs the commands of a remedy on the host that it names. */

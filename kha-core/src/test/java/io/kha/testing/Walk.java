@@ -207,8 +207,10 @@ final class Walk {
             default -> version = Version.parse("1.36." + (version.patch() + 1));
         }
         // Hosts stay in leaving until an apply has reset them.
-now.leaving().stream().filter(host -> site.isClaimed(host) && !masters.contains(host) && !workers.contains(host)).forEach(leaving::add);
-var next = version.toString();
+        now.leaving().stream()
+                .filter(host -> site.isClaimed(host) && !masters.contains(host) && !workers.contains(host))
+                .forEach(leaving::add);
+        var next = version.toString();
         return now.with(
                 c -> c.kubernetes(next).masters(masters).workers(workers).leaving(leaving));
     }

@@ -19,14 +19,12 @@ import org.junit.jupiter.api.Test;
 @Tag("kept")
 class ExpiredTest extends OnTheLab {
     private static final String PKI = "/var/lib/kubelet/pki/";
-    private static final String FUNCTIONS =
-            """
+    private static final String FUNCTIONS = """
             set -e; cd /etc/kubernetes/pki
             sign() { openssl x509 -req -copy_extensions copy -CA $1.crt -CAkey $1.key -set_serial $(date +%s%N) -days 0; }
             request() { openssl x509 -x509toreq -copy_extensions copy -in $1 -signkey $2; }
             """;
-    private static final String MASTER =
-            """
+    private static final String MASTER = """
             for f in *.crt etcd/*.crt; do
               case $f in *ca.crt) continue;; etcd/* | *etcd-client*) ca=etcd/ca;; front-proxy*) ca=front-proxy-ca;; *) ca=ca;; esac
               new=$(request $f ${f%crt}key | sign $ca); echo "$new" >$f
@@ -119,9 +117,7 @@ class ExpiredTest extends OnTheLab {
     private void rotatesItsCertificate(String host) {
         var link = "readlink " + PKI + "kubelet-client-current.pem";
         assertEquals(PKI + "kubelet-client-kha.pem", script.ssh(host, link).strip());
-        replaceClient(
-                host,
-                """
+        replaceClient(host, """
                 { cat >/run/request; : >/run/index; echo 01 >/run/serial
                 printf '[ca]\\ndefault_ca=d\\n[d]\\ndatabase=/run/index\\nserial=/run/serial\\npolicy=p\\ncopy_extensions=copy\\n[p]\\nO=supplied\\nCN=supplied\\n' >/run/ca.cnf
                 openssl ca -batch -notext -md sha256 -config /run/ca.cnf -outdir /run -cert ca.crt -keyfile ca.key -in /run/request \

@@ -17,8 +17,7 @@ import org.junit.jupiter.api.Test;
 @Tag("proof")
 @Tag("bare")
 class NamedLossesTest extends OnTheLab {
-    private static final String OBJECTS =
-            """
+    private static final String OBJECTS = """
             {apiVersion: v1, kind: Pod, metadata: {name: debug}, spec: {nodeName: NODE, terminationGracePeriodSeconds: 1, containers: [{name: c, image: IMAGE}]}}
             ---
             apiVersion: apps/v1

@@ -49,6 +49,8 @@ final class ClusterStays implements MaintenanceStep {
 
     /** Where no master that stays tells which cluster is meant, any host of its name may have it. */
     private static boolean mayBeOurs(Host host, Fleet fleet) {
-        return new Ownership(fleet).masters().isEmpty() ? Ownership.hasName(host, fleet) : Ownership.isOurs(host, fleet);
+        return new Ownership(fleet).masters().isEmpty()
+                ? Ownership.hasName(host, fleet)
+                : Ownership.isOurs(host, fleet);
     }
 }

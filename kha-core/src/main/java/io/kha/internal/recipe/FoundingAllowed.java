@@ -38,8 +38,7 @@ public final class FoundingAllowed implements Step {
             return Decision.satisfied();
         }
         var nodes = StandardRecipe.nodes(fleet.cluster()).stream()
-                .filter(host -> Ownership.hasName(host, fleet)
-                        && KubeadmRun.node(fleet.seen(host)))
+                .filter(host -> Ownership.hasName(host, fleet) && KubeadmRun.node(fleet.seen(host)))
                 .toList();
         if (nodes.isEmpty()) {
             return Decision.satisfied();

@@ -233,10 +233,7 @@ class SavedPlanTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             no JSON at all  | the plan cannot be read (line 1)
             {}              | the text is not a saved plan
             {"format": 3}   | the plan has format 3, but this version of kha reads formats 1 and 2
@@ -291,10 +288,7 @@ class SavedPlanTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             /steps/0               | the plan cannot be read: /steps/0 is null: save it again with Plan.toJson
             /steps/1/host          | the plan cannot be read: /steps/1/host is null: save it again with Plan.toJson
             /steps/0/ops/0         | the plan cannot be read: /steps/0/ops/0 is null: save it again with Plan.toJson

@@ -10,10 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A finding says when one more loss would stop etcd. */
 class EtcdCheckTest {
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
         0 | 0 |
         1 | 1 |
         3 | 3 |

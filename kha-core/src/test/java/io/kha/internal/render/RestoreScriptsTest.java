@@ -11,8 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The scripts of a restore on a real etcd of one member, in a network of its own. */
 class RestoreScriptsTest {
-    private static final String HELPERS =
-            """
+    private static final String HELPERS = """
             ip link set lo up
             export ETCDCTL_API=3
             start() { etcd --data-dir data "$@" >>log 2>&1 & running=$!; for _ in $(seq 300); do etcdctl get key >/dev/null 2>&1 && return; sleep 0.1; done; cat log; false; }
@@ -40,10 +39,7 @@ class RestoreScriptsTest {
 
     @Test
     void theAlarmOfASnapshotDoesNotComeBack() throws IOException {
-        assertEquals(
-                "1\n0\nOK\nbackup\n",
-                run(
-                        """
+        assertEquals("1\n0\nOK\nbackup\n", run("""
                 start --quota-backend-bytes 100000
                 etcdctl put key backup >>log
                 for _ in $(seq 50); do head -c 50000 /dev/urandom | etcdctl put ballast >>log 2>&1 || break; done
@@ -59,10 +55,7 @@ class RestoreScriptsTest {
 
     @Test
     void theFormerDataOutlastsTwoSwapsAndComesBackOnce() throws IOException {
-        assertEquals(
-                "later\nbackup\nrefused\nlater\nmember\nrestored\nundone-restore\nrefused\n",
-                run(
-                        """
+        assertEquals("later\nbackup\nrefused\nlater\nmember\nrestored\nundone-restore\nrefused\n", run("""
                 start
                 etcdctl put key backup >>log
                 etcdctl snapshot save snapshot >>log 2>&1

@@ -13,8 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The scripts that take snapshots, with the machine's etcd. */
 class SnapshotRunTest {
-    private static final String THREE =
-            """
+    private static final String THREE = """
         ip link set lo up
         export ETCDCTL_API=3
         for i in 1 2 3; do
@@ -50,8 +49,7 @@ class SnapshotRunTest {
                 run(
                         "snapshot-replay",
                         "log_end() { sh " + folder + "/etcd-log \"$@\"; }",
-                        "cut=" + powerCut + "\n"
-                                + """
+                        "cut=" + powerCut + "\n" + """
             kill -KILL ${pid[2]}
             put last
             kill -KILL ${pid[1]}
@@ -71,8 +69,7 @@ class SnapshotRunTest {
     void aKeptSnapshotIsCheckedBeforeOldOnesGo() throws IOException {
         var damaging = "etcdctl() { command etcdctl \"$@\" || return; [ ! -e " + folder
                 + "/damage ] || [ \"$2\" != snapshot ] || printf x | dd \"of=$4\" conv=notrunc status=none; }";
-        assertEquals(
-                """
+        assertEquals("""
             the snapshot does not match etcd's checksum
             etcd gave no whole snapshot, so nothing was changed. If etcd is damaged, call restore again: for one hour, its plan goes on without a snapshot
             T-restore-1.failed
@@ -81,11 +78,7 @@ class SnapshotRunTest {
             700
             first
             secret
-            """,
-                run(
-                        "snapshot-keep",
-                        damaging,
-                        """
+            """, run("snapshot-keep", damaging, """
             mkdir -p kept/old
             echo secret >key
             keep() {
