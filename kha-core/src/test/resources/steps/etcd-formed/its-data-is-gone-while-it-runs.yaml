@@ -1,7 +1,7 @@
 given:
   m1: {files: {/var/lib/kha/etcd-formed: ""}, units: {kha-etcd.service: enabled active}}
-  m2: {files: {/var/lib/kha/etcd-formed: "", /var/lib/etcd/member: folder}}
-  m3: {files: {/var/lib/kha/etcd-formed: "", /var/lib/etcd/member: folder}}
+  m2: {commands: {"env ETCDCTL_API=3 *": healthy}, files: {/var/lib/kha/etcd-formed: "", /var/lib/etcd/member: folder}}
+  m3: {commands: {"env ETCDCTL_API=3 *": healthy}, files: {/var/lib/kha/etcd-formed: "", /var/lib/etcd/member: folder}}
 expect:
   refused:
     where: m1

@@ -16,4 +16,3 @@ expect:
   later: [/etc/kubernetes/kha-discovery.conf]
 asks:
   - m1 File[path=/etc/kubernetes/pki/ca.key, depth=SECRET]
-  - m1 File[path=/etc/kubernetes/pki/ca.crt, depth=TEXT]

@@ -104,9 +104,11 @@ final class Controllers {
     private void register() {
         for (var host : fleet.hosts()) {
             if (alive(host.name())
-                    && (Kubelet.isCertifiedByKha(host)
+                    && (host.parts().registers
+                            || Kubelet.isCertifiedByKha(host)
                             || KubernetesPrograms.minor(KubernetesPrograms.version(host, "kubelet")) < 12)) {
                 new KubeadmNode(host, "", Json.object()).register(objects);
+                host.parts().registers = false;
             }
         }
     }

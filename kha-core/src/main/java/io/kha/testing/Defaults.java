@@ -98,6 +98,10 @@ final class Defaults {
             Dockerd.reload(host);
             return Program.ok("");
         }
+        if (argv.get(1).equals("restart")) {
+            host.parts().units.restart(argv.get(2), false);
+            return Program.ok("");
+        }
         if (argv.get(1).equals("reload")) {
             return Program.ok("");
         }

@@ -41,6 +41,9 @@ final class HostParts {
 
     Duration skew = Duration.ZERO;
 
+    /** Whether the kubelet has started since the API was last looked at: only then does it register its node. */
+    boolean registers;
+
     int boots;
 
     HostParts(SimulatedHost host, Repository repository, Changes changes) {

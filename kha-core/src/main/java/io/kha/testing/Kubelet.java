@@ -27,6 +27,11 @@ final class Kubelet implements Daemon {
     private static final Pattern SWAP = Pattern.compile("(?m)^failSwapOn: false");
 
     @Override
+    public void started(SimulatedHost host, Launch launch) {
+        host.parts().registers = true;
+    }
+
+    @Override
     public State state(SimulatedHost host, Launch launch) {
         return host.parts().kubelet.get(() -> look(host, launch));
     }

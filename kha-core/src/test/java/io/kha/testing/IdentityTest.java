@@ -93,6 +93,40 @@ class IdentityTest {
     }
 
     @Test
+    void oneReusedMasterDoesNotMakeAnotherClusterOurs() {
+        site.apply(Site.cluster(2, "h3", "h4 h5"));
+        var stale = Site.cluster(1, "h1 h2 h3", "");
+        var reused = "It may be another cluster of the name prod";
+        assertHas(reused, site.plan(stale).errors());
+        isRefused(reused, kha -> kha.backup(stale, site.newFile()));
+        isRefused(reused, kha -> kha.access(stale));
+        isRefused(reused, kha -> kha.apply(kha.resetCluster(Site.cluster(1, "h1 h2 h3", "h4"))));
+    }
+
+    @Test
+    void aWorkerThatMissedTheResetLeavesAndJoinsAnew() {
+        site.apply(first);
+        site.fleet.crash(site.fleet.host("h3"));
+        site.apply(kha -> kha.resetCluster(first, "h3"));
+        site.apply(kha -> kha.plan(first, "h3"));
+        site.fleet.boot(site.fleet.host("h3"));
+        assertHas("To reset the host, name it in .leaving(..)", site.plan(first).errors());
+        assertTrue(site.apply(first.with(c -> c.workers(first.host("h2")).leaving(List.of(first.host("h3")))))
+                .isDestructive());
+        site.apply(first);
+        assertEquals("[]", site.findings(first));
+    }
+
+    @Test
+    void aWorkerThatARestoreDidNotNameRegistersAgain() {
+        site.apply(first);
+        var backup = site.backup(first);
+        site.apply(kha -> kha.restore(Site.cluster(1, "h1", "h2"), backup));
+        assertHas("kubelet/registered  on h3", site.apply(first).diff());
+        assertTrue(site.plan(first).isUpToDate());
+    }
+
+    @Test
     void mastersOfTwoClustersAreRefusedByEveryOperation() {
         site.apply(Site.cluster(1, "h1", ""));
         site.apply(Site.cluster(2, "h2", ""));
@@ -248,6 +282,7 @@ class IdentityTest {
         assertHas(divided, site.plan(all).errors());
         assertHas(divided, site.findings(all));
         isRefused(divided, kha -> kha.backup(all, site.newFile()));
+        site.with(kha -> kha.backup(all, site.newFile(), "h2"));
 
         // Members that do not run tell nothing until the apply has started them.
         List.of("h2", "h3").forEach(name -> site.fleet.host(name).stop("kha-etcd.service"));

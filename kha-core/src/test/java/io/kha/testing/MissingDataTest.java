@@ -1,6 +1,7 @@
 package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,6 +9,8 @@ import io.kha.Cluster;
 import io.kha.ContainerRuntime;
 import io.kha.Etcd;
 import io.kha.KhaException;
+import io.kha.Outcome;
+import io.kha.transport.Op;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -87,6 +90,37 @@ class MissingDataTest {
         assertEquals("[]", site.findings(cluster));
     }
 
+    @Test
+    void nothingIsRestoredUnderTheMountPointOfADiskThatMayComeBack() {
+        var cluster = built("static pod", "h1");
+        var backup = site.backup(cluster);
+        site.bootWithoutDisk(List.of("h1"));
+        assertTrue(site.with(kha -> kha.restore(cluster, backup)).isDestructive());
+        site.fleet.host("h1").write("/etc/fstab", "/dev/vdb /var/lib/etcd ext4 nofail 0 2\n");
+        var errors = site.with(kha -> kha.restore(cluster, backup)).errors();
+        assertTrue(errors.toString().contains("/var/lib/etcd is not mounted"), errors::toString);
+    }
+
+    @Test
+    void anEarlierRestoreIsUndoneAfterALaterOneWasGivenUp() {
+        var cluster = built("unit", "h1");
+        var backup = site.backup(cluster);
+        Site.create(site.served("h1").orElseThrow(), "later");
+        site.apply(kha -> kha.restore(cluster, backup));
+        site.fleet.failAt(
+                point -> point.op() instanceof Op.Exec exec && exec.argv().contains("restore-prepare"),
+                Fault.exit(1, "no room"));
+        site.with(kha -> assertInstanceOf(Outcome.Failed.class, kha.apply(kha.restore(cluster, backup))));
+        site.apply(kha -> kha.undoRestore(cluster));
+        assertTrue(site.apply(kha -> kha.undoRestore(cluster))
+                .problems()
+                .toString()
+                .contains("remove /var/lib/kha/restore on all members"));
+        site.fleet.host("h1").delete("/var/lib/kha/restore");
+        site.apply(kha -> kha.undoRestore(cluster));
+        assertEquals(Set.of("orders", "later"), Site.names(site.served("h1").orElseThrow()));
+    }
+
     /** The check belongs to the kubelet's start, and this kubelet runs on. */
     @Test
     void anEtcdThatHasFormedItselfAllTheSameIsNotTakenForTheCluster() {
@@ -106,5 +140,7 @@ class MissingDataTest {
                 .errors()
                 .toString()
                 .contains("belongs to another cluster"));
+        assertTrue(
+                site.with(kha -> kha.resetCluster(cluster)).errors().toString().contains("belongs to another cluster"));
     }
 }

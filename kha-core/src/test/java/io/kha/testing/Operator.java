@@ -85,13 +85,6 @@ final class Operator {
             }
             cluster = follow(now, problems);
         }
-        Site.NAMES.forEach(
-                n -> log.add("DBG " + n + site.fleet.host(n).running().keySet()
-                        + site.fleet.host(n).unit("kubelet.service").active()
-                        + site.fleet.host(n).below("/etc/cni")
-                        + site.served(n).map(o -> o.list("nodes", "").stream()
-                                .map(x -> x.at("/metadata/name") + " " + x.at("/status/conditions/0/message"))
-                                .toList())));
         throw new AssertionError("the remedies do not lead to a healthy cluster");
     }
 
@@ -147,7 +140,8 @@ final class Operator {
                             .filter(master ->
                                     !identities[masters.indexOf(master) + 1].startsWith(identities[1].substring(0, 8)))
                             .toList());
-        } else if ((found = saying(problems, "take the host out of|keep the host's role|leave the host out"))
+        } else if ((found = saying(
+                        problems, "take the host out of|To reset the host|keep the host's role|leave the host out"))
                 .isPresent()) {
             return without(
                     cluster,
@@ -156,7 +150,11 @@ final class Operator {
             var masters = Stream.concat(
                             cluster.masters().stream(),
                             cluster.leaving().stream()
-                                    .filter(host -> site.stored(host.name()).isPresent()))
+                                    .filter(host -> site.stored(host.name()).isPresent()
+                                            && site.fleet
+                                                    .host(host.name())
+                                                    .text("/etc/kha/keepalived.conf")
+                                                    .contains(cluster.endpoint().address())))
                     .toList();
             return with(cluster, masters, cluster.workers(), List.of());
         } else if ((found = saying(problems, "define (1\\.\\S+) or a later")).isPresent()) {

@@ -46,6 +46,11 @@ class PredictionTest {
             3 x pki/service-accounts, write /etc/kubernetes/pki/sa.pub 0600: new keys
             """;
 
+    private static final String IDENTITY = """
+            3 x etcd/identity, write /var/lib/etcd/member/kha-identity 0600: the cluster's identity
+            4 x host/identity, write /var/lib/kha/identity 0644: the cluster's identity
+            """;
+
     /** Docker tells its own once it runs; containerd has what kha configures. */
     private static final String DRIVER =
             "1 x kubeadm/init, write /etc/kubernetes/kha-init.yaml 0600: the runtime's cgroup driver\n";
@@ -57,8 +62,8 @@ class PredictionTest {
     void whatThePlanSaysIsWhatTheHostsHaveDone() throws Exception {
         comesTrue(
                 new Lab().cluster,
-                "{api=2, await=4, mkdir=3, module=8, packages=19, remove=4, run=8, sysctl=12, unit=66, write=131}",
-                86);
+                "{api=2, await=7, mkdir=3, module=8, packages=19, remove=7, run=8, sysctl=12, unit=69, write=147}",
+                89);
     }
 
     @Test
@@ -73,8 +78,8 @@ class PredictionTest {
                 .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
         comesTrue(
                 cluster,
-                "{api=2, await=4, container=6, mkdir=3, module=8, packages=16, remove=3, run=8, sysctl=12, unit=42, write=119}",
-                73);
+                "{api=2, await=7, container=6, mkdir=3, module=8, packages=16, remove=6, run=8, sysctl=12, unit=45, write=135}",
+                76);
     }
 
     /** Applies a plan that was written down, and compares what was written with what the hosts did and with the files that they have. */
@@ -111,7 +116,7 @@ class PredictionTest {
         }
         var docker = cluster.runtime().engine() == Engine.DOCKER;
         assertEquals((docker ? "[kubeadm/init, " : "[") + OPEN, open.toString());
-        assertEquals((docker ? DRIVER : "") + LATER, text(later));
+        assertEquals(IDENTITY + (docker ? DRIVER : "") + LATER, text(later));
 
         var left = new ArrayList<>(foretold);
         var files = new LinkedHashMap<String, Foretold>(); // as the last operation on them leaves them

@@ -1,6 +1,9 @@
 package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.*;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cluster;
 import io.kha.Cni;
@@ -125,7 +128,7 @@ class QuorumGateTest {
 
     private static Recipe etcdOnly() {
         return Recipe.of(Recipe.standard(null).placements().stream()
-                .filter(p -> p.step().id().matches("etcd/.*|pki/(authorities|etcd-members)"))
+                .filter(p -> p.step().id().matches("etcd/.*|stacked/quota.*|pki/(authorities|etcd-members)"))
                 .toList());
     }
 

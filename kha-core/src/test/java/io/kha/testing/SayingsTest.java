@@ -1,12 +1,14 @@
 package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
 import io.kha.Host;
+import io.kha.Outcome;
 import io.kha.Programs;
 import io.kha.transport.Batch;
 import io.kha.transport.Connection;
@@ -58,6 +60,8 @@ class SayingsTest {
                     .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
             var lab = new Lab(cluster);
             try (var kha = lab.kha(new Listening(lab.fleet, sayings))) {
+                lab.fleet.failAt(point -> point.phase().equals("join/control-plane-join"), Fault.exit(1, ""));
+                assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(cluster)));
                 kha.apply(kha.plan(cluster)).orThrow();
                 assertTrue(kha.verify(cluster).findings().isEmpty());
             }

@@ -5,6 +5,7 @@ import io.kha.internal.render.ReadyApiservers;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** What a fleet has come to, line by line: what must be the same whatever went wrong on the way. */
 final class State {
@@ -30,6 +31,11 @@ final class State {
             }
             all.put(host + " routes", host.parts().routes.toString());
         }
+        var identities = fleet.hosts().stream()
+                .flatMap(host ->
+                        Stream.of(host.text("/var/lib/kha/identity"), host.text("/var/lib/etcd/member/kha-identity")))
+                .filter(text -> !text.isEmpty());
+        all.put("different identities", String.valueOf(identities.distinct().count()));
         for (var server : fleet.world().apis.all()) {
             all.put("api " + server.host(), server.port() + " " + server.version());
             server.etcd().objects.all().forEach((key, object) -> {
@@ -53,9 +59,9 @@ final class State {
                 .toList();
     }
 
-    /** Files whose content is made by chance: keys, certificates, and what has them inside. And the list that kha-apiservers, which is not simulated, writes anew within a second. */
+    /** Files whose content is made by chance: keys, certificates, what has them inside, and the identity. And the list that kha-apiservers, which is not simulated, writes anew within a second. */
     private static boolean made(String path) {
-        return path.matches("/etc/kubernetes/.*\\.(key|crt|pub|conf)|/var/lib/kubelet/pki/.*")
+        return path.matches("/etc/kubernetes/.*\\.(key|crt|pub|conf)|/var/lib/kubelet/pki/.*|.*/(kha/|kha-)identity")
                 || path.equals(ReadyApiservers.LIST);
     }
 

@@ -1,6 +1,7 @@
 package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.kha.Backup;
 import io.kha.Cluster;
@@ -49,19 +50,19 @@ final class Walk {
 
     private final Random random;
     private final Site site;
-    private final boolean checksSavedPlans;
+
     private final List<List<Cluster>> definitions = new ArrayList<>();
     private final List<Saved> saved = new ArrayList<>();
     private final List<String> log = new ArrayList<>();
     private final Operator operator;
     private int objects;
 
-    /** @param without the id of a step that the recipe goes without, or "plan" to apply saved plans to whichever cluster there is */
+    /** @param without the id of a step that the recipe goes without; empty for none */
     Walk(long seed, Path folder, String without) {
         random = new Random(new SplittableRandom(seed).nextLong());
-        checksSavedPlans = !without.equals("plan");
+
         var recipe = Recipe.standard(Lab.API);
-        site = new Site(folder, options -> options.recipe(without.contains("/") ? recipe.without(without) : recipe));
+        site = new Site(folder, options -> options.recipe(without.isEmpty() ? recipe : recipe.without(without)));
         operator = new Operator(site, log, (plan, loses) -> carryOut(plan, loses, false));
         // Companies give one authority to all their clusters, which then tells none apart.
         var issuer = new Issuer(Lab.seeded(1), () -> Lab.KEYS.get(0));
@@ -116,7 +117,7 @@ final class Walk {
     private void turn(int team) {
         var now = latest(team);
         var stale = any(definitions.get(team));
-        switch (random.nextInt(14)) {
+        switch (random.nextInt(17)) {
             case 0, 1, 2 -> {
                 var next = changed(now);
                 definitions.get(team).add(next);
@@ -150,8 +151,10 @@ final class Walk {
                         kha -> kha.rotate(stale, stage, Rotation.Key.SERVICE_ACCOUNTS));
             }
             case 9, 10 -> {
+                var destroying =
+                        saved.stream().filter(plan -> !plan.mayLose().isEmpty()).toList();
                 if (!saved.isEmpty()) {
-                    again(any(saved));
+                    again(any(destroying.isEmpty() || random.nextBoolean() ? saved : destroying));
                 }
             }
             case 11 -> {
@@ -166,6 +169,12 @@ final class Walk {
                 log.add("installed anew: " + lost);
                 lost.forEach(site::reinstall);
             }
+            case 13, 14, 15 -> {
+                attempt("resetCluster", now, true, null, kha -> kha.resetCluster(now));
+                var next = elsewhere(now, 1 - team);
+                definitions.get(team).add(next);
+                attempt("apply", next, false, null, kha -> kha.plan(next));
+            }
             default -> keeping(Set.of(), () -> operator.backUp(stale));
         }
     }
@@ -174,6 +183,26 @@ final class Walk {
     private List<String> some(List<Host> hosts) {
         return (random.nextBoolean() ? hosts : List.of(any(hosts)))
                 .stream().map(Host::name).toList();
+    }
+
+    /** The definition of a cluster that is built anew: as it was, or on a free host, preferably one that the other team once had. */
+    private Cluster elsewhere(Cluster now, int other) {
+        var free = Site.hosts(Site.NAMES).stream()
+                .filter(host -> !site.isClaimed(host))
+                .toList();
+        var former = definitions.get(other).stream()
+                .flatMap(cluster -> cluster.workers().stream())
+                .filter(free::contains)
+                .toList();
+        if (free.isEmpty() || former.isEmpty() && random.nextBoolean()) {
+            return now;
+        }
+        var master = any(former.isEmpty() ? free : former);
+        return now.with(c -> c.masters(master)
+                .workers(now.workers().stream()
+                        .filter(worker -> !worker.equals(master))
+                        .toList())
+                .leaving(List.of()));
     }
 
     /** The next revision, with any hosts: whoever edits it may not know what the other team has taken. */
@@ -240,14 +269,7 @@ final class Walk {
                     if (plan.backup() != null) {
                         kha.restore(plan.cluster(), plan.backup());
                     }
-                    var read = Plan.read(plan.cluster(), plan.json());
-                    return outcome(
-                            kha,
-                            checksSavedPlans
-                                    ? read
-                                    : read.withIdentity(
-                                            kha.plan(plan.cluster()).identity().orElse("")),
-                            false);
+                    return outcome(kha, Plan.read(plan.cluster(), plan.json()), false);
                 }));
     }
 
@@ -256,6 +278,19 @@ final class Walk {
         return site.with(kha -> {
             var plan = planning.apply(kha);
             var problems = new ArrayList<>(plan.problems());
+            var orphans = plan.cluster().workers().stream()
+                    .filter(worker -> site.fleet
+                            .host(worker.name())
+                            .file("/var/lib/kha/node")
+                            .exists())
+                    .toList();
+            var founds = plan.errors().isEmpty()
+                    && !loses
+                    && meant(plan.cluster()).isEmpty()
+                    && plan.diff().contains("a new CA");
+            assertFalse(
+                    founds && !orphans.isEmpty(),
+                    "a cluster is founded beside the nodes of an earlier one: " + orphans);
             keeping(
                     loses && plan.isDestructive() ? meant(plan.cluster()) : Set.of(),
                     () -> problems.addAll(outcome(kha, plan, crash)));

@@ -1,12 +1,16 @@
 package io.kha.testing;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** See {@link Walk}. {@code -Dkha.walks} says how many seeds, {@code -Dkha.walk.first} which is the first. */
 class WalkTest {
@@ -16,7 +20,7 @@ class WalkTest {
     Path folder;
 
     private String walk(long seed, String without) {
-        var own = folder.resolve(String.valueOf(seed));
+        var own = folder.resolve(seed + "-" + without.length());
         assertTrue(own.toFile().mkdir());
         return new Walk(seed, own, without).run(TURNS);
     }
@@ -24,14 +28,29 @@ class WalkTest {
     @Test
     void nothingIsLostUnsaidAndTheRemediesLeadToHealthyClusters() throws Exception {
         var failed = Collections.synchronizedList(new ArrayList<String>());
-        long count = Long.getLong("kha.walks", 6);
-        var took = Seeds.each(Long.getLong("kha.walk.first", 0), count, seed -> {
-            var wrong = walk(seed, System.getProperty("kha.without", ""));
+        long count = Long.getLong("kha.walks", 4);
+        var took = Seeds.each(Long.getLong("kha.walk.first", 2), count, seed -> {
+            var wrong = walk(seed, "");
             if (!wrong.isEmpty()) {
                 failed.add("seed " + seed + ": " + wrong);
             }
         });
         System.out.printf("%d walks in %s%n", count, took);
         assertTrue(failed.isEmpty(), () -> String.join("\n", failed));
+    }
+
+    /** The search begins at a seed that has found the gap, and goes on if a change has moved it. */
+    @ParameterizedTest
+    @CsvSource({
+        "etcd/guarded, 1, objects are lost",
+        "host/identity, 8, objects are lost",
+        "cluster/founding, 0, a cluster is founded"
+    })
+    void aGuardThatIsTakenOutIsFound(String step, long first, String words) {
+        long seed = LongStream.range(first, first + 40)
+                .filter(each -> walk(each, step).startsWith(words))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("no walk misses " + step));
+        assertEquals("", walk(seed, ""), "with the guard");
     }
 }

@@ -76,10 +76,16 @@ class NamedLossesTest extends OnTheLab {
                 List.of("default/debug", "default/Deployment/web"),
                 update.destroys().stream().map(Loss::name).toList());
 
-        persistently("run", "late", "--image=" + image, "--overrides={\"spec\": {\"nodeName\": \"" + node + "\"}}");
+        persistently(
+                "-n",
+                "kube-system",
+                "run",
+                "late",
+                "--image=" + image,
+                "--overrides={\"spec\": {\"nodeName\": \"" + node + "\"}}");
         var refused = assertInstanceOf(Outcome.Failed.class, kha.apply(plan));
-        assertTrue(refused.failure().message().contains("does not name: default/late"), refused::toString);
-        persistently("delete", "pod", "late", "--grace-period=1");
+        assertTrue(refused.failure().message().contains("does not name: kube-system/late"), refused::toString);
+        persistently("-n", "kube-system", "delete", "pod", "late", "--grace-period=1");
 
         kha.apply(plan, Progress.console()).orThrow();
         assertEquals(

@@ -259,6 +259,16 @@ class DestructivePlansTest {
     }
 
     @Test
+    void podsThatComeAndGoInANamespaceDoNotOutdateASavedPlan() {
+        build(cluster);
+        barePod("runner-1", "w2");
+        var plan = saved(kha.plan(updated));
+        barePod("runner-2", "w2");
+        kha.apply(plan).orThrow();
+        assertFalse(exists("runner-2"));
+    }
+
+    @Test
     void aRolloutDoesNotOutdateASavedPlan() {
         build(cluster);
         workload("deployments", "default", "web");

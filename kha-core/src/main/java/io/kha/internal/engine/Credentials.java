@@ -7,6 +7,7 @@ import io.kha.Cluster;
 import io.kha.ClusterStatus;
 import io.kha.KhaException;
 import io.kha.internal.recipe.CertificatesPart;
+import io.kha.internal.recipe.Ownership;
 import io.kha.internal.recipe.PersonalKubeconfig;
 import io.kha.internal.recipe.RequestsMade;
 import io.kha.step.Inventory;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** The calls that give out certificates, requests and kubeconfigs. */
 public record Credentials(Engine engine, Cluster cluster) {
@@ -55,8 +57,11 @@ public record Credentials(Engine engine, Cluster cluster) {
     /** A new kubeconfig for a person. */
     public Access person(String user, Duration life, String... groups) throws InterruptedException {
         var request = PersonalKubeconfig.request(user, life, groups);
-        return new Access(PersonalKubeconfig.of(
-                request, engine.read(cluster, cluster.masters(), master -> PersonalKubeconfig.READS), engine.source()));
+        var reads = Stream.concat(Ownership.READS.stream(), PersonalKubeconfig.READS.stream())
+                .toList();
+        var fleet = engine.read(cluster, cluster.masters(), master -> reads);
+        Ownership.requireOneCluster(fleet);
+        return new Access(PersonalKubeconfig.of(request, fleet, engine.source()));
     }
 
     /** Has the hosts make their requests, and writes those into the definition's folder that need a signature. */

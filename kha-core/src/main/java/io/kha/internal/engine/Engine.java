@@ -15,6 +15,7 @@ import io.kha.internal.recipe.JoinToken;
 import io.kha.internal.recipe.Leaving;
 import io.kha.internal.recipe.MaintenanceStep;
 import io.kha.internal.recipe.Ownership;
+import io.kha.internal.recipe.PlanIdentity;
 import io.kha.internal.recipe.Safeguard;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.step.Check;
@@ -35,6 +36,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Plans, applies and verifies, one call at a time. */
@@ -62,7 +64,7 @@ public final class Engine implements AutoCloseable {
         var before = connections.executions();
         var facts = new Facts(source::now);
         var plan = planner(cluster, recipe, inventory, absent, facts).result(connections.executions() - before);
-        return Ownership.identified(plan, recipe, view(cluster, facts));
+        return PlanIdentity.identified(plan, recipe, view(cluster, facts));
     }
 
     private Planner planner(Cluster cluster, Recipe recipe, Inventory inventory, Set<String> absent, Facts facts)
@@ -101,8 +103,9 @@ public final class Engine implements AutoCloseable {
                     facts);
             var fresh = planner.result(connections.executions() - before);
             var fleet = view(given.cluster(), facts);
-            plan = Ownership.identified(fresh, recipe, fleet);
-            var stale = Ownership.otherCluster(given, fleet).or(() -> SavedPlanCheck.stale(given, fresh, planner::ops));
+            plan = given.with(fresh.steps(), fresh.problems(), fresh.executions());
+            var stale =
+                    PlanIdentity.otherCluster(given, fleet).or(() -> SavedPlanCheck.stale(given, fresh, planner::ops));
             if (stale.isPresent()) {
                 var failure = stale.get();
                 reporter.accept(new Event.Failed(failure.host(), failure.step(), failure.said()));
@@ -258,8 +261,11 @@ public final class Engine implements AutoCloseable {
         var facts = new Facts(source::now);
         var survey = new Survey(cluster, connections, facts, Inventory.EMPTY, api);
         var wanted = new LinkedHashMap<Host, List<Read<?>>>();
-        cluster.masters().forEach(m -> wanted.put(m, List.of(Survey.ADMIN)));
+        var reads =
+                Stream.concat(Ownership.READS.stream(), Stream.of(Survey.ADMIN)).toList();
+        cluster.masters().forEach(m -> wanted.put(m, reads));
         survey.read(wanted);
+        Ownership.requireOneCluster(view(cluster, facts));
         return survey.kubeconfigs().stream().findFirst().map(k -> Kubeconfig.atEndpoint(k, cluster));
     }
 

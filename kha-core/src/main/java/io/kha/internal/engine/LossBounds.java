@@ -26,7 +26,9 @@ final class LossBounds {
      */
     static Optional<Failure> refusal(Plan plan, List<PlannedStep> now) {
         var named = plan.destroys().stream().map(LossBounds::key).collect(Collectors.toSet());
+        var namespaces = plan.destroys().stream().map(LossBounds::namespace).collect(Collectors.toSet());
         var unnamed = losses(now)
+                .filter(loss -> !isShortLived(loss) || !namespaces.contains(namespace(loss)))
                 .filter(loss -> !named.contains(key(loss)))
                 .filter(loss -> !(OF_NODES.contains(loss.kind()) && named.contains(List.of(Loss.UNKNOWN, loss.host()))))
                 .toList();
@@ -87,6 +89,16 @@ final class LossBounds {
 
     private static Stream<Loss> losses(List<PlannedStep> steps) {
         return steps.stream().flatMap(step -> StepLosses.of(step).stream());
+    }
+
+    /** Pods without a controller and Jobs come and go under new names. Compared by name, those of a CI system would outdate every plan. */
+    private static boolean isShortLived(Loss loss) {
+        return loss.kind().equals(Loss.POD)
+                || loss.kind().equals(Loss.EMPTY_DIR) && loss.name().contains("/Job/");
+    }
+
+    private static List<String> namespace(Loss loss) {
+        return List.of(loss.kind(), loss.name().replaceFirst("/.*", ""));
     }
 
     private static List<String> key(Loss loss) {

@@ -5,7 +5,7 @@ import io.kha.Host;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.internal.model.ReadName;
-import io.kha.internal.recipe.Ownership;
+import io.kha.internal.recipe.PlanIdentity;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -87,7 +87,7 @@ final class Runner {
         Leases.take(plan, graph, connections, facts).ifPresent(failure::of);
         if (failure.none()) {
             survey.read(graph);
-            Ownership.otherCluster(plan, view(null)).ifPresent(failure::of);
+            PlanIdentity.otherCluster(plan, view(null)).ifPresent(failure::of);
             var overlay = new Overlay(facts);
             counter.begin(
                     graph.nodes(),
@@ -96,14 +96,7 @@ final class Runner {
             new AbsentHosts(plan.cluster(), graph, facts, absent).skip(schedule, failure);
         }
         if (failure.none()) {
-            var now = new LossSurvey(graph, facts, survey, view(null))
-                    .of(
-                            plan.steps(),
-                            (node, u) -> failure.unreadable(
-                                    node,
-                                    "cannot read " + ReadName.of(u.read()) + " of " + u.host(),
-                                    u,
-                                    facts.silence(u.host())));
+            var now = new LossSurvey(graph, facts, survey, view(null)).of(plan.steps(), this::unreadable);
             LossBounds.refusal(plan, now).ifPresent(failure::of);
         }
         while (true) {
@@ -231,8 +224,7 @@ final class Runner {
         var fresh = u.why() == UnknownRead.Why.UNASKED
                 || (u.host().equals(Fleet.API) && !facts.asked(Fleet.API).contains(u.read()));
         if (!fresh) {
-            failure.unreadable(
-                    node, "cannot read " + ReadName.of(u.read()) + " of " + u.host(), u, facts.silence(u.host()));
+            unreadable(node, u);
             return;
         }
         busy.add(node.host());
@@ -240,6 +232,11 @@ final class Runner {
                 u.host().equals(Fleet.API) ? survey.allReads(Fleet.API, graph) : List.<Read<?>>of());
         reads.add(u.read());
         survey.submit(u.host(), reads, () -> readDone(node, u.host()));
+    }
+
+    private void unreadable(Graph.Node node, UnknownRead u) {
+        failure.unreadable(
+                node, "cannot read " + ReadName.of(u.read()) + " of " + u.host(), u, facts.silence(u.host()));
     }
 
     /** Reads the state again before a gate decides, because an earlier host has changed. */

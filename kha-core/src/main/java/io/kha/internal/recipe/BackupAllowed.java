@@ -3,6 +3,7 @@ package io.kha.internal.recipe;
 import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Problem;
+import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
@@ -32,23 +33,27 @@ public final class BackupAllowed {
                 .filter(host -> new EtcdMember(cluster, host, fleet.inventory()).healthy(fleet.seen(host)))
                 .toList();
         require(fleet, healthy.isEmpty() ? members : healthy);
+        refuse(EtcdUndivided.refusal(fleet).stream().map(BackupAllowed::error).toList());
     }
 
-    /** @param sources the members whose data may be taken */
+    /** @param sources the members whose data may be taken. Who names one may also save one of two etcds */
     public static void require(Fleet fleet, List<Host> sources) {
         var cluster = fleet.cluster();
-        var problems = Stream.concat(cluster.masters().stream(), cluster.etcdMembers().stream())
+        refuse(Stream.concat(cluster.masters().stream(), cluster.etcdMembers().stream())
                 .flatMap(host -> Ownership.refusal(host, fleet).stream())
                 .distinct()
-                .toList();
-        if (problems.isEmpty()) {
-            problems = Stream.concat(
-                            fleet.answering(sources).stream()
-                                    .flatMap(host -> EtcdData.trouble(fleet.seen(host), fleet).stream()),
-                            EtcdUndivided.refusal(fleet).stream())
-                    .map(why -> Problem.error(why.where(), why.what(), why.remedy()))
-                    .toList();
-        }
+                .toList());
+        refuse(fleet.answering(sources).stream()
+                .flatMap(host -> EtcdData.trouble(fleet.seen(host), fleet).stream())
+                .map(BackupAllowed::error)
+                .toList());
+    }
+
+    private static Problem error(Decision.Refused why) {
+        return Problem.error(why.where(), why.what(), why.remedy());
+    }
+
+    private static void refuse(List<Problem> problems) {
         if (!problems.isEmpty()) {
             throw new KhaException(problems.stream()
                     .map(problem -> "\n  - " + problem)

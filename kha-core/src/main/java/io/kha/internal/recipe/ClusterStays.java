@@ -47,10 +47,12 @@ final class ClusterStays implements MaintenanceStep {
                 "add the new hosts first, and let the old ones leave in a second apply; for a new cluster, take the hosts out of leaving");
     }
 
-    /** Where no master that stays tells which cluster is meant, any host of its name may have it. */
+    /** Where no host that stays tells which cluster is meant, any host of its name may have it. */
     private static boolean mayBeOurs(Host host, Fleet fleet) {
-        return new Ownership(fleet).masters().isEmpty()
-                ? Ownership.hasName(host, fleet)
-                : Ownership.isOurs(host, fleet);
+        var ownership = new Ownership(fleet);
+        return Ownership.hasName(host, fleet)
+                && ownership.witnesses().stream()
+                        .limit(1)
+                        .noneMatch(witness -> ownership.of(witness).differsFrom(ownership.of(host)));
     }
 }

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe;
 
 import io.kha.Cluster;
+import io.kha.Host;
 import io.kha.internal.shell.Words;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -57,8 +58,7 @@ final class EtcdData {
         if (!exists(seen, cluster)) {
             return Optional.of(missing(seen, fleet));
         }
-        if (seen.text(EtcdFormed.MARK).equals(MARKED)
-                && !seen.get(identity(cluster)).exists()) {
+        if (lacksIdentity(seen, cluster)) {
             return Optional.of(new Decision.Refused(
                     seen.host().name(),
                     "the etcd data in " + folder
@@ -84,25 +84,45 @@ final class EtcdData {
     static Optional<Decision.Refused> foreign(Seen seen, Cluster cluster) {
         var data = Identity.of(seen.text(identity(cluster).path()), Stream.empty());
         return data.differsFrom(Identity.of(seen.text(Identity.FILE.path()), Stream.empty()))
-                ? Optional.of(new Decision.Refused(
-                        seen.host().name(),
-                        "the etcd data in " + cluster.etcd().dataDir() + " belongs to another cluster (" + data + ")",
-                        "mount this cluster's disk there, and restart the host"))
+                ? Optional.of(
+                        new Decision.Refused(
+                                seen.host().name(),
+                                "the etcd data in " + cluster.etcd().dataDir() + " belongs to another cluster (" + data
+                                        + ")",
+                                "unmount that disk; mount this cluster's own disk in its place if there is one, and restart the host"))
                 : Optional.empty();
     }
 
+    /** Advises to delete anything only where enough other members have shown that they have the data. */
     private static String afterLoss(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var others = cluster.etcdMembers().stream()
                 .filter(host ->
-                        !host.equals(seen.host()) && (!fleet.answers(host) || exists(fleet.seen(host), cluster)))
+                        !host.equals(seen.host()) && (!fleet.answers(host) || isWhole(fleet.seen(host), cluster)))
                 .toList();
         if (others.isEmpty()) {
             return "restore a backup by kha.restore(cluster, backup); kha.snapshots(cluster) lists what the masters have kept. Without any, only a new cluster is left, after kha.resetCluster(cluster)";
         }
-        return others.size() > cluster.etcdMembers().size() / 2
-                ? "and the other members are healthy: "
-                        + new EtcdInstructions(new EtcdMember(cluster, seen.host(), fleet.inventory())).replacement()
+        long healthy = fleet.answering(others).stream()
+                .filter(host -> member(host, fleet).healthy(fleet.seen(host)))
+                .count();
+        return healthy > cluster.etcdMembers().size() / 2
+                ? "the other members have it: " + new EtcdInstructions(member(seen.host(), fleet)).replacement()
                 : "etcd has no quorum: " + SurvivingMembers.remedy(fleet);
+    }
+
+    private static EtcdMember member(Host host, Fleet fleet) {
+        return new EtcdMember(fleet.cluster(), host, fleet.inventory());
+    }
+
+    private static boolean isWhole(Seen seen, Cluster cluster) {
+        return exists(seen, cluster)
+                && !lacksIdentity(seen, cluster)
+                && foreign(seen, cluster).isEmpty();
+    }
+
+    private static boolean lacksIdentity(Seen seen, Cluster cluster) {
+        return seen.text(EtcdFormed.MARK).equals(MARKED)
+                && !seen.get(identity(cluster)).exists();
     }
 }

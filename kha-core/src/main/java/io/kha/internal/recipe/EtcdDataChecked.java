@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import io.kha.Cluster;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -7,6 +8,7 @@ import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Refuses to work on a cluster whose members lack their data, have another cluster's, or belong to different etcds.
@@ -38,8 +40,25 @@ record EtcdDataChecked(boolean restoring) implements MaintenanceStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var trouble = restoring
-                ? EtcdData.foreign(seen, fleet.cluster())
+                ? EtcdData.foreign(seen, fleet.cluster()).or(() -> unmounted(seen, fleet.cluster()))
                 : EtcdData.trouble(seen, fleet).or(() -> EtcdUndivided.refusal(fleet));
-        return trouble.isPresent() && Ownership.isOurs(seen.host(), fleet) ? trouble.get() : Decision.satisfied();
+        return trouble.isPresent() && (restoring || Ownership.isOurs(seen.host(), fleet))
+                ? trouble.get()
+                : Decision.satisfied();
+    }
+
+    /** The restored data would lie under the mount point, and the next boot would bring the old data back. */
+    private static Optional<Decision.Refused> unmounted(Seen seen, Cluster cluster) {
+        if (!seen.file(EtcdFormed.MARK).exists() || EtcdData.exists(seen, cluster)) {
+            return Optional.empty();
+        }
+        return ResetScope.of(seen, cluster)
+                .unmounted()
+                .map(
+                        points -> new Decision.Refused(
+                                seen.host().name(),
+                                "the disk that /etc/fstab has for " + points
+                                        + " is not mounted, so etcd's data may still be on it",
+                                "mount it, which may be all that the cluster needs; if the disk is lost, remove its line from /etc/fstab"));
     }
 }

@@ -83,6 +83,6 @@ final class EtcdUndivided implements Step {
         return new Decision.Refused(
                 "etcd",
                 "the members belong to different etcds, each with data of its own: " + how,
-                "find out which data you want to keep; after a restore, that of the hosts which the restore named. Name the other hosts in .leaving(..), apply that, and add them again");
+                "find out which data you want to keep; after a restore, that of the hosts which the restore named. Save the other data if you may need it: kha.backup takes the name of a member as its last argument. Then name the other hosts in .leaving(..), apply that, and add them again");
     }
 }

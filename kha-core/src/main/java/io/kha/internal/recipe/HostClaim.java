@@ -16,7 +16,7 @@ import java.util.Optional;
 /**
  * Marks the host as part of this cluster, and refuses hosts of other clusters.
  *
- * @param restoring whether a backup tells which cluster is meant, where no master does
+ * @param restoring whether a backup tells which cluster is meant, where the masters do not
  */
 record HostClaim(boolean restoring) implements Step {
     static final String MARK = "/var/lib/kha/cluster";
@@ -91,8 +91,13 @@ record HostClaim(boolean restoring) implements Step {
 
     private Optional<Decision.Refused> otherOfTheName(Host host, Fleet fleet) {
         var ownership = new Ownership(fleet);
-        return !ownership.isInUse(host) || restoring && ownership.masters().isEmpty()
-                ? Optional.empty()
+        if (!ownership.isInUse(host)) {
+            return Optional.empty();
+        }
+        return restoring
+                        && (ownership.masters().isEmpty()
+                                || ownership.reusedMasters(false).isPresent())
+                ? ownership.mixedMasters()
                 : ownership.foreign(host);
     }
 

@@ -49,10 +49,11 @@ final class HostLosses {
                         + (including.isEmpty() ? "" : ", including " + String.join(" and ", including))));
     }
 
-    /** An etcd that runs has data even if its folder was deleted: in open files, or as soon as it restarts. */
+    /** A member may have data although its folder is empty: in open files, or on a disk that is not mounted. */
     private static boolean hasData(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         return seen.get(data(cluster)).exists()
+                || seen.file(EtcdFormed.MARK).exists()
                 || (cluster.etcd().isStacked()
                         ? seen.get(StackedEtcd.MANIFEST).exists()
                                 && seen.unit(KubeletRuns.UNIT).isActive()

@@ -28,6 +28,7 @@ record HostReset(String id, String title) implements MaintenanceStep, Destructiv
                 ResetScope.read(scope.cluster()),
                 new Read.Unit(Firewall.FIREWALLD)));
         reads.addAll(Ownership.READS);
+        reads.add(EtcdData.identity(scope.cluster()));
         reads.addAll(RuntimeAccess.none(scope.cluster()).reads());
         reads.addAll(new DockerLogins(scope.cluster()).reads());
         reads.addAll(HostLosses.reads(scope.cluster()));
@@ -41,12 +42,18 @@ record HostReset(String id, String title) implements MaintenanceStep, Destructiv
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        if (!Leaving.isOurs(seen.host(), fleet)) {
-            return new Ownership(fleet).mixedMasters().map(Decision.class::cast).orElseGet(Decision::satisfied);
+        var ownership = new Ownership(fleet);
+        var unclear = ownership.mixedMasters().or(() -> ownership.reusedMasters(id.equals(ResetRecipe.CLUSTER)));
+        if (unclear.isPresent()) {
+            return unclear.get();
+        }
+        if (!Ownership.hasName(seen.host(), fleet)
+                || !Ownership.isOurs(seen.host(), fleet) && !ownership.isLeftOver(seen.host())) {
+            return Decision.satisfied();
         }
         var cluster = fleet.cluster();
         var scope = ResetScope.of(seen, cluster);
-        var refusal = scope.refusal();
+        var refusal = scope.refusal().or(() -> EtcdData.foreign(seen, cluster));
         if (refusal.isPresent()) {
             return refusal.get();
         }

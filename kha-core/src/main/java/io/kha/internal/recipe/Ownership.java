@@ -1,21 +1,19 @@
 package io.kha.internal.recipe;
 
 import io.kha.Cluster;
-import io.kha.Failure;
 import io.kha.Host;
-import io.kha.Plan;
+import io.kha.KhaException;
 import io.kha.Problem;
 import io.kha.internal.render.HostsFile;
 import io.kha.internal.render.PkiFiles;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Recipe;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -110,6 +108,61 @@ public final class Ownership {
                 "the definition may be out of date: take the other cluster's hosts out of it"));
     }
 
+    /**
+     * Refuses masters that may only have been reused by another cluster: others of the definition have no cluster, and the hosts that these
+     * know are not the definition's.
+     *
+     * @param strictly whether one unknown host is enough. Otherwise, all must be unknown
+     */
+    Optional<Decision.Refused> reusedMasters(boolean strictly) {
+        var masters = masters();
+        if (masters.isEmpty() || masters.size() == cluster.masters().size()) {
+            return Optional.empty();
+        }
+        var others = known(masters.get(0));
+        masters.forEach(master -> others.remove(master.address()));
+        var unknown = undefined(others);
+        return unknown.isEmpty() || !strictly && unknown.size() < others.size()
+                ? Optional.empty()
+                : Optional.of(
+                        new Decision.Refused(
+                                masters.get(0).name(),
+                                "only " + masters
+                                        + " of the definition's masters have a cluster, and that has hosts which the definition lacks: "
+                                        + String.join(", ", unknown) + ". It may be another cluster of the name "
+                                        + cluster.name(),
+                                "if the definition is out of date, take the host out of it. If this is the cluster that you mean, add those hosts to the definition, or name them in .leaving(..)"));
+    }
+
+    /** The addresses of the hosts that the last definition of a host's cluster had. */
+    private Set<String> known(Host host) {
+        return new TreeSet<>(HostsFile.addresses(fleet.seen(host).text(HostNames.PATH)));
+    }
+
+    private Set<String> undefined(Set<String> addresses) {
+        var unknown = new TreeSet<>(addresses);
+        Leaving.withOthers(cluster).forEach(each -> unknown.remove(each.address()));
+        return unknown;
+    }
+
+    /** Whether a host is all that is left of an earlier cluster: the definition has all hosts of that one, and none is its master or has its data. */
+    boolean isLeftOver(Host host) {
+        var masters = masters();
+        if (masters.isEmpty()
+                || mixedMasters().isPresent()
+                || !hasName(host, fleet)
+                || !of(host).differsFrom(of(masters.get(0)))) {
+            return false;
+        }
+        var known = known(host);
+        return !known.isEmpty()
+                && !fleet.seen(host).file(EtcdFormed.MARK).exists()
+                && cluster.hosts().stream()
+                        .filter(each -> known.contains(each.address()))
+                        .allMatch(fleet::answers)
+                && undescribed(host).isEmpty();
+    }
+
     /** Why a host that has the cluster's name is not taken for one of its hosts; empty if it is. */
     Optional<Decision.Refused> foreign(Host host) {
         var masters = masters();
@@ -118,6 +171,7 @@ public final class Ownership {
         }
         var ours = of(masters.get(0));
         return mixedMasters()
+                .or(() -> reusedMasters(false))
                 .or(
                         () -> !of(host).differsFrom(ours)
                                 ? Optional.empty()
@@ -126,13 +180,14 @@ public final class Ownership {
                                                 host.name(),
                                                 "the host belongs to another cluster of the name " + cluster.name()
                                                         + " (" + of(host) + ") than the masters (" + ours + ")",
-                                                "the definition may be out of date: take the host out of it. To give the host to this cluster, first remove it from the other one, with that cluster's definition")));
+                                                isLeftOver(host)
+                                                        ? "that cluster has no master any more. To reset the host, name it in .leaving(..); afterwards it can join this cluster"
+                                                        : "the definition may be out of date: take the host out of it. To give the host to this cluster, first remove it from the other one, with that cluster's definition; if that cluster no longer exists, install the host anew")));
     }
 
     private Optional<Decision.Refused> undescribed(Host host) {
         var defined = Leaving.withOthers(cluster);
-        var unknown = new TreeSet<>(HostsFile.addresses(fleet.seen(host).text(HostNames.PATH)));
-        defined.forEach(each -> unknown.remove(each.address()));
+        var unknown = undefined(known(host));
         var elsewhere = defined.stream()
                 .filter(each -> isMaster(each) && !of(each).differsFrom(of(host)))
                 .findFirst();
@@ -160,9 +215,18 @@ public final class Ownership {
                                 "the definition may be out of date: use that cluster's own definition, or take the host out of this one. If those hosts are gone for good, restore a backup; resetCluster takes this host only with those in .leaving(..)"));
     }
 
+    /** Fails unless the masters say which cluster is meant, so that nobody gets the keys of another. */
+    public static void requireOneCluster(Fleet fleet) {
+        var ownership = new Ownership(fleet);
+        ifKnown(() -> ownership.mixedMasters().or(() -> ownership.reusedMasters(false)))
+                .ifPresent(why -> {
+                    throw new KhaException(why.what() + ": " + why.remedy());
+                });
+    }
+
     /** Why a host must not be worked on: another cluster has it, of whatever name. */
     public static Optional<Problem> refusal(Host host, Fleet fleet) {
-        return known(() -> {
+        return ifKnown(() -> {
             var name = fleet.answers(host) ? fleet.seen(host).text(CLAIM.path()).strip() : "";
             var ownership = new Ownership(fleet);
             if (hasName(host, fleet)) {
@@ -180,55 +244,8 @@ public final class Ownership {
         });
     }
 
-    /** Gives a plan its cluster's identity, and warns of hosts that its recipe would reset if they were that cluster's. */
-    public static Plan identified(Plan plan, Recipe recipe, Fleet fleet) {
-        var ownership = new Ownership(fleet);
-        var problems = new ArrayList<>(plan.problems());
-        recipe.placements().stream()
-                .filter(placement -> placement.step() instanceof HostReset)
-                .flatMap(placement -> placement.where().apply(plan.cluster()).stream())
-                .flatMap(host ->
-                        known(() -> hasName(host, fleet) ? ownership.foreign(host) : Optional.<Decision.Refused>empty())
-                                .stream())
-                .filter(why -> problems.stream()
-                        .noneMatch(problem ->
-                                problem.what().equals(why.what()) && problem.severity() == Problem.Severity.ERROR))
-                .forEach(why ->
-                        problems.add(Problem.warning(why.where(), "not reset, because " + why.what(), why.remedy())));
-        return plan.with(plan.steps(), problems, plan.executions())
-                .withIdentity(
-                        known(() -> ownership.witnesses().stream().findFirst().map(ownership::of))
-                                .map(identity -> identity.names().collect(Collectors.joining(" ")))
-                                .orElse(""));
-    }
-
-    /** Refuses a plan that was made for another cluster than the hosts have now. */
-    public static Optional<Failure> otherCluster(Plan plan, Fleet fleet) {
-        var ownership = new Ownership(fleet);
-        var planned = plan.identity().stream()
-                .flatMap(names -> Stream.of(names.split(" ")))
-                .toList();
-        return known(() -> ownership.witnesses().stream().findFirst())
-                .filter(host -> {
-                    var now = ownership.of(host);
-                    return planned.isEmpty()
-                            ? plan.isDestructive() && now.id().isPresent()
-                            : now.names().findAny().isPresent()
-                                    && Stream.concat(now.names(), now.authorities().stream())
-                                            .noneMatch(planned::contains);
-                })
-                .map(host -> new Failure(
-                        host.name(),
-                        "plan",
-                        "",
-                        -1,
-                        "the plan was not made for the cluster that the hosts have now (" + ownership.of(host)
-                                + "), although the name is the same",
-                        "plan again, and read the new plan before you apply it"));
-    }
-
     /** Steps that depend on the answers have made their own problem of an unknown one. */
-    private static <A> Optional<A> known(Supplier<Optional<A>> answer) {
+    static <A> Optional<A> ifKnown(Supplier<Optional<A>> answer) {
         try {
             return answer.get();
         } catch (UnknownRead u) {

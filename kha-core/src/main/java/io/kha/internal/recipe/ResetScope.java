@@ -54,6 +54,11 @@ public record ResetScope(Host host, List<String> lines) {
         return paths("absent").isPresent();
     }
 
+    /** The mount points of etcd's folder that /etc/fstab has and that are not mounted; empty unless the member's data is missing. */
+    Optional<String> unmounted() {
+        return paths("unmounted");
+    }
+
     Optional<Decision> refusal() {
         return paths("mount")
                 .map(
@@ -70,7 +75,7 @@ public record ResetScope(Host host, List<String> lines) {
                                                         + link + " leads",
                                                 "remove the link on the host, then plan again; the cluster's keys stay on that mount until you delete them")))
                 .or(
-                        () -> paths("unmounted")
+                        () -> unmounted()
                                 .map(
                                         paths -> Decision.refused(
                                                 host.name(),

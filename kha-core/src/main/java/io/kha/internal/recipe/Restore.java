@@ -110,6 +110,7 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
             return progress.unfinished().map(id -> new Restore(id, Optional.empty(), !progress.isCommitted(id)));
         }
         if (progress.latest().isEmpty()
+                && !progress.hasFormerAside()
                 && progress.members().stream()
                         .noneMatch(seen -> seen.get(RestoreProgress.BEGUN).exists())) {
             return Optional.empty();

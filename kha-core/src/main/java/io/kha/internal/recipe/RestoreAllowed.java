@@ -54,7 +54,7 @@ record RestoreAllowed(Identity backup) implements MaintenanceStep {
                     "the host belongs to another cluster (" + has + ") than the backup (" + backup + ")",
                     "take a backup of the host's own cluster, or restore onto other hosts"));
         }
-        if (ownership.masters().isEmpty() && (has.trustsOthers(backup) || has.differsFrom(ownership.of(first)))) {
+        if (ownership.masters().isEmpty() && has.trustsOthers(backup) || has.differsFrom(ownership.of(first))) {
             return Optional.of(Decision.refused(
                     host.name(),
                     has.trustsOthers(backup)
@@ -98,11 +98,12 @@ record RestoreAllowed(Identity backup) implements MaintenanceStep {
                         SWITCH_OFF));
     }
 
-    /** An API that serves although no member of the definition does, serves from other hosts. */
+    /** An API that serves although the definition has no master or no healthy member, serves from other hosts. */
     private static Optional<Decision> formerMasters(Fleet fleet) {
         var cluster = fleet.cluster();
-        if (fleet.answering(cluster.etcdMembers()).stream()
-                .anyMatch(host -> new EtcdMember(cluster, host, fleet.inventory()).healthy(fleet.seen(host)))) {
+        if (!new Ownership(fleet).masters().isEmpty()
+                && fleet.answering(cluster.etcdMembers()).stream()
+                        .anyMatch(host -> new EtcdMember(cluster, host, fleet.inventory()).healthy(fleet.seen(host)))) {
             return Optional.empty();
         }
         var ready = Read.passing(UnitHealth.get(

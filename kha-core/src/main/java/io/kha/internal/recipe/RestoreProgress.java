@@ -108,6 +108,13 @@ record RestoreProgress(Fleet fleet) {
                         .isPresent();
     }
 
+    /** Whether the data from before a restore still lies beside a member's own. */
+    boolean hasFormerAside() {
+        return FormerCluster.of(fleet)
+                .filter(former -> members().stream().anyMatch(seen -> former.isIn(FormerCluster.ASIDE, seen, fleet)))
+                .isPresent();
+    }
+
     /** Whether a member has a file or folder in etcd's folder. */
     boolean has(Seen seen, String name) {
         return name.equals("member")

@@ -58,7 +58,7 @@ public final class RestoreRecipe {
         for (var placement : recipe.placements()) {
             all.addAll(
                     switch (placement.step().id()) {
-                        case "etcd/whole", KUBELET -> List.of();
+                        case "etcd/whole", WorkerRegistered.ID, KUBELET -> List.of();
                         case FoundingAllowed.ID, EtcdUndivided.ID, EtcdQuorum.ID, "snapshot/upgrade-awaited" ->
                             restore.swaps() ? List.of() : List.of(placement);
                         case EtcdDataChecked.ID ->

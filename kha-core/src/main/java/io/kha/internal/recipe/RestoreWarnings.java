@@ -19,7 +19,11 @@ public final class RestoreWarnings {
                 new RestoreProgress(fleet).latest().isEmpty()
                         ? "no member has a note of a restore, so there is nothing to undo"
                         : "the last restore is undone or given up already",
-                "to go back to another time, use kha.restore(cluster, backup)");
+                "to go back to another time, use kha.restore(cluster, backup)"
+                        + (new RestoreProgress(fleet).hasFormerAside()
+                                ? "; to undo the restore before that one too, remove " + Restore.NOTE.path()
+                                        + " on all members, and call undoRestore again"
+                                : ""));
     }
 
     /** Needs {@link Restore#reads} of the members. */

@@ -2,6 +2,7 @@ package io.kha.internal.recipe;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.model.Release;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
 import io.kha.step.Placement;
@@ -72,6 +73,9 @@ public final class StandardRecipe {
                 Placement.on(KubeadmRenewed::masters, new KubeadmExpired()),
                 Placement.on(KubeletExpired::nodes, new KubeletExpired()).after("pki/authorities"),
                 Placement.on(kubeadmNodes, new KubeletRuns()),
+                Placement.on(
+                        cluster -> api != null && Release.of(cluster).isMaintained() ? cluster.workers() : List.of(),
+                        new WorkerRegistered()),
                 Placement.on(StandardRecipe::runtimes, new ImagesLoaded()),
                 Placement.on(members, new EtcdProgram()),
                 Placement.on(Cluster::etcdMembers, new EtcdGuarded()),

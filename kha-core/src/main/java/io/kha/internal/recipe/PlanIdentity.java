@@ -1,0 +1,70 @@
+package io.kha.internal.recipe;
+
+import io.kha.Failure;
+import io.kha.Loss;
+import io.kha.Plan;
+import io.kha.Problem;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Recipe;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Binds a plan to the cluster that it was made for. */
+public final class PlanIdentity {
+    private PlanIdentity() {}
+
+    /** Gives a plan its cluster's identity, and warns of hosts that its recipe would reset if they were that cluster's. */
+    public static Plan identified(Plan plan, Recipe recipe, Fleet fleet) {
+        var ownership = new Ownership(fleet);
+        var problems = new ArrayList<>(plan.problems());
+        recipe.placements().stream()
+                .filter(placement -> placement.step() instanceof HostReset)
+                .flatMap(placement -> placement.where().apply(plan.cluster()).stream())
+                .flatMap(host -> Ownership.ifKnown(() -> Ownership.hasName(host, fleet) && !ownership.isLeftOver(host)
+                                ? ownership.foreign(host)
+                                : Optional.<Decision.Refused>empty())
+                        .stream())
+                .filter(why -> problems.stream()
+                        .noneMatch(problem ->
+                                problem.what().equals(why.what()) && problem.severity() == Problem.Severity.ERROR))
+                .forEach(why ->
+                        problems.add(Problem.warning(why.where(), "not reset, because " + why.what(), why.remedy())));
+        return plan.with(plan.steps(), problems, plan.executions())
+                .withIdentity(Ownership.ifKnown(
+                                () -> ownership.witnesses().stream().findFirst().map(ownership::of))
+                        .map(identity -> identity.names().collect(Collectors.joining(" ")))
+                        .orElse(""));
+    }
+
+    /** Refuses a plan that was made for another cluster than the hosts have now. */
+    public static Optional<Failure> otherCluster(Plan plan, Fleet fleet) {
+        var ownership = new Ownership(fleet);
+        var planned = plan.identity().stream()
+                .flatMap(names -> Stream.of(names.split(" ")))
+                .toList();
+        return Ownership.ifKnown(() -> ownership.witnesses().stream().findFirst())
+                .filter(host -> {
+                    var now = ownership.of(host);
+                    return planned.isEmpty()
+                            ? plan.destroys().stream()
+                                            .map(Loss::kind)
+                                            .anyMatch(List.of(Loss.HOST, Loss.ETCD_DATA)::contains)
+                                    && now.id().isPresent()
+                            : now.names().findAny().isPresent()
+                                    && Stream.concat(now.names(), now.authorities().stream())
+                                            .noneMatch(planned::contains);
+                })
+                .map(host -> new Failure(
+                        host.name(),
+                        "plan",
+                        "",
+                        -1,
+                        "the plan was not made for the cluster that the hosts have now (" + ownership.of(host)
+                                + "), although the name is the same",
+                        "plan again, and read the new plan before you apply it"));
+    }
+}
