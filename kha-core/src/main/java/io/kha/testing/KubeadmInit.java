@@ -29,7 +29,7 @@ final class KubeadmInit implements Program {
         node.controlPlane((ObjectNode) init.path("localAPIEndpoint"));
         if (KubernetesPrograms.kubeadm(host) > 11) {
             node.phase("kubelet-start");
-            node.startKubelet(init.withObject("/nodeRegistration"), Json.yaml(config.document("KubeletConfiguration")));
+            node.startKubelet(init.withObject("/nodeRegistration"), kubeletSettings(config, cluster));
         }
         node.phase("wait-control-plane");
         if (host.fleet().world().apis.all().stream().noneMatch(s -> s.host() == host)) {
@@ -45,6 +45,12 @@ final class KubeadmInit implements Program {
         addons(api, cluster, node.endpoint());
         new Controllers(host.fleet(), api.etcd().objects).run(); // their pods are made while there is one node
         return Program.ok("Your Kubernetes control-plane has initialized successfully!\n");
+    }
+
+    private static String kubeletSettings(KubeadmConfig config, ObjectNode cluster) {
+        return Json.yaml(config.document("KubeletConfiguration")
+                .deepCopy()
+                .put("clusterDomain", cluster.at("/networking/dnsDomain").asText("cluster.local")));
     }
 
     private static KubeadmChecks preflight(SimulatedHost host, ObjectNode init, ObjectNode cluster) {
@@ -86,7 +92,7 @@ final class KubeadmInit implements Program {
         var kubeadm = Json.object();
         kubeadm.putObject("data").put("ClusterConfiguration", Json.yaml(cluster));
         var kubelet = Json.object();
-        kubelet.putObject("data").put("kubelet", Json.yaml(config.document("KubeletConfiguration")));
+        kubelet.putObject("data").put("kubelet", kubeletSettings(config, cluster));
         for (var name : List.of("default", "kube-system", "kube-public", "kube-node-lease")) {
             keep(api, "/api/v1/namespaces/" + name, Json.object());
         }

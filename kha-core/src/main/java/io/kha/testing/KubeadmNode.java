@@ -76,10 +76,7 @@ final class KubeadmNode {
 
     /** Configures the kubelet and starts it anew. */
     void startKubelet(ObjectNode registration, String configuration) {
-        var domain = configuration.contains("clusterDomain")
-                ? ""
-                : "\nclusterDomain: " + cluster.at("/networking/dnsDomain").asText("cluster.local") + "\n";
-        write(Kubelet.CONFIG, "0644", configuration + domain);
+        write(Kubelet.CONFIG, "0644", configuration);
         var socket = registration.path("criSocket").asText();
         boolean instance = KubernetesPrograms.kubeadm(host) >= 36;
         if (instance) {

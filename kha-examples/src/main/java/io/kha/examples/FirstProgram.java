@@ -40,7 +40,8 @@ final class FirstProgram {
     static Cluster cluster(Path key, Path etcd) {
         // spotless:off
         // tag::first[]
-        var cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
+        var cluster = Cluster.of("prod", c -> c
+                .kubernetes("1.36.2")
                 .programs(Programs.apt(a -> a.key(key)))
                 .masters("192.168.60.71", "192.168.60.72", "192.168.60.73")
                 .workers(Hosts.range("192.168.60.81", 1))
@@ -84,8 +85,7 @@ final class FirstProgram {
     static Ssh behindBastion() {
         // spotless:off
         // tag::jump[]
-        var ssh = Ssh.as("root")
-                .key("~/.ssh/id_ed25519")
+        var ssh = Ssh.as("root").key("~/.ssh/id_ed25519")
                 .jump(Host.of("bastion", "203.0.113.5"), Ssh.as("ops").key("~/.ssh/id_ed25519"));
         // end::jump[]
         // spotless:on

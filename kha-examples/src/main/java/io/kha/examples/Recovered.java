@@ -19,6 +19,14 @@ final class Recovered {
         return plan;
     }
 
+    static void fromTheWrongRestore(Kha kha, Cluster cluster) {
+        // tag::undoRestore[]
+        var plan = kha.undoRestore(cluster);
+        System.out.print(plan.diff());
+        kha.apply(plan).orThrow();
+        // end::undoRestore[]
+    }
+
     static Plan fromTheLastMember(Kha kha, Cluster cluster) {
         // tag::lastMember[]
         var backup = Backup.at(Path.of("survivor.backup"));

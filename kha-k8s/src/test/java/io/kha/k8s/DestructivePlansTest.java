@@ -360,8 +360,12 @@ class DestructivePlansTest {
         assertEquals(List.of("unknown w1 w1 leaving/drained", "host w1 w1 leaving/reset"), named(plan));
         assertFalse(plan.toJson().contains("destroy"), plan::toJson);
         assertEquals(plan.destroys(), saved(plan).destroys());
+        isRefused(
+                plan,
+                "the plan was not made for the cluster that the hosts have now"); // it names none, and wipes a host
+        var update = ofFormatOne(kha.plan(updated));
         barePod("debug", "w1");
-        kha.apply(plan).orThrow();
+        kha.apply(update).orThrow();
     }
 
     private static Plan ofFormatOne(Plan plan) {

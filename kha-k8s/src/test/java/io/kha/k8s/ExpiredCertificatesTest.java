@@ -3,10 +3,13 @@ package io.kha.k8s;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Kha;
+import io.kha.KhaException;
 import io.kha.step.Fleet;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
@@ -127,10 +130,29 @@ class ExpiredCertificatesTest {
     }
 
     @Test
-    void anUpgradeMayComeWithTheSameApply() {
+    void anUpgradeWaitsUntilEtcdCanGiveASnapshot() {
         build(Layout.STACKED);
         offForAYear(fleet.hosts());
-        Converged.to(kha, Layout.STACKED.upgraded(cluster, folder, 1));
+        var upgraded = Layout.STACKED.upgraded(cluster, folder, 1);
+        var errors = kha.plan(upgraded).errors();
+        assertTrue(
+                errors.toString().contains("first apply the definition with the version that the cluster has"),
+                errors::toString);
+        Converged.to(kha, cluster);
+        Converged.to(kha, upgraded);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"EXTERNAL", "STACKED"})
+    void theFirstMasterMayBeDead(Layout layout) {
+        build(layout);
+        offForAYear(fleet.hosts());
+        var first = cluster.masters().get(0).name();
+        fleet.crash(fleet.host(first));
+        var refused = assertThrows(KhaException.class, () -> kha.backup(cluster, Backup.at(folder.resolve("backup"))));
+        assertTrue(refused.getMessage().contains("certificates have expired"), refused::getMessage);
+        kha.apply(kha.plan(cluster, first)).orThrow();
+        assertTrue(fleet.ask("GET", "/api/v1/nodes", "", "").found());
     }
 
     /** Some of the operations; all with {@code -Dkha.stride=1}. */

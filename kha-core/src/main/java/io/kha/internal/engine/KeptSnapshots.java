@@ -28,6 +28,12 @@ public record KeptSnapshots(Engine engine, Cluster cluster) {
             throw new KhaException(
                     "no master of " + cluster.name() + " answers: make one reachable, then list the snapshots again");
         }
+        cluster.masters().stream()
+                .flatMap(master -> Ownership.refusal(master, fleet).stream())
+                .findFirst()
+                .ifPresent(problem -> {
+                    throw new KhaException("the kept snapshots cannot be listed: " + problem);
+                });
         try {
             return cluster.masters().stream()
                     .filter(master -> Leaving.isOurs(master, fleet))

@@ -34,7 +34,8 @@ final class EtcdData {
                 identity(cluster),
                 Identity.FILE,
                 Read.text(EtcdFormed.MARK),
-                Read.file(EtcdFormed.MARK)));
+                Read.file(EtcdFormed.MARK),
+                SurvivingMembers.CERTIFICATE));
         if (cluster.etcd().isStacked()) {
             reads.add(StackedEtcd.MANIFEST);
         }
@@ -83,7 +84,8 @@ final class EtcdData {
     /** Refuses the data of another cluster, as on a disk that was attached to the wrong host. */
     static Optional<Decision.Refused> foreign(Seen seen, Cluster cluster) {
         var data = Identity.of(seen.text(identity(cluster).path()), Stream.empty());
-        return data.differsFrom(Identity.of(seen.text(Identity.FILE.path()), Stream.empty()))
+        return seen.text(EtcdFormed.MARK).equals(MARKED)
+                        && data.differsFrom(Identity.of(seen.text(Identity.FILE.path()), Stream.empty()))
                 ? Optional.of(
                         new Decision.Refused(
                                 seen.host().name(),

@@ -12,11 +12,7 @@ import io.kha.transport.Read;
 import java.util.List;
 
 /** Writes the cluster's identity into the data of a member that has had a quorum. */
-final class EtcdDataMarked implements Safeguard {
-    @Override
-    public String id() {
-        return "etcd/identity";
-    }
+record EtcdDataMarked(String id) implements Safeguard {
 
     @Override
     public String title() {

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import io.kha.Host;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -37,7 +38,8 @@ final class EtcdLeft implements MaintenanceStep {
         var list = EtcdJoined.membership(staying, fleet);
         var leaving = cluster.leaving().stream()
                 .filter(host -> list.mayHave(host, cluster))
-                .sorted(Comparator.comparing(host -> Leaving.isLiveMember(host, fleet)))
+                .sorted(Comparator.comparing(host ->
+                        Leaving.isLiveMember(host, fleet) && etcd(host, fleet).equals(etcd(seen.host(), fleet))))
                 .toList();
         if (leaving.isEmpty()) {
             return Decision.satisfied();
@@ -56,5 +58,10 @@ final class EtcdLeft implements MaintenanceStep {
         }
         ops.add(etcdctl.awaitHealthy(staying));
         return Decision.change(list.known() ? "etcd has the members " + leaving : "etcd's member list is unknown", ops);
+    }
+
+    /** A host that serves another etcd, as after a restore, is dead for this one. */
+    private static String etcd(Host member, Fleet fleet) {
+        return FullEtcd.status(member, fleet).cluster();
     }
 }

@@ -94,6 +94,9 @@ final class HostLosses {
                 step,
                 "etcd's data is replaced by the backup of "
                         + restore.contents().taken().truncatedTo(ChronoUnit.SECONDS)
-                        + ", and every change since then is lost"));
+                        + ", and every change since then is lost"
+                        + (new RestoreProgress(fleet).has(seen, FormerCluster.ASIDE)
+                                ? ", as may be the data from before the last restore, in " + FormerCluster.ASIDE
+                                : "")));
     }
 }

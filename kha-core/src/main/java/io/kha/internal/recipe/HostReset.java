@@ -28,7 +28,7 @@ record HostReset(String id, String title) implements MaintenanceStep, Destructiv
                 ResetScope.read(scope.cluster()),
                 new Read.Unit(Firewall.FIREWALLD)));
         reads.addAll(Ownership.READS);
-        reads.add(EtcdData.identity(scope.cluster()));
+        reads.addAll(EtcdData.reads(scope.cluster()));
         reads.addAll(RuntimeAccess.none(scope.cluster()).reads());
         reads.addAll(new DockerLogins(scope.cluster()).reads());
         reads.addAll(HostLosses.reads(scope.cluster()));

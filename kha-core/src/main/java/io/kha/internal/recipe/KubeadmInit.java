@@ -113,7 +113,9 @@ final class KubeadmInit implements Step {
                 || founder(fleet).isPresent()) {
             return Optional.empty();
         }
-        var admin = seen.get(KubeadmRun.ADMIN).secret();
+        // A renewal in the same plan rewrites the file, but keeps its server.
+        var admin =
+                Memo.unchanged(fleet).seen(seen.host()).get(KubeadmRun.ADMIN).secret();
         var server = SERVER.matcher(admin == null ? "" : admin.revealText());
         var wanted = fleet.cluster().endpoint().hostPort();
         return server.find() && !server.group(1).equals(wanted) && !SettingNotes.isNoted(SettingGroup.ENDPOINT, seen)

@@ -237,10 +237,11 @@ public final class Ownership {
             }
             return name.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(Problem.error(
-                            host.name(),
-                            "the host belongs to the cluster \"" + name + "\"",
-                            "take the host out of the definition"));
+                    : Optional.of(
+                            Problem.error(
+                                    host.name(),
+                                    "the host belongs to the cluster \"" + name + "\"",
+                                    "if this is that cluster, write its name in the definition; otherwise take the host out of the definition"));
         });
     }
 

@@ -4,7 +4,6 @@ import io.kha.Failure;
 import io.kha.Loss;
 import io.kha.Plan;
 import io.kha.Problem;
-import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;
 import java.util.ArrayList;
@@ -24,10 +23,9 @@ public final class PlanIdentity {
         recipe.placements().stream()
                 .filter(placement -> placement.step() instanceof HostReset)
                 .flatMap(placement -> placement.where().apply(plan.cluster()).stream())
-                .flatMap(host -> Ownership.ifKnown(() -> Ownership.hasName(host, fleet) && !ownership.isLeftOver(host)
-                                ? ownership.foreign(host)
-                                : Optional.<Decision.Refused>empty())
-                        .stream())
+                .filter(host -> Ownership.ifKnown(() -> Optional.of(host).filter(ownership::isLeftOver))
+                        .isEmpty())
+                .flatMap(host -> Ownership.refusal(host, fleet).stream())
                 .filter(why -> problems.stream()
                         .noneMatch(problem ->
                                 problem.what().equals(why.what()) && problem.severity() == Problem.Severity.ERROR))

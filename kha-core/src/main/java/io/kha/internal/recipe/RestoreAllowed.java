@@ -49,10 +49,7 @@ record RestoreAllowed(Identity backup) implements MaintenanceStep {
         var has = ownership.of(host);
         var first = ownership.witnesses().get(0);
         if (has.isNotFrom(backup)) {
-            return Optional.of(Decision.refused(
-                    host.name(),
-                    "the host belongs to another cluster (" + has + ") than the backup (" + backup + ")",
-                    "take a backup of the host's own cluster, or restore onto other hosts"));
+            return Optional.of(otherBackup(host, ownership, backup));
         }
         if (ownership.masters().isEmpty() && has.trustsOthers(backup) || has.differsFrom(ownership.of(first))) {
             return Optional.of(Decision.refused(
@@ -63,6 +60,13 @@ record RestoreAllowed(Identity backup) implements MaintenanceStep {
                     "take a later backup, or leave the host out of the definition"));
         }
         return Optional.empty();
+    }
+
+    static Decision otherBackup(Host host, Ownership ownership, Identity backup) {
+        return Decision.refused(
+                host.name(),
+                "the host belongs to another cluster (" + ownership.of(host) + ") than the backup (" + backup + ")",
+                "take a backup of the host's own cluster, or restore onto other hosts");
     }
 
     private static Optional<Decision> formerMembers(Seen seen, Fleet fleet) {

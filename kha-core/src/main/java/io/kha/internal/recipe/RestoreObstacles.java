@@ -15,6 +15,13 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
 
     /** All reasons at once; empty if there is none. */
     Optional<Decision> refusal() {
+        var ownership = new Ownership(fleet);
+        if (ownership.witnesses().stream().limit(1).anyMatch(host -> ownership
+                .of(host)
+                .isNotFrom(restore.contents().identity()))) {
+            return Optional.of(RestoreAllowed.otherBackup(
+                    ownership.witnesses().get(0), ownership, restore.contents().identity()));
+        }
         var reasons = new RestoreReasons();
         missing(reasons);
         definition(reasons);

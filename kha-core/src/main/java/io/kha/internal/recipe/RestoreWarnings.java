@@ -76,7 +76,7 @@ public final class RestoreWarnings {
                                 + (folder.equals(FormerCluster.ASIDE)
                                         ? "from before the last restore"
                                         : "that an earlier undoRestore took back"),
-                        "copy the folder elsewhere if you need it"
+                        "copy the folder elsewhere if you need it and kha.snapshots(cluster) has no snapshot of that time"
                                 + (folder.equals(FormerCluster.ASIDE)
                                         ? "; or go back to that data first, by kha.undoRestore(cluster)"
                                         : ""));

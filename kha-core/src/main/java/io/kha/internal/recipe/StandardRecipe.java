@@ -89,7 +89,8 @@ public final class StandardRecipe {
                 Placement.on(members, new EtcdConfigured()).after("etcd/formed").rolling("etcd/healthy"),
                 Placement.on(members, new EtcdHealthy()).after("etcd/formed"),
                 Placement.on(StackedEtcd.unless(Cluster::masters), new EtcdUndivided())
-                        .after("etcd/healthy")));
+                        .after("etcd/healthy"),
+                Placement.on(members, new EtcdDataMarked("etcd/identity"))));
         all.addAll(BinariesRecipe.flanneld());
         all.addAll(List.of(
                 Placement.on(Cluster::leaving, new VipLeft()).after("etcd/healthy"),
@@ -110,7 +111,7 @@ public final class StandardRecipe {
         all.add(Placement.on(SettingNotes.on(StandardRecipe::nodes), new SettingsNoted())
                 .after(settled));
         all.addAll(StackedEtcd.joins(settled));
-        all.add(Placement.on(Cluster::etcdMembers, new EtcdDataMarked()));
+        all.add(Placement.on(StackedEtcd.only(Cluster::masters), new EtcdDataMarked("stacked/identity")));
         all.addAll(List.of(
                 Placement.on(BinariesRecipe.kubeadm(Cluster::masters), KubeadmJoin.master())
                         .after(settled),

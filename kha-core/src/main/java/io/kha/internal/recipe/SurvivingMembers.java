@@ -3,14 +3,19 @@ package io.kha.internal.recipe;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.KhaException;
+import io.kha.internal.render.PkiFiles;
 import io.kha.step.Fleet;
 import io.kha.transport.Read;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The members that still have etcd's data after the quorum is lost, and the way from their disks to a whole cluster. */
 public final class SurvivingMembers {
+    /** What {@link #remedy} needs of members, beside their data. */
+    static final Read.Certificates CERTIFICATE = new Read.Certificates(PkiFiles.ETCD_SERVER + PkiFiles.CERTIFICATE);
+
     private SurvivingMembers() {}
 
     /** The read of a member's host for {@link #newest}. It goes through the log, so only a backup asks for it. */
@@ -31,7 +36,12 @@ public final class SurvivingMembers {
         if (survivors.isEmpty()) {
             return "bring more than half of etcd's members back with their data; or restore a backup, or a snapshot of kha.snapshots(cluster)";
         }
-        return "if more than half of etcd's members can come back with their data, start them. If not, save the data of the surviving member "
+        var expired = survivors.stream().anyMatch(host -> Expiry.passed(Stream.of(CERTIFICATE), fleet.seen(host), fleet)
+                .isPresent());
+        return (expired
+                        ? "etcd's certificates have expired. If more than half of its members have their data, first apply the unchanged definition, which renews them; name dead hosts as absent: kha.plan(cluster, name)"
+                        : "if more than half of etcd's members can come back with their data, start them")
+                + ". If not, save the data of the surviving member "
                 + survivors.get(0) + " with " + call(survivors.get(0))
                 + (survivors.size() > 1
                         ? ", which tells if one of " + survivors.subList(1, survivors.size()) + " has newer data"

@@ -72,7 +72,12 @@ final class UndoObstacles {
                     .filter(host -> !former.orElseThrow().all("node").contains(host.name())
                             || cluster.etcd().isStacked() && cluster.masters().contains(host) && !having.contains(host))
                     .toList();
-            if (!later.isEmpty()) {
+            var masters = Apiservers.existing(fleet);
+            if (!masters.isEmpty() && later.containsAll(masters)) { // without them, no host would have the keys
+                reasons.add(
+                        "all masters are new since the restore began, and the former data does not know them",
+                        OTHER_WAY);
+            } else if (!later.isEmpty()) {
                 reasons.addWiping(
                         "these hosts have joined since the restore began, or are masters without the former data: "
                                 + later,
