@@ -34,7 +34,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Clusters that a released kha made are taken by this one: nothing is to be done on them, or what CHANGELOG.md names. */
 class ReleasedHostsTest {
     /** What is other now on clusters of the first release. */
-    private static final Set<String> CHANGES = Set.of("endpoint/apiservers", "endpoint/keepalived", "endpoint/nginx");
+    private static final Set<String> CHANGES = Set.of(
+            "endpoint/apiservers",
+            "endpoint/keepalived",
+            "endpoint/nginx",
+            "etcd/guarded",
+            "etcd/identity",
+            "host/identity");
 
     private static final List<String> FILES = List.of(
             "kubeadm",
