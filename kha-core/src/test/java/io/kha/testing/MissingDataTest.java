@@ -68,6 +68,18 @@ class MissingDataTest {
         assertEquals("[]", site.findings(cluster));
     }
 
+    @Test
+    void dataThatMissedItsIdentityGetsItFromTheNextApply() {
+        var cluster = Site.cluster(1, "h1", "h4");
+        site.fleet.failAt(
+                point ->
+                        point.op() instanceof Op.WriteFile write && write.path().endsWith("/kha-identity"),
+                Failure.of(Failure.Kind.UNDONE));
+        assertInstanceOf(Outcome.Failed.class, site.with(kha -> kha.apply(kha.plan(cluster))));
+        site.apply(cluster);
+        assertEquals("[]", site.findings(cluster));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"unit", "container", "static pod"})
     void lostDataIsRestored(String kind) {

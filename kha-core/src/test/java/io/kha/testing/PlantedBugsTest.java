@@ -41,7 +41,7 @@ class PlantedBugsTest {
     private static final int SEEDS = 2000;
 
     /** Where the search for a rare bug begins, shortly before a seed that finds it. */
-    private static final Map<Bug, Long> RARE = Map.of(Bug.BLIND_RETRY_OF_INIT, 700L, Bug.NO_SECOND_CHECK, 345L);
+    private static final Map<Bug, Long> RARE = Map.of(Bug.BLIND_RETRY_OF_INIT, 1110L, Bug.NO_SECOND_CHECK, 345L);
 
     /** A bug, what there is to do while it is looked for, and the invariants that may find it. */
     enum Bug implements Plant {

@@ -76,6 +76,7 @@ final class State {
             copy.withObject("/spec").remove("nodeName");
         }
         copy.withObject("/metadata").remove(List.of("uid", "resourceVersion", "generation"));
+        copy.at("/metadata/ownerReferences").forEach(owner -> ((ObjectNode) owner).remove("uid"));
         return copy.toString();
     }
 }

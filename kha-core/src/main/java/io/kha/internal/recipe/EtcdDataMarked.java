@@ -9,6 +9,7 @@ import io.kha.transport.Content;
 import io.kha.transport.FileState;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
+import java.time.Duration;
 import java.util.List;
 
 /** Writes the cluster's identity into the data of a member that has had a quorum. */
@@ -41,6 +42,12 @@ record EtcdDataMarked(String id) implements Safeguard {
                 new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory()).awaitHealthy(),
                 new Op.WriteFile(
                         file.path(), "0600", NeededOps.ROOT, fleet.cells().content(identity, Content::of)),
+                // With the mark alone, every later plan would refuse the member's own data.
+                new Op.Await(
+                        "the data has the identity",
+                        List.of("test", "-f", file.path()),
+                        Duration.ofSeconds(5),
+                        Duration.ofSeconds(1)),
                 new Op.WriteFile(EtcdFormed.MARK, "0644", NeededOps.ROOT, Content.of(EtcdData.MARKED)));
     }
 }
