@@ -25,6 +25,9 @@ public final class PlanIdentity {
                 .flatMap(placement -> placement.where().apply(plan.cluster()).stream())
                 .filter(host -> Ownership.ifKnown(() -> Optional.of(host).filter(ownership::isLeftOver))
                         .isEmpty())
+                .filter(host -> !plan.cluster().leaving().contains(host)
+                        || Ownership.ifKnown(() -> Optional.of(Ownership.hasName(host, fleet)))
+                                .orElse(false))
                 .flatMap(host -> Ownership.refusal(host, fleet).stream())
                 .filter(why -> problems.stream()
                         .noneMatch(problem ->
