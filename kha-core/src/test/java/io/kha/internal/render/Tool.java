@@ -70,6 +70,11 @@ final class Tool {
                 .resolve("kubernetes");
     }
 
+    /** The program's file, without links. */
+    Path file() throws IOException {
+        return program.toRealPath();
+    }
+
     record Ran(int exit, String output) {}
 
     Ran run(String... arguments) {

@@ -1,0 +1,22 @@
+# The definition's flags are replaced, one that it no longer has goes, and kubeadm's stay.
+use: kubelet
+restarting: w1
+arguments: [download, --v, --max-pods=50, '--node-labels=a="b"']
+files:
+  /var/lib/kubelet/kubeadm-flags.env: {mode: 600, text: "KUBELET_KUBEADM_ARGS=\"--node-ip=10.0.0.21 --v=4 --max-pods=20\"\n"}
+answers:
+  as_node get node w1 -o *Ready*: echo KubeletReady
+  kubeadm upgrade node phase kubelet-config: "echo 'maxPods: 50' >/var/lib/kubelet/config.yaml"
+calls:
+  - as_node get node w1 *
+  - kubeadm upgrade node phase kubelet-config
+  - systemctl restart kubelet
+  - ...
+  - as_node -n kube-node-lease get lease w1 *
+  - ...
+  - as_node get node w1 *
+after:
+  /var/lib/kubelet/config.yaml: 'maxPods: 50'
+  /var/lib/kubelet/kubeadm-flags.env: KUBELET_KUBEADM_ARGS="--node-ip=10.0.0.21 --max-pods=50 --node-labels=a=\"b\""
+  /state/kubelet: {has: --max-pods=50}
+  /var/lib/kha/settings/kubelet-flag-names: {has: "--v\n--max-pods\n--node-labels\n"}
