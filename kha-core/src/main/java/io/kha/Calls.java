@@ -1,5 +1,7 @@
 package io.kha;
 
+import io.kha.internal.util.Libraries;
+
 /** Lets a {@link Kha} do one call at a time, and none once it is closed. Guarded by the lock of that {@code Kha}. */
 final class Calls {
     interface Blocking<T> {

@@ -1,7 +1,6 @@
 package io.kha;
 
 import io.kha.internal.model.Draft;
-import io.kha.internal.model.DraftSettings;
 import io.kha.internal.model.Given;
 import io.kha.internal.model.Shown;
 import io.kha.internal.model.Validation;
@@ -14,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The definition of a cluster: its hosts, versions, addresses and networks. Always valid: building one throws an
@@ -211,15 +211,49 @@ public final class Cluster {
 
     /** Builds a {@link Cluster}. Every setter replaces the earlier value. Not thread-safe. */
     public static final class Builder {
-        private final DraftSettings set;
+        private final String name;
+        private @Nullable String kubernetes;
+        private List<Host> masters;
+        private List<Host> workers;
+        private Etcd etcd;
+        private @Nullable Endpoint endpoint;
+        private @Nullable Cni network;
+        private String serviceSubnet;
+        private String dnsDomain;
+        private @Nullable ContainerRuntime runtime;
+        private Programs programs;
+        private Images images;
+        private Kubeadm kubeadm;
+        private Pki pki;
+        private OperatingSystem system;
+        private List<Host> leaving;
+        private Maintenance maintenance;
+        private @Nullable Binaries binaries;
 
         private Builder(Draft draft) {
-            set = new DraftSettings(draft);
+            name = draft.name();
+            kubernetes = draft.kubernetes();
+            masters = draft.masters();
+            workers = draft.workers();
+            etcd = draft.etcd();
+            endpoint = draft.endpoint();
+            network = draft.network();
+            serviceSubnet = draft.serviceSubnet();
+            dnsDomain = draft.dnsDomain();
+            runtime = draft.runtime();
+            programs = draft.programs();
+            images = draft.images();
+            kubeadm = draft.kubeadm();
+            pki = draft.pki();
+            system = draft.system();
+            leaving = draft.leaving();
+            maintenance = draft.maintenance();
+            binaries = draft.binaries();
         }
 
         /** Sets the Kubernetes version, such as {@code 1.36.2}. Required. */
         public Builder kubernetes(String version) {
-            set.kubernetes = Objects.requireNonNull(version, "kubernetes");
+            this.kubernetes = Objects.requireNonNull(version, "kubernetes");
             return this;
         }
 
@@ -235,7 +269,7 @@ public final class Cluster {
 
         /** Sets the hosts of the control plane. At least one is required. */
         public Builder masters(Collection<Host> hosts) {
-            set.masters = Given.list("masters", hosts);
+            this.masters = Given.list("masters", hosts);
             return this;
         }
 
@@ -266,7 +300,7 @@ public final class Cluster {
 
         /** Sets the hosts that only run pods. */
         public Builder workers(Collection<Host> hosts) {
-            set.workers = Given.list("workers", hosts);
+            this.workers = Given.list("workers", hosts);
             return this;
         }
 
@@ -277,106 +311,106 @@ public final class Cluster {
 
         /** The same for hosts that have names. */
         public Builder leaving(Collection<Host> hosts) {
-            set.leaving = Given.list("leaving", hosts);
+            this.leaving = Given.list("leaving", hosts);
             return this;
         }
 
         /** Changes how nodes are taken out of service. The default is {@link Maintenance#defaults()}. */
         public Builder maintenance(UnaryOperator<Maintenance> change) {
-            set.maintenance = Objects.requireNonNull(change.apply(set.maintenance), "maintenance");
+            this.maintenance = Objects.requireNonNull(change.apply(maintenance), "maintenance");
             return this;
         }
 
         /** Builds the cluster from binaries as systemd units. By default, kubeadm makes the cluster. */
         public Builder binaries(Binaries binaries) {
-            set.binaries = Objects.requireNonNull(binaries, "binaries");
+            this.binaries = Objects.requireNonNull(binaries, "binaries");
             return this;
         }
 
         /** Sets how and where etcd runs. The default is {@link Etcd#external()}. */
         public Builder etcd(Etcd etcd) {
-            set.etcd = Objects.requireNonNull(etcd, "etcd");
+            this.etcd = Objects.requireNonNull(etcd, "etcd");
             return this;
         }
 
         /** Sets the address of the Kubernetes API. Required if there are several masters. The default is the only master's address. */
         public Builder endpoint(Endpoint endpoint) {
-            set.endpoint = Objects.requireNonNull(endpoint, "endpoint");
+            this.endpoint = Objects.requireNonNull(endpoint, "endpoint");
             return this;
         }
 
         /** Sets the pods' network. Required. */
         public Builder network(Cni network) {
-            set.network = Objects.requireNonNull(network, "network");
+            this.network = Objects.requireNonNull(network, "network");
             return this;
         }
 
         /** Sets the network of the services in CIDR form. The default is {@code 10.96.0.0/12}. */
         public Builder serviceSubnet(String cidr) {
-            set.serviceSubnet = Objects.requireNonNull(cidr, "serviceSubnet");
+            this.serviceSubnet = Objects.requireNonNull(cidr, "serviceSubnet");
             return this;
         }
 
         /** Sets the DNS domain of the services. The default is {@code cluster.local}. */
         public Builder dnsDomain(String domain) {
-            set.dnsDomain = Objects.requireNonNull(domain, "dnsDomain");
+            this.dnsDomain = Objects.requireNonNull(domain, "dnsDomain");
             return this;
         }
 
         /** Sets the container runtime. The default is Docker before Kubernetes 1.24, and containerd from 1.24 on. */
         public Builder runtime(ContainerRuntime runtime) {
-            set.runtime = Objects.requireNonNull(runtime, "runtime");
+            this.runtime = Objects.requireNonNull(runtime, "runtime");
             return this;
         }
 
         /** Sets the source of the Kubernetes programs. The default is {@link Programs#apt()}. */
         public Builder programs(Programs programs) {
-            set.programs = Objects.requireNonNull(programs, "programs");
+            this.programs = Objects.requireNonNull(programs, "programs");
             return this;
         }
 
         /** Sets the source of the container images. The default is {@link Images#pulled()}. */
         public Builder images(Images images) {
-            set.images = Objects.requireNonNull(images, "images");
+            this.images = Objects.requireNonNull(images, "images");
             return this;
         }
 
         /** Changes the source of the container images. */
         public Builder images(UnaryOperator<Images> change) {
-            return images(change.apply(set.images));
+            return images(change.apply(images));
         }
 
         /** Sets the settings of Kubernetes' own programs. The default is {@link Kubeadm#defaults()}. */
         public Builder kubeadm(Kubeadm kubeadm) {
-            set.kubeadm = Objects.requireNonNull(kubeadm, "kubeadm");
+            this.kubeadm = Objects.requireNonNull(kubeadm, "kubeadm");
             return this;
         }
 
         /** Changes the settings of Kubernetes' own programs. */
         public Builder kubeadm(UnaryOperator<Kubeadm> change) {
-            return kubeadm(change.apply(set.kubeadm));
+            return kubeadm(change.apply(kubeadm));
         }
 
         /** Sets the certificate authorities and the validity of certificates. The default is {@link Pki#generated()}. */
         public Builder pki(Pki pki) {
-            set.pki = Objects.requireNonNull(pki, "pki");
+            this.pki = Objects.requireNonNull(pki, "pki");
             return this;
         }
 
         /** Changes the certificate authorities or the validity of certificates. */
         public Builder pki(UnaryOperator<Pki> change) {
-            return pki(change.apply(set.pki));
+            return pki(change.apply(pki));
         }
 
         /** Sets what is done with the hosts' operating system. The default is {@link OperatingSystem#asFound()}. */
         public Builder system(OperatingSystem system) {
-            set.system = Objects.requireNonNull(system, "system");
+            this.system = Objects.requireNonNull(system, "system");
             return this;
         }
 
         /** Changes what is done with the hosts' operating system. */
         public Builder system(UnaryOperator<OperatingSystem> change) {
-            return system(change.apply(set.system));
+            return system(change.apply(system));
         }
 
         /**
@@ -393,7 +427,26 @@ public final class Cluster {
 
         /** Returns the settings so far, which may be invalid. */
         Draft draft() {
-            return set.draft().normalised();
+            return new Draft(
+                            name,
+                            kubernetes,
+                            masters,
+                            workers,
+                            etcd,
+                            endpoint,
+                            network,
+                            serviceSubnet,
+                            dnsDomain,
+                            runtime,
+                            programs,
+                            images,
+                            kubeadm,
+                            pki,
+                            system,
+                            leaving,
+                            maintenance,
+                            binaries)
+                    .normalised();
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.kha;
 
-import io.kha.internal.engine.InventoryReader;
-import io.kha.internal.engine.LocalFiles;
+import io.kha.internal.inventory.InventoryReader;
+import io.kha.internal.inventory.LocalFiles;
 
 /**
  * Digests of programs and images, and unpacked archives of programs, for {@link Kha.Builder#fileCache several instances of Kha}. A file is

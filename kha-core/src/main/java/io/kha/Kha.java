@@ -1,16 +1,22 @@
 package io.kha;
 
 import io.kha.internal.drill.DrillRun;
-import io.kha.internal.engine.BackupRun;
-import io.kha.internal.engine.Credentials;
-import io.kha.internal.engine.DrillTarget;
 import io.kha.internal.engine.Engine;
-import io.kha.internal.engine.HostNames;
-import io.kha.internal.engine.InventoryReader;
-import io.kha.internal.engine.KeptSnapshots;
-import io.kha.internal.engine.Restores;
-import io.kha.internal.recipe.ResetRecipe;
+import io.kha.internal.engine.Job;
+import io.kha.internal.inventory.InventoryReader;
+import io.kha.internal.operations.AdoptionRun;
+import io.kha.internal.operations.BackupRun;
+import io.kha.internal.operations.ClusterJob;
+import io.kha.internal.operations.Credentials;
+import io.kha.internal.operations.DrillTarget;
+import io.kha.internal.operations.HostNames;
+import io.kha.internal.operations.KeptSnapshots;
+import io.kha.internal.operations.TakeOver;
+import io.kha.internal.operations.Verification;
+import io.kha.internal.progress.Screen;
 import io.kha.internal.recipe.RotationRecipe;
+import io.kha.internal.recipe.StandardRecipe;
+import io.kha.internal.util.Libraries;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
 import io.kha.step.Inventory;
@@ -20,6 +26,7 @@ import io.kha.step.StatusPart;
 import io.kha.transport.Transport;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -28,6 +35,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Plans, applies and verifies clusters. Methods block and can be called from any thread; a second call waits until the first has returned.
@@ -38,21 +46,25 @@ public final class Kha implements AutoCloseable {
     private final Resources resources;
     private final Engine engine;
     private final Recipe recipe;
-    private final List<Check> checks;
+    private final List<Check> checks = new ArrayList<>(StandardRecipe.checks());
     private final Consumer<RunEvent> listener;
-    private final List<StatusPart> parts;
+    private final List<StatusPart> parts = new ArrayList<>(StandardRecipe.statusParts());
     private final InventoryReader inventories;
     private final boolean incomplete;
     private final Calls calls = new Calls();
 
-    private Kha(Transport transport, KhaOptions options) {
+    private Kha(Transport transport, Builder options) {
         Libraries.check();
         var api = options.chosenApi();
         this.incomplete = api == null && options.recipe == null;
         this.recipe = options.recipe != null ? options.recipe : Recipe.standard(api);
-        this.checks = options.allChecks(api);
-        this.parts = KhaOptions.statusParts(api);
-        this.resources = new Resources(transport, options, api);
+        if (api != null) {
+            checks.addAll(api.checks());
+            parts.addAll(api.statusParts());
+        }
+        checks.addAll(options.checks);
+        this.resources =
+                new Resources(transport, api, options.executor, options.parallelism, options.source, options.fileCache);
         this.engine = resources.engine();
         this.inventories = resources.inventories();
         this.listener = options.listener;
@@ -67,30 +79,44 @@ public final class Kha implements AutoCloseable {
     public static Kha over(Transport transport, Consumer<? super Builder> options) {
         var builder = new Builder();
         options.accept(builder);
-        return new Kha(Objects.requireNonNull(transport, "transport"), builder.options);
+        return new Kha(Objects.requireNonNull(transport, "transport"), builder);
     }
 
     /** Options of a {@link Kha}. Not thread-safe. */
     public static final class Builder {
-        private final KhaOptions options = new KhaOptions();
+        private @Nullable Recipe recipe;
+        private @Nullable ClusterApi api;
+        private @Nullable Executor executor;
+        private @Nullable Source source;
+        private @Nullable FileCache fileCache;
+        private int parallelism = 16;
+        private Consumer<RunEvent> listener = event -> {};
+        private final List<Check> checks = new ArrayList<>();
 
         private Builder() {}
 
+        private @Nullable ClusterApi chosenApi() {
+            if (api != null) {
+                return api;
+            }
+            return recipe != null && recipe.api().isPresent() ? recipe.api().get() : Libraries.clusterApi();
+        }
+
         /** Sets the steps that build clusters. The default is {@link Recipe#standard}. */
         public Builder recipe(Recipe recipe) {
-            options.recipe = Objects.requireNonNull(recipe, "recipe");
+            this.recipe = Objects.requireNonNull(recipe, "recipe");
             return this;
         }
 
         /** Sets the client for the Kubernetes API. The default is the recipe's client, otherwise that of the module kha-k8s. */
         public Builder api(ClusterApi api) {
-            options.api = Objects.requireNonNull(api, "api");
+            this.api = Objects.requireNonNull(api, "api");
             return this;
         }
 
         /** Adds a check to {@link Kha#verify}. */
         public Builder check(Check check) {
-            options.checks.add(Objects.requireNonNull(check, "check"));
+            checks.add(Objects.requireNonNull(check, "check"));
             return this;
         }
 
@@ -102,7 +128,7 @@ public final class Kha implements AutoCloseable {
          * {@link java.util.concurrent.ExecutorService} that was shut down.
          */
         public Builder executor(Executor executor) {
-            options.executor = Objects.requireNonNull(executor, "executor");
+            this.executor = Objects.requireNonNull(executor, "executor");
             return this;
         }
 
@@ -111,19 +137,19 @@ public final class Kha implements AutoCloseable {
          * {@code apply} is called after this one.
          */
         public Builder listener(Consumer<? super RunEvent> listener) {
-            options.listener = options.listener.andThen(listener);
+            this.listener = this.listener.andThen(listener);
             return this;
         }
 
         /** Shares digests and unpacked programs with other instances. kha does not close the cache. By default, each has its own. */
         public Builder fileCache(FileCache cache) {
-            options.fileCache = Objects.requireNonNull(cache, "cache");
+            this.fileCache = Objects.requireNonNull(cache, "cache");
             return this;
         }
 
         /** Sets the source of time, random numbers and keys. The default is the transport's clock and this machine's random numbers. */
         public Builder source(Source source) {
-            options.source = Objects.requireNonNull(source, "source");
+            this.source = Objects.requireNonNull(source, "source");
             return this;
         }
 
@@ -136,7 +162,7 @@ public final class Kha implements AutoCloseable {
             if (parallelism < 1) {
                 throw new IllegalArgumentException("parallelism must be at least 1, not " + parallelism);
             }
-            options.parallelism = parallelism;
+            this.parallelism = parallelism;
             return this;
         }
     }
@@ -160,12 +186,27 @@ public final class Kha implements AutoCloseable {
     public synchronized Plan plan(Cluster cluster, String... absent) {
         Objects.requireNonNull(cluster, "cluster");
         var names = HostNames.of(cluster, absent);
-        return planned(() -> Restores.ordinary(engine, cluster, recipe, inventories.read(cluster), names));
+        return planned(() -> resources.restores().ordinary(cluster, job(cluster, names)));
     }
 
-    /** Reads the definition of a cluster that kubeadm made; {@link Cluster#warnings()} names what it lacks. Only the apply of its first plan changes anything. */
+    /**
+     * Reads the definition of a cluster that kubeadm made; {@link Cluster#warnings()} names what the definition lacks. Changes nothing:
+     * only the apply of its first plan does.
+     *
+     * @param master any master of the cluster
+     * @throws KhaException if the cluster cannot be adopted; the message lists the reasons
+     */
     public synchronized Cluster adopt(Host master) {
-        return calls.run(() -> Adoption.read(engine, master, incomplete));
+        return calls.run(() -> {
+            requireApi();
+            // Not validated: it only serves to reach the master, and any network could collide with that address.
+            var entry = Cluster.builder("unknown")
+                    .kubernetes("1.22.0")
+                    .masters(Objects.requireNonNull(master, "master"))
+                    .draft();
+            var found = new AdoptionRun(engine, new Cluster(entry, List.of())).run();
+            return new Cluster(found.cluster().draft, found.warnings());
+        });
     }
 
     /** Applies a plan without reporting progress. */
@@ -197,17 +238,18 @@ public final class Kha implements AutoCloseable {
         Objects.requireNonNull(cancellation, "cancellation");
         calls.requireReady();
         Problem.requireNone(plan.errors());
-        if (incomplete) { // the plan was made elsewhere, and read
-            throw MissingApi.exception();
-        }
+        requireApi(); // the plan may have been made elsewhere
         var accepted = HostNames.of(plan.cluster(), absent);
         if (plan.isEmpty() && !plan.saved()) {
             return new Outcome.Applied(0, 0);
         }
         Runnable idle = listener instanceof Screen screen ? screen::redraw : () -> {};
         var events = this.listener.andThen(event -> listener.accept(event.event()));
-        var applier = new Applier(resources, recipe);
-        Supplier<Outcome> run = () -> calls.run(() -> applier.apply(plan, accepted, events, idle, cancellation));
+        Supplier<Outcome> run = () -> calls.run(() -> {
+            var job =
+                    ClusterJob.of(plan, recipe, () -> inventories.read(plan.cluster()), accepted, resources.restores());
+            return engine.apply(plan, job, events, idle, cancellation);
+        });
         return listener instanceof Screen screen ? screen.during(plan, run) : run.get();
     }
 
@@ -224,7 +266,7 @@ public final class Kha implements AutoCloseable {
      */
     public synchronized void takeOver(Cluster cluster) {
         Objects.requireNonNull(cluster, "cluster");
-        var silent = calls.run(() -> engine.takeOver(cluster));
+        var silent = calls.run(() -> TakeOver.of(engine, cluster));
         if (!silent.isEmpty()) {
             throw new KhaException("some hosts were not taken over: " + String.join("; ", silent)
                     + ": make them reachable, then call takeOver again");
@@ -237,7 +279,7 @@ public final class Kha implements AutoCloseable {
      */
     public synchronized Report verify(Cluster cluster) {
         Objects.requireNonNull(cluster, "cluster");
-        var report = calls.run(() -> engine.verify(cluster, inventories.read(cluster), checks, parts));
+        var report = calls.run(() -> Verification.of(engine, cluster, inventories.read(cluster), checks, parts));
         return incomplete ? MissingApi.addTo(report) : report;
     }
 
@@ -247,7 +289,7 @@ public final class Kha implements AutoCloseable {
      */
     public synchronized ClusterStatus status(Cluster cluster) {
         Objects.requireNonNull(cluster, "cluster");
-        return calls.run(() -> engine.status(cluster, inventories.read(cluster), parts));
+        return calls.run(() -> engine.status(cluster, inventories.read(cluster), parts, Set.of()));
     }
 
     /** Returns a drill with the default parts. See {@link #drill(Cluster, Consumer)}. */
@@ -267,7 +309,7 @@ public final class Kha implements AutoCloseable {
     }
 
     private DrillTarget target(Cluster cluster) {
-        return engine.drillTarget(cluster, inventories.read(cluster), checks, parts);
+        return new DrillTarget(engine, cluster, inventories.read(cluster), checks, parts);
     }
 
     /** Carries out a drill without reporting progress. */
@@ -332,10 +374,9 @@ public final class Kha implements AutoCloseable {
      * @throws KhaException if no master that answers has a control plane, or the token cannot be created
      */
     public synchronized JoinCommand joinCommand(Cluster cluster, Duration life) {
-        if (incomplete) {
-            throw MissingApi.exception();
-        }
-        return JoinCommand.of(cluster, access(cluster), calls.run(() -> engine.joinToken(cluster, life)));
+        requireApi();
+        return JoinCommand.of(
+                cluster, access(cluster), calls.run(() -> new Credentials(engine, cluster).joinToken(life)));
     }
 
     /**
@@ -346,7 +387,7 @@ public final class Kha implements AutoCloseable {
      */
     public synchronized Plan resetCluster(Cluster cluster, String... absent) {
         var names = HostNames.of(Objects.requireNonNull(cluster, "cluster"), absent);
-        return calls.run(() -> engine.plan(cluster, ResetRecipe.ofCluster(), Inventory.EMPTY, names));
+        return calls.run(() -> engine.plan(cluster, ClusterJob.resetCluster(names)));
     }
 
     /**
@@ -356,8 +397,8 @@ public final class Kha implements AutoCloseable {
      * @param names the names of hosts of the cluster
      */
     public synchronized Plan resetHosts(Cluster cluster, String... names) {
-        var reset = ResetRecipe.ofHosts(Stream.of(names).map(cluster::host).toList());
-        return planned(() -> engine.plan(cluster, reset, Inventory.EMPTY, Set.of()));
+        var reset = ClusterJob.resetHosts(Stream.of(names).map(cluster::host).toList(), Set.of());
+        return planned(() -> engine.plan(cluster, reset));
     }
 
     /**
@@ -406,13 +447,7 @@ public final class Kha implements AutoCloseable {
     public synchronized Plan restore(Cluster cluster, KeptSnapshot snapshot, String... absent) {
         var names = HostNames.of(cluster, absent);
         return planned(() -> new KeptSnapshots(engine, cluster)
-                .restore(
-                        snapshot.master(),
-                        snapshot.folder(),
-                        resources.restores(),
-                        recipe,
-                        inventories.read(cluster),
-                        names));
+                .restore(snapshot.master(), snapshot.folder(), resources.restores(), job(cluster, names)));
     }
 
     /**
@@ -432,8 +467,7 @@ public final class Kha implements AutoCloseable {
      */
     public synchronized Plan restore(Cluster cluster, Backup backup, String... absent) {
         var names = HostNames.ofWorkers(cluster, absent);
-        return planned(
-                () -> resources.restores().plan(engine, cluster, recipe, inventories.read(cluster), backup, names));
+        return planned(() -> resources.restores().plan(cluster, job(cluster, names), backup));
     }
 
     /**
@@ -446,7 +480,7 @@ public final class Kha implements AutoCloseable {
      */
     public synchronized Plan undoRestore(Cluster cluster, String... absent) {
         var names = HostNames.ofWorkers(cluster, absent);
-        return planned(() -> Restores.undo(engine, cluster, recipe, inventories.read(cluster), names));
+        return planned(() -> resources.restores().undo(cluster, job(cluster, names)));
     }
 
     /**
@@ -455,7 +489,19 @@ public final class Kha implements AutoCloseable {
      * @param keys what to replace; later stages need none, and take no others. An authority becomes the definition's, or else a new one
      */
     public synchronized Plan rotate(Cluster cluster, Rotation stage, Rotation.Key... keys) {
-        return planned(() -> engine.plan(cluster, RotationRecipe.of(stage, keys), inventories.read(cluster), Set.of()));
+        return planned(() ->
+                engine.plan(cluster, ClusterJob.rotate(RotationRecipe.of(stage, keys), inventories.read(cluster))));
+    }
+
+    /** The job that applies a definition. */
+    private Job job(Cluster cluster, Set<String> absent) {
+        return ClusterJob.apply(recipe, inventories.read(cluster), absent);
+    }
+
+    private void requireApi() {
+        if (incomplete) {
+            throw MissingApi.exception();
+        }
     }
 
     private Plan planned(Calls.Blocking<Plan> planning) {

@@ -1,6 +1,8 @@
 package io.kha;
 
 import io.kha.internal.model.Shown;
+import io.kha.internal.progress.Lines;
+import io.kha.internal.progress.Screen;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.function.Consumer;

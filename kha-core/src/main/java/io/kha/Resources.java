@@ -3,10 +3,11 @@ package io.kha;
 import io.kha.internal.engine.Connections;
 import io.kha.internal.engine.DaemonThreads;
 import io.kha.internal.engine.Engine;
-import io.kha.internal.engine.InventoryReader;
-import io.kha.internal.engine.Restores;
 import io.kha.internal.engine.SystemSource;
+import io.kha.internal.inventory.InventoryReader;
+import io.kha.internal.operations.Restores;
 import io.kha.step.ClusterApi;
+import io.kha.step.Source;
 import io.kha.transport.Transport;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -16,24 +17,32 @@ import org.jspecify.annotations.Nullable;
 final class Resources implements AutoCloseable {
     private final Transport transport;
     private final Engine engine;
-    private final Restores restores = new Restores();
+    private final Restores restores;
     private final InventoryReader inventories;
     private final @Nullable ExecutorService own;
 
-    Resources(Transport transport, KhaOptions options, @Nullable ClusterApi api) {
+    /** Null stands for the default. */
+    Resources(
+            Transport transport,
+            @Nullable ClusterApi api,
+            @Nullable Executor givenExecutor,
+            int parallelism,
+            @Nullable Source givenSource,
+            @Nullable FileCache cache) {
         this.transport = transport;
-        this.inventories = options.fileCache == null ? new InventoryReader() : options.fileCache.reader();
-        Executor executor = options.executor;
+        this.inventories = cache == null ? new InventoryReader() : cache.reader();
+        var executor = givenExecutor;
         if (executor == null) {
-            own = DaemonThreads.create(options.parallelism);
+            own = DaemonThreads.create(parallelism);
             executor = own;
         } else {
             own = null;
         }
-        var source = options.source != null ? options.source : new SystemSource(transport);
+        var source = givenSource != null ? givenSource : new SystemSource(transport);
         var id = Long.toHexString(source.random().nextLong());
         var holder = "kha " + ProcessHandle.current().pid() + "-" + id;
-        this.engine = new Engine(new Connections(transport, executor, options.parallelism, holder), source, api, id);
+        this.engine = new Engine(new Connections(transport, executor, parallelism, holder), source, api, id);
+        this.restores = new Restores(engine);
     }
 
     Engine engine() {

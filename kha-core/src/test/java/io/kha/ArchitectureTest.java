@@ -90,7 +90,7 @@ class ArchitectureTest {
                 .doNotHaveFullyQualifiedName("io.kha.internal.drill.Users") // they use the API while kha waits
                 .and()
                 .doNotHaveFullyQualifiedName(
-                        "io.kha.Screen") // it leaves the terminal in order when the program is ended
+                        "io.kha.internal.progress.Screen") // it leaves the terminal in order when the program is ended
                 .and()
                 .resideOutsideOfPackage("io.kha.internal.shell..")
                 .should()
@@ -117,7 +117,7 @@ class ArchitectureTest {
                 .check(CLASSES);
         noClasses()
                 .that()
-                .doNotHaveFullyQualifiedName("io.kha.Screen") // TERM, for who asks for a terminal
+                .doNotHaveFullyQualifiedName("io.kha.internal.progress.Screen") // TERM, for who asks for a terminal
                 .and()
                 .doNotHaveFullyQualifiedName("io.kha.internal.definition.Environment") // what a definition names
                 .should()
@@ -139,7 +139,13 @@ class ArchitectureTest {
                 .resideInAnyPackage("io.kha.internal.recipe..", "io.kha.internal.render..", "io.kha.step..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage("java.net..", "java.nio.channels..", "io.kha.internal.engine..", "io.kha.testing..")
+                .resideInAnyPackage(
+                        "java.net..",
+                        "java.nio.channels..",
+                        "io.kha.internal.engine..",
+                        "io.kha.internal.inventory..",
+                        "io.kha.internal.operations..",
+                        "io.kha.testing..")
                 .orShould()
                 .dependOnClassesThat()
                 .haveNameMatching("java\\.nio\\.file\\.Files|java\\.io\\.File.*|java\\.time\\.Clock")

@@ -1,7 +1,7 @@
 package io.kha.examples;
 
 import io.kha.Host;
-import io.kha.internal.engine.InventoryReader;
+import io.kha.internal.inventory.InventoryReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

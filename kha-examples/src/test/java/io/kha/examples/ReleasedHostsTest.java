@@ -9,6 +9,7 @@ import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.internal.engine.Connections;
 import io.kha.internal.engine.Engine;
+import io.kha.internal.operations.ClusterJob;
 import io.kha.k8s.KubernetesApi;
 import io.kha.step.Recipe;
 import io.kha.step.Source;
@@ -65,13 +66,13 @@ class ReleasedHostsTest {
         var recipe = Recipe.standard(api);
         try (var engine =
                 new Engine(new Connections(fleet, Runnable::run, 4, "this test"), source(fleet), api, "test")) {
-            var plan = engine.plan(cluster, recipe, hosts.inventory(), Set.of());
+            var job = ClusterJob.apply(recipe, hosts.inventory(), Set.of());
+            var plan = engine.plan(cluster, job);
             assertEquals(List.of(), plan.errors());
             assertEquals(CHANGES, steps(plan), plan.diff());
-            var outcome =
-                    engine.apply(plan, recipe, hosts.inventory(), Set.of(), e -> {}, () -> {}, Cancellation.create());
+            var outcome = engine.apply(plan, job, e -> {}, () -> {}, Cancellation.create());
             assertEquals(Outcome.Applied.class, outcome.getClass(), outcome.toString());
-            var second = engine.plan(cluster, recipe, hosts.inventory(), Set.of());
+            var second = engine.plan(cluster, job);
             assertEquals(Set.of(), steps(second), second.diff());
         }
     }

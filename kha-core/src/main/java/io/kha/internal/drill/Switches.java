@@ -4,7 +4,7 @@ import io.kha.Drill;
 import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Leader;
-import io.kha.internal.engine.DrillTarget;
+import io.kha.internal.operations.DrillTarget;
 import io.kha.internal.render.Templates;
 import io.kha.transport.Content;
 import io.kha.transport.Op;

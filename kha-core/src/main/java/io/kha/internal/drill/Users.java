@@ -1,8 +1,8 @@
 package io.kha.internal.drill;
 
 import io.kha.Host;
-import io.kha.internal.engine.DrillTarget;
 import io.kha.internal.model.Requests;
+import io.kha.internal.operations.DrillTarget;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.Batch;
 import io.kha.transport.Connection;

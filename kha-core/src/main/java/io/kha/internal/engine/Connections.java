@@ -2,6 +2,7 @@ package io.kha.internal.engine;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.util.FailLate;
 import io.kha.step.Fleet;
 import io.kha.transport.Batch;
 import io.kha.transport.Connection;
@@ -224,7 +225,7 @@ public final class Connections implements AutoCloseable {
     }
 
     /** Whether the API is reached through hosts: the transport does not answer for it itself. */
-    boolean needsTunnels() {
+    public boolean needsTunnels() {
         var own = transport.cluster();
         own.ifPresent(Connection::close);
         return own.isEmpty();
@@ -243,17 +244,17 @@ public final class Connections implements AutoCloseable {
     }
 
     /** The API of simulated hosts; empty for real ones. */
-    Optional<Connection> simulatedApi(Cluster cluster) {
+    public Optional<Connection> simulatedApi(Cluster cluster) {
         return transport.cluster(cluster);
     }
 
     /** Opens a connection to a host that belongs to the caller. */
-    Connection separate(Host host) throws TransportException, InterruptedException {
+    public Connection separate(Host host) throws TransportException, InterruptedException {
         return transport.connect(host);
     }
 
     /** Lets time pass, for the hosts too. */
-    void pause(Duration time) throws InterruptedException {
+    public void pause(Duration time) throws InterruptedException {
         transport.pause(time);
     }
 

@@ -6,21 +6,8 @@ import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.model.ReadName;
-import io.kha.internal.recipe.ClosedPorts;
-import io.kha.internal.recipe.NodeAdopted;
-import io.kha.internal.recipe.Outages;
-import io.kha.internal.recipe.PulledImages;
-import io.kha.internal.recipe.RemovedApis;
-import io.kha.internal.recipe.RemovedHosts;
-import io.kha.internal.recipe.ResetRecipe;
-import io.kha.internal.recipe.ResetScope;
-import io.kha.internal.recipe.RestoreRecipe;
-import io.kha.internal.recipe.RotationNote;
-import io.kha.internal.recipe.RotationRecipe;
-import io.kha.internal.recipe.WorkersBehind;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Inventory;
 import io.kha.step.Recipe;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
@@ -36,19 +23,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Plans. Reads every host, and lets every step decide on what was read and on what earlier steps will change. Changes nothing. */
 final class Planner {
     private static final int ROUNDS = 10; // of reading what a decision found out that it needs
 
     private final Cluster cluster;
+    private final Job job;
     private final Recipe recipe;
     private final Graph graph;
     private final Facts facts;
     private final Survey survey;
-    private final Inventory inventory;
     private final Instant now;
-    private final Set<String> absent;
     private final UnfitWorkers unfit;
 
     private final List<PlannedStep> steps = new ArrayList<>();
@@ -58,23 +45,16 @@ final class Planner {
     private final UnansweredReads unanswered = new UnansweredReads();
     private final Map<Graph.Node, UnknownRead> asking = new LinkedHashMap<>();
 
-    Planner(
-            Cluster cluster,
-            Recipe recipe,
-            Facts facts,
-            Survey survey,
-            Inventory inventory,
-            Instant now,
-            Set<String> absent) {
+    /** Plans the job's recipe, or the part of it that is given. */
+    Planner(Cluster cluster, Job job, Recipe recipe, Facts facts, Survey survey, Instant now) {
         this.cluster = cluster;
+        this.job = job;
         this.recipe = recipe;
         this.graph = new Graph(cluster, recipe);
         this.facts = facts;
         this.survey = survey;
-        this.inventory = inventory;
         this.now = now;
-        this.absent = absent;
-        this.unfit = new UnfitWorkers(cluster, facts, absent);
+        this.unfit = new UnfitWorkers(cluster, facts, job);
     }
 
     /** Makes the plan; the executions are counted by the caller. */
@@ -102,8 +82,7 @@ final class Planner {
     }
 
     private void nameLosses() throws InterruptedException {
-        var named = new LossSurvey(
-                        graph, facts, survey, new FleetView(cluster, facts, null, inventory, CellBox.PLANNED, now))
+        var named = new LossSurvey(graph, facts, survey, view(null))
                 .of(
                         steps,
                         (node, u) -> problems.add(Problem.error(
@@ -140,7 +119,11 @@ final class Planner {
     }
 
     List<Problem> problems() {
-        return unfit.advised(problems, graph);
+        return unfit.advised(problems);
+    }
+
+    private FleetView view(@Nullable Overlay overlay) {
+        return new FleetView(cluster, facts, overlay, job.inventory(), CellBox.PLANNED, now);
     }
 
     private void pass() {
@@ -151,7 +134,7 @@ final class Planner {
         asking.clear();
         problems.addAll(cluster.warnings());
         var overlay = new Overlay(facts);
-        var fleet = new FleetView(cluster, facts, overlay, inventory, CellBox.PLANNED, now);
+        var fleet = view(overlay);
         for (var host : graph.hosts()) {
             var silence = facts.silence(host);
             var leftOut = facts.leftOut(host);
@@ -163,21 +146,13 @@ final class Planner {
                                 host.name(),
                                 "the leaving host is neither drained nor reset: " + silence,
                                 "check the address, and keep the host switched off; if the host comes back, an apply that has it in leaving resets it"));
-            } else if (silence != null && absent.contains(host.name())) {
+            } else if (silence != null && job.absent().contains(host.name())) {
                 problems.add(Problem.warning(
                         host.name(),
                         "the host is left out as requested: " + silence,
                         "bring the host back, then plan again"));
             } else if (silence != null && !host.equals(Fleet.API)) {
-                var instead = facts.refuses(host)
-                                || RotationRecipe.stage(recipe.placements().stream()
-                                                .map(p -> p.step().id())
-                                                .toList())
-                                        .isPresent()
-                        ? ", then plan again"
-                        : ResetRecipe.without(host, graph::has)
-                                .or(() -> RestoreRecipe.without(graph::has))
-                                .orElse(", or plan without it: plan(cluster, \"" + host + "\")");
+                var instead = facts.refuses(host) ? ", then plan again" : job.adviceWithout(host);
                 problems.add(Problem.error(host.name(), silence, facts.remedy(host) + instead));
             }
         }
@@ -191,21 +166,8 @@ final class Planner {
             }
         }
         problems.addAll(unanswered.problems(unfit));
-        var told = new FleetView(cluster, facts, null, inventory, CellBox.PLANNED, now);
-        if (graph.has("pki/service-accounts")) { // that step reads the note
-            problems.addAll(RotationNote.problems(told, steps));
-        }
-        // An error may say the same in other words.
-        if (problems.stream().allMatch(p -> p.severity() == Problem.Severity.WARNING)) {
-            problems.addAll(RemovedHosts.warnings(told, steps));
-            problems.addAll(PulledImages.warnings(told));
-            problems.addAll(RemovedApis.warnings(told));
-            problems.addAll(WorkersBehind.warnings(told));
-            problems.addAll(Outages.warnings(cluster, steps));
-            problems.addAll(NodeAdopted.warnings(told, steps));
-            problems.addAll(ResetScope.warnings(told, steps));
-        }
-        problems.addAll(ClosedPorts.warnings(told));
+        var refused = problems.stream().anyMatch(p -> p.severity() == Problem.Severity.ERROR);
+        problems.addAll(job.review(view(null), steps, refused));
         problems.addAll(closed);
     }
 
@@ -318,7 +280,7 @@ final class Planner {
 
     Plan result(int executions) {
         // A leaving host may be absent, unless the plan shows that it is drained and reset.
-        var accepted = new HashSet<>(absent);
+        var accepted = new HashSet<>(job.absent());
         cluster.leaving().stream()
                 .map(Host::name)
                 .filter(name -> steps.stream().noneMatch(step -> step.host().equals(name)))

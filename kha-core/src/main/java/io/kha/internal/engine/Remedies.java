@@ -7,13 +7,13 @@ import io.kha.transport.Op;
 import io.kha.transport.OpResult;
 
 /** What an operator does next when an operation fails. */
-final class Remedies {
+public final class Remedies {
     private static final String AGAIN = ", then apply again; finished steps are not repeated";
 
     private Remedies() {}
 
     /** What to do about a missing answer. */
-    static String of(UnknownRead u) {
+    public static String of(UnknownRead u) {
         return switch (u.why()) {
             case TOO_LARGE -> "make the file smaller";
             case UNANSWERED -> "find out on " + u.host() + " why kha's user cannot read this";

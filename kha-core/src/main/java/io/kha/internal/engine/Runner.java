@@ -5,11 +5,10 @@ import io.kha.Host;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.internal.model.ReadName;
-import io.kha.internal.recipe.PlanIdentity;
+import io.kha.internal.recipe.MaintenanceStep;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Inventory;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
@@ -30,11 +29,11 @@ import org.jspecify.annotations.Nullable;
 final class Runner {
 
     private final Plan plan;
+    private final Job job;
     private final Graph graph;
     private final Connections connections;
     private final Facts facts;
     private final Survey survey;
-    private final Inventory inventory;
     private final Cells cells;
     private final Supplier<Instant> clock;
     private final EventReporter listener;
@@ -53,21 +52,20 @@ final class Runner {
 
     Runner(
             Plan plan,
-            Graph graph,
+            Job job,
             Connections connections,
             Facts facts,
             Survey survey,
-            Inventory inventory,
             Cells cells,
             Supplier<Instant> clock,
             EventReporter listener,
             Cancellation cancellation) {
         this.plan = plan;
-        this.graph = graph;
+        this.job = job;
+        this.graph = new Graph(plan.cluster(), MaintenanceStep.onlyPlanned(job.recipe(), plan));
         this.connections = connections;
         this.facts = facts;
         this.survey = survey;
-        this.inventory = inventory;
         this.cells = cells;
         this.clock = clock;
         this.listener = listener;
@@ -82,18 +80,18 @@ final class Runner {
         this.recovery = new Recovery(plan.cluster(), graph, connections, facts, survey, failure, listener, this::idle);
     }
 
-    Outcome run(Set<String> absent) throws InterruptedException {
+    Outcome run() throws InterruptedException {
         before = connections.executions();
         Leases.take(plan, graph, connections, facts).ifPresent(failure::of);
         if (failure.none()) {
             survey.read(graph);
-            PlanIdentity.otherCluster(plan, view(null)).ifPresent(failure::of);
+            job.otherCluster(plan, view(null)).ifPresent(failure::of);
             var overlay = new Overlay(facts);
             counter.begin(
                     graph.nodes(),
-                    new FleetView(plan.cluster(), facts, overlay, inventory, CellBox.PLANNED, clock.get()),
+                    new FleetView(plan.cluster(), facts, overlay, job.inventory(), CellBox.PLANNED, clock.get()),
                     overlay);
-            new AbsentHosts(plan.cluster(), graph, facts, absent).skip(schedule, failure);
+            new AbsentHosts(plan.cluster(), graph, facts, job.absent()).skip(schedule, failure);
         }
         if (failure.none()) {
             var now = new LossSurvey(graph, facts, survey, view(null)).of(plan.steps(), this::unreadable);
@@ -216,7 +214,7 @@ final class Runner {
     }
 
     private FleetView view(@Nullable Overlay overlay) {
-        return new FleetView(plan.cluster(), facts, overlay, inventory, cells, clock.get());
+        return new FleetView(plan.cluster(), facts, overlay, job.inventory(), cells, clock.get());
     }
 
     /** Reads what has not been read yet. A read that is impossible ends the run. */

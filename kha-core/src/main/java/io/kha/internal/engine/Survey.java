@@ -4,7 +4,6 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Problem;
 import io.kha.Secret;
-import io.kha.internal.recipe.Ownership;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.step.ClusterApi;
 import io.kha.step.Fleet;
@@ -35,15 +34,24 @@ final class Survey {
     private final Connections connections;
     private final Facts facts;
     private final Inventory inventory;
+    private final List<Read<?>> identity;
 
     @Nullable
     private final ClusterApi api;
 
-    Survey(Cluster cluster, Connections connections, Facts facts, Inventory inventory, @Nullable ClusterApi api) {
+    /** Takes as {@code identity} what is read of masters beside their kubeconfig, to tell whose API that leads to. */
+    Survey(
+            Cluster cluster,
+            Connections connections,
+            Facts facts,
+            Inventory inventory,
+            List<Read<?>> identity,
+            @Nullable ClusterApi api) {
         this.cluster = cluster;
         this.connections = connections;
         this.facts = facts;
         this.inventory = inventory;
+        this.identity = identity;
         this.api = api;
     }
 
@@ -71,7 +79,7 @@ final class Survey {
         graph.on(host).forEach(node -> all.addAll(reads(node)));
         if (!graph.on(Fleet.API).isEmpty() && cluster.masters().contains(host)) {
             all.add(ADMIN);
-            all.addAll(Ownership.READS); // the masters tell which cluster is meant
+            all.addAll(identity);
         }
         return all;
     }

@@ -4,8 +4,6 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Plan;
 import io.kha.Problem;
-import io.kha.internal.recipe.FoundingAllowed;
-import io.kha.internal.recipe.RestoreRecipe;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,16 +32,16 @@ final class UnfitWorkers {
     private final Set<Host> onlyWorkers;
 
     private final Facts facts;
-    private final Set<String> named;
+    private final Job job;
     private final Map<Problem, Set<Host>> causes = new HashMap<>();
 
-    UnfitWorkers(Cluster cluster, Facts facts, Set<String> named) {
+    UnfitWorkers(Cluster cluster, Facts facts, Job job) {
         cluster.hosts().forEach(host -> byName.put(host.name(), host));
         this.onlyWorkers = new HashSet<>(cluster.workers());
         cluster.masters().forEach(onlyWorkers::remove);
         cluster.etcdMembers().forEach(onlyWorkers::remove);
         this.facts = facts;
-        this.named = named;
+        this.job = job;
     }
 
     /** The warnings of a plan about the workers that it leaves out. */
@@ -69,12 +67,12 @@ final class UnfitWorkers {
 
     /** Leaves out the named workers that cause errors; false if there are none. */
     boolean leaveOut(Collection<Problem> problems) {
-        if (errors(problems).anyMatch(error -> error.where().equals(FoundingAllowed.WHERE))) {
-            return false; // a worker may be all that shows the earlier cluster
+        if (errors(problems).anyMatch(job::needsAllWorkers)) {
+            return false;
         }
         var unfit = new LinkedHashMap<Host, Problem>();
         errors(problems).forEach(error -> hosts(error).stream()
-                .filter(host -> named.contains(host.name()) && mayBeLeftOut(host))
+                .filter(host -> job.absent().contains(host.name()) && mayBeLeftOut(host))
                 .forEach(host -> unfit.putIfAbsent(host, error)));
         unfit.forEach((host, error) ->
                 facts.leaveOut(host, Problem.warning(host.name(), LEFT_OUT + error.what(), error.remedy())));
@@ -82,22 +80,20 @@ final class UnfitWorkers {
     }
 
     /** Adds to errors how to go on without the workers, if that removes all errors; and why a named master is not left out. */
-    List<Problem> advised(Collection<Problem> problems, Graph graph) {
-        if (!graph.has("host/facts")) {
-            return List.copyOf(problems); // a reset or a rotation
+    List<Problem> advised(Collection<Problem> problems) {
+        var advice = job.workerAdvice().orElse(null);
+        if (advice == null) {
+            return List.copyOf(problems);
         }
-        var workers = new TreeSet<>(named);
+        var workers = new TreeSet<>(job.absent());
         errors(problems).forEach(error -> hosts(error).forEach(host -> workers.add(host.name())));
-        // An ordinary plan has named this way for a silent host already.
-        var restore = RestoreRecipe.without(graph::has).isPresent();
-        Predicate<Host> needless = restore ? onlyWorkers::contains : this::mayBeLeftOut;
+        Predicate<Host> needless = advice.alsoSilent() ? onlyWorkers::contains : this::mayBeLeftOut;
         var helps = errors(problems)
                 .map(this::hosts)
                 .allMatch(hosts -> !hosts.isEmpty() && hosts.stream().allMatch(needless));
         var names = workers.stream().limit(NAMED).map(name -> '"' + name + '"').collect(Collectors.joining(", "))
                 + (workers.size() > NAMED ? ", .." : "");
-        var way = "; or leave the worker out for now: " + (restore ? "restore(cluster, backup, " : "plan(cluster, ")
-                + names + ")";
+        var way = "; or leave the worker out for now: " + advice.call() + names + ")";
         return problems.stream()
                 .map(problem -> problem.severity() != Problem.Severity.ERROR
                         ? problem
@@ -130,7 +126,7 @@ final class UnfitWorkers {
     }
 
     private boolean isNamedInVain(Host host) {
-        return named.contains(host.name())
+        return job.absent().contains(host.name())
                 && facts.silence(host) == null
                 && byName.containsKey(host.name())
                 && !onlyWorkers.contains(host);

@@ -7,7 +7,6 @@ import io.kha.Report;
 import io.kha.internal.document.StatusText;
 import io.kha.internal.model.CheckIds;
 import io.kha.internal.model.ReadName;
-import io.kha.internal.recipe.ExpiredCertificates;
 import io.kha.step.Check;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -80,9 +79,7 @@ final class Verifier {
             findings.addAll(ask(check, fleet, silent));
         }
         var leaders = StatusText.line(status.status(fleet, facts).leaders());
-        return new Report(
-                new CheckIds(checks.stream().map(Check::id).toList(), leaders),
-                ExpiredCertificates.explain(findings, cluster));
+        return new Report(new CheckIds(checks.stream().map(Check::id).toList(), leaders), findings);
     }
 
     private String remedy(Host host) {

@@ -1,0 +1,56 @@
+package io.kha.internal.engine;
+
+import io.kha.Failure;
+import io.kha.Host;
+import io.kha.Plan;
+import io.kha.PlannedStep;
+import io.kha.Problem;
+import io.kha.step.Fleet;
+import io.kha.step.Inventory;
+import io.kha.step.Recipe;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** A recipe to plan or apply, with all that the engine must be told about it. */
+public interface Job {
+    Recipe recipe();
+
+    Inventory inventory();
+
+    /** The names of the hosts that are allowed to be absent. */
+    Set<String> absent();
+
+    /**
+     * The refusals and warnings that come from a plan as a whole.
+     *
+     * @param fleet the hosts without the plan's changes
+     * @param refused whether the plan has an error already
+     */
+    List<Problem> review(Fleet fleet, List<PlannedStep> steps, boolean refused);
+
+    /** How the remedy for a host that does not answer ends; it begins with making the host reachable. */
+    String adviceWithout(Host host);
+
+    /** How a caller leaves out workers that cause errors; empty if plans do not advise that. */
+    Optional<WorkerAdvice> workerAdvice();
+
+    /**
+     * @param call the call that takes the workers' names, up to the first name
+     * @param alsoSilent whether the advice is also given for workers that do not answer
+     */
+    record WorkerAdvice(String call, boolean alsoSilent) {}
+
+    /** Whether an error must not be avoided by leaving out workers. */
+    boolean needsAllWorkers(Problem error);
+
+    /** What is read of the masters to tell which cluster they have. */
+    List<Read<?>> identityReads();
+
+    /** Binds a plan to the cluster that the hosts have. */
+    Plan identified(Plan plan, Fleet fleet);
+
+    /** Refuses a plan that was made for another cluster than the hosts have now. */
+    Optional<Failure> otherCluster(Plan plan, Fleet fleet);
+}

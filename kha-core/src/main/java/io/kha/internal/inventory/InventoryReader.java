@@ -1,0 +1,157 @@
+package io.kha.internal.inventory;
+
+import io.kha.Cluster;
+import io.kha.KhaException;
+import io.kha.Programs;
+import io.kha.internal.model.ProgramFolder;
+import io.kha.step.Inventory;
+import io.kha.transport.Content;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Finds the files that hosts need on this machine, and their digests. */
+public final class InventoryReader implements AutoCloseable {
+    private static final List<String> OPTIONAL = List.of("etcd", "etcdctl", "etcdutl", "crictl");
+    private static final String NO_IMAGES =
+            " is not a Docker-style image archive: manifest.json is missing; create the archive with `docker save`";
+
+    private final LocalFiles cache;
+    private final boolean shared;
+
+    /** Creates a reader with a cache of its own. */
+    public InventoryReader() {
+        this.cache = new LocalFiles();
+        this.shared = false;
+    }
+
+    /** Creates a reader with a cache that outlives the reader. */
+    public InventoryReader(LocalFiles cache) {
+        this.cache = cache;
+        this.shared = true;
+    }
+
+    /** Reads the programs and images of a cluster. */
+    public Inventory read(Cluster cluster) {
+        cache.requireOpen();
+        try {
+            var programs = new TreeMap<String, Content.Local>();
+            var source = cluster.programs();
+            if (source instanceof Programs.Folder folder) {
+                folder(programs, folder.path(), cluster);
+            } else if (source instanceof Programs.Archive archive) {
+                folder(programs, cache.unpacked(archive.path(), this), cluster);
+                if (archive.cni().isPresent()) {
+                    var cni = archive.cni().get();
+                    plugins(programs, Files.isDirectory(cni) ? cni : cache.unpacked(cni, this));
+                }
+            }
+            if (cluster.etcd().programs().isPresent()) {
+                var folder = cluster.etcd().programs().get();
+                programs.remove("etcdutl");
+                for (var name : Files.isRegularFile(folder.resolve("etcdutl"))
+                        ? List.of("etcd", "etcdctl", "etcdutl")
+                        : List.of("etcd", "etcdctl")) {
+                    programs.put(name, cache.content(folder.resolve(name)));
+                }
+            }
+            var machines = new TreeMap<String, String>();
+            for (var program : programs.entrySet()) {
+                var elf = Elf.of(program.getValue().path());
+                if (!program.getKey().startsWith("cni/")) {
+                    elf.requireProgram();
+                }
+                elf.machine().ifPresent(machine -> machines.put(program.getKey(), machine));
+            }
+            var archives = new ArrayList<Inventory.Archive>();
+            var imagesFor = new TreeMap<String, String>();
+            for (var path : archives(cluster)) {
+                var archive = cache.images(path).orElseThrow(() -> new KhaException(path + NO_IMAGES));
+                archives.add(new Inventory.Archive(cache.content(path), archive.names()));
+                archive.names()
+                        .forEach(name -> imagesFor.merge(
+                                "image " + name,
+                                archive.machines().getOrDefault(name, ""),
+                                (one, other) -> one.equals(other) ? one : "")); // one for each kind of host
+            }
+            imagesFor.values().removeIf(String::isEmpty);
+            machines.putAll(imagesFor);
+            return new Inventory(programs, machines, archives);
+        } catch (IOException e) {
+            throw unreadable(e);
+        } catch (UncheckedIOException e) {
+            throw unreadable(e);
+        }
+    }
+
+    private static KhaException unreadable(Exception e) {
+        return new KhaException(
+                "cannot read a file that the hosts need: " + e + ": check that it exists and is readable", e);
+    }
+
+    private void folder(Map<String, Content.Local> programs, Path top, Cluster cluster) throws IOException {
+        var names = new ArrayList<>(ProgramFolder.needed(cluster.binaries()));
+        names.addAll(OPTIONAL);
+        for (var name : names) {
+            var file = ProgramFolder.find(top, name);
+            if (file.isPresent()) {
+                programs.put(name, cache.content(file.get()));
+            }
+        }
+        if (Files.isDirectory(top.resolve("cni"))) {
+            plugins(programs, top.resolve("cni"));
+        }
+    }
+
+    private void plugins(Map<String, Content.Local> programs, Path folder) throws IOException {
+        try (var files = Files.walk(folder)) {
+            for (var file : files.filter(Files::isRegularFile).sorted().toList()) {
+                if (Elf.of(file).isProgram()) { // whether or not whoever packed it kept the execute bit
+                    programs.put("cni/" + file.getFileName(), cache.content(file));
+                }
+            }
+        }
+    }
+
+    /**
+     * The given archives. From a folder, every .tar file, and other files if they contain images: the folder may also hold other archives.
+     */
+    private List<Path> archives(Cluster cluster) throws IOException {
+        var all = new ArrayList<Path>();
+        for (var path : cluster.images().archives()) {
+            if (Files.isDirectory(path)) {
+                var found = all.size();
+                try (var files = Files.list(path)) {
+                    for (var file : files.sorted().toList()) {
+                        if (ImageArchive.is(file)
+                                && (file.toString().endsWith(".tar")
+                                        || cache.images(file).isPresent())) {
+                            all.add(file);
+                        }
+                    }
+                }
+                if (all.size() == found) {
+                    throw new KhaException("the folder " + path + " contains no image archive: create one with"
+                            + " `docker save -o NAME.tar NAME:TAG`");
+                }
+            } else {
+                all.add(path);
+            }
+        }
+        return all;
+    }
+
+    @Override
+    public void close() {
+        if (shared) {
+            cache.release(this);
+        } else {
+            cache.close();
+        }
+    }
+}

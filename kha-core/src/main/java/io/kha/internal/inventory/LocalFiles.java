@@ -1,0 +1,63 @@
+package io.kha.internal.inventory;
+
+import io.kha.KhaException;
+import io.kha.internal.shell.Sha256;
+import io.kha.transport.Content;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.util.HexFormat;
+import java.util.Optional;
+
+/** Keeps what takes long to get from files of this machine: digests, names of images, unpacked programs. Thread-safe. */
+public final class LocalFiles implements AutoCloseable {
+    /** About 2 MiB of digests. A release of Kubernetes has some 30 files. */
+    private static final int FILES = 4096;
+
+    private final PerFile<String> digests = new PerFile<>(FILES, LocalFiles::sha256);
+    private final PerFile<Optional<ImageArchive>> images = new PerFile<>(FILES, ImageArchive::of);
+    private final UnpackedArchives archives = new UnpackedArchives();
+    private volatile boolean closed;
+
+    Content.Local content(Path path) throws IOException {
+        var file = FileVersion.of(path);
+        return new Content.Local(file.path(), file.size(), digests.get(file));
+    }
+
+    Optional<ImageArchive> images(Path path) throws IOException {
+        return images.get(FileVersion.of(path));
+    }
+
+    synchronized Path unpacked(Path archive, InventoryReader reader) throws IOException {
+        requireOpen(); // nobody would remove the folder
+        return archives.folder(archive, reader);
+    }
+
+    synchronized void release(InventoryReader reader) {
+        archives.release(reader);
+    }
+
+    void requireOpen() {
+        if (closed) {
+            throw new KhaException("the FileCache is closed: close the cache only after the last Kha that uses it");
+        }
+    }
+
+    private static String sha256(Path path) {
+        try (var in = new DigestInputStream(Files.newInputStream(path), Sha256.start())) {
+            in.transferTo(OutputStream.nullOutputStream());
+            return HexFormat.of().formatHex(in.getMessageDigest().digest());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        archives.close();
+    }
+}

@@ -1,0 +1,118 @@
+package io.kha.internal.operations;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.InvalidClusterException;
+import io.kha.KhaException;
+import io.kha.Problem;
+import io.kha.internal.adoption.FoundCluster;
+import io.kha.internal.adoption.FoundDefinition;
+import io.kha.internal.adoption.Losses;
+import io.kha.internal.adoption.NodeFiles;
+import io.kha.internal.adoption.Obstacles;
+import io.kha.internal.engine.Engine;
+import io.kha.internal.engine.Remedies;
+import io.kha.internal.recipe.Leaving;
+import io.kha.step.Fleet;
+import io.kha.step.UnknownRead;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reads the definition of a cluster of kubeadm: first the API through one master, then every node.
+ *
+ * @param entry stands for the cluster until it is known, and has only that master
+ */
+public record AdoptionRun(Engine engine, Cluster entry) {
+    /** A definition with its warnings, which also say what it lacks of the cluster. */
+    public record Result(Cluster cluster, List<Problem> warnings) {}
+
+    public Result run() throws InterruptedException {
+        try {
+            return read();
+        } catch (UnknownRead u) {
+            throw refusal(List.of(unread(u)));
+        } catch (InvalidClusterException e) {
+            throw refusal(e.problems());
+        }
+    }
+
+    private Host master() {
+        return entry.masters().get(0);
+    }
+
+    private Result read() throws InterruptedException {
+        var first = engine.read(
+                entry,
+                List.of(master(), Fleet.API),
+                host -> host.equals(Fleet.API) ? FoundCluster.READS : List.of(Credentials.ADMIN, Leaving.CLAIM));
+        if (!first.seen(master()).get(Credentials.ADMIN).isFile()) {
+            throw refusal(List.of(Problem.error(
+                    master().name(), "the host has no " + Credentials.ADMIN.path(), "name a master of the cluster")));
+        }
+        var found = FoundCluster.of(first.seen(Fleet.API));
+        require(Obstacles.of(found));
+        var masters = withPort(found.hosts(true));
+        var workers = withPort(found.hosts(false));
+        var hosts = Stream.concat(masters.stream(), workers.stream()).toList();
+        var fleet = engine.read(entry, hosts, host -> NodeFiles.reads(masters.contains(host)));
+        var nodes = new ArrayList<NodeFiles>();
+        var obstacles = new ArrayList<Problem>();
+        var losses = new ArrayList<Problem>();
+        for (var host : hosts) {
+            try {
+                NodeFiles.reads(masters.contains(host)).forEach(fleet.seen(host)::get);
+                nodes.add(new NodeFiles(fleet.seen(host)));
+            } catch (UnknownRead u) {
+                if (masters.contains(host)) {
+                    obstacles.add(unread(u));
+                } else {
+                    losses.add(Problem.warning(
+                            host.name(),
+                            "the worker's own settings are unknown: " + u.getMessage(),
+                            "make the host reachable, or take it out of the definition"));
+                }
+            }
+        }
+        obstacles.addAll(Obstacles.of(
+                found,
+                nodes.stream()
+                        .filter(node -> masters.contains(node.seen().host()))
+                        .toList()));
+        require(obstacles);
+        var claim = first.seen(master()).text(Leaving.CLAIM.path()).strip();
+        if (!claim.isEmpty()) {
+            losses.add(Problem.warning(
+                    claim,
+                    "kha keeps the cluster already, and a VIP, a network, programs, encryption keys, a proxy and logins are not read back; an apply removes the last two",
+                    "use the cluster's own definition if you have it"));
+        }
+        var cluster = FoundDefinition.of(
+                claim.isEmpty() ? FoundDefinition.name(found) : claim, found, masters, workers, nodes);
+        losses.addAll(Losses.of(found, cluster, nodes));
+        losses.addAll(0, cluster.warnings());
+        return new Result(cluster, losses);
+    }
+
+    private List<Host> withPort(List<Host> hosts) {
+        return hosts.stream().map(host -> host.port(master().port())).toList();
+    }
+
+    private static Problem unread(UnknownRead u) {
+        return Problem.error(u.host().name(), String.valueOf(u.getMessage()), Remedies.of(u));
+    }
+
+    private void require(List<Problem> obstacles) {
+        if (!obstacles.isEmpty()) {
+            throw refusal(obstacles);
+        }
+    }
+
+    private KhaException refusal(List<Problem> problems) {
+        return new KhaException(problems.stream()
+                .map(problem -> "\n  - " + problem)
+                .collect(Collectors.joining("", "the cluster of " + master() + " cannot be adopted:", "")));
+    }
+}

@@ -1,0 +1,99 @@
+package io.kha.internal.operations;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kha.Backup;
+import io.kha.Secret;
+import io.kha.internal.recipe.BackupContents;
+import io.kha.internal.shell.Sha256;
+import io.kha.transport.Read;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Arrays;
+import java.util.TreeMap;
+import java.util.zip.Deflater;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
+import org.bouncycastle.util.io.TeeInputStream;
+
+/**
+ * A backup's file as it was read: a ZIP archive of {@code backup.json}, the keys under their paths, and {@code snapshot.db.gz}.
+ *
+ * @param bytes the size of the snapshot without compression
+ */
+record BackupFile(BackupContents contents, long bytes) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String ABOUT = "backup.json";
+    private static final String SNAPSHOT = "snapshot.db.gz";
+    private static final int DIGEST = 32;
+    private static final int MOST_KEYS = 32;
+
+    /** Writes all but the snapshot, which goes into the returned stream. */
+    static OutputStream begin(OutputStream out, BackupContents contents) throws IOException {
+        var zip = new ZipOutputStream(new BufferedOutputStream(out, 1 << 16));
+        zip.setLevel(Deflater.NO_COMPRESSION);
+        zip.putNextEntry(new ZipEntry(ABOUT));
+        zip.write(JSON.writeValueAsBytes(
+                contents.about().put("taken", contents.taken().toString())));
+        for (var key : contents.keys().entrySet()) {
+            zip.putNextEntry(new ZipEntry(key.getKey().substring(1)));
+            zip.write(key.getValue().reveal());
+        }
+        zip.putNextEntry(new ZipEntry(SNAPSHOT));
+        return zip;
+    }
+
+    /** Reads and checks all of a file, and copies the compressed snapshot. */
+    static BackupFile read(Path file, Backup backup, OutputStream snapshot) throws IOException {
+        try (var raw = new BufferedInputStream(Files.newInputStream(file));
+                var plain = BackupCipher.around(raw, backup);
+                var zip = new ZipInputStream(plain)) {
+            JsonNode about = JSON.missingNode();
+            var keys = new TreeMap<String, Secret>();
+            long bytes = 0;
+            for (var entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                if (entry.getName().equals(SNAPSHOT)) {
+                    var copied = new TeeInputStream(zip, snapshot);
+                    bytes = check(new GZIPInputStream(copied, 1 << 16));
+                    copied.transferTo(OutputStream.nullOutputStream());
+                } else if (entry.getName().equals(ABOUT)) {
+                    about = JSON.readTree(zip.readNBytes(16 << 20));
+                } else if (keys.size() < MOST_KEYS) {
+                    keys.put("/" + entry.getName(), Secret.of(zip.readNBytes(Read.File.LIMIT)));
+                }
+            }
+            plain.transferTo(OutputStream.nullOutputStream());
+            if (about.path("format").asInt() != 1 || bytes == 0 || keys.isEmpty()) {
+                throw new IOException("the file is no whole backup of format 1");
+            }
+            return new BackupFile(
+                    BackupContents.from(about, Instant.parse(about.path("taken").asText()), keys), bytes);
+        } catch (DateTimeParseException | IllegalArgumentException e) {
+            throw new IOException("the file is damaged", e);
+        }
+    }
+
+    /** etcd ends a snapshot with the SHA-256 of all before. Returns the size. */
+    private static long check(InputStream in) throws IOException {
+        var digest = Sha256.start();
+        var buffer = new byte[1 << 16];
+        long bytes = in.readNBytes(buffer, 0, DIGEST);
+        for (int read; (read = in.readNBytes(buffer, DIGEST, buffer.length - DIGEST)) > 0; bytes += read) {
+            digest.update(buffer, 0, read);
+            System.arraycopy(buffer, read, buffer, 0, DIGEST);
+        }
+        if (!Arrays.equals(digest.digest(), Arrays.copyOf(buffer, DIGEST))) {
+            throw new IOException("the snapshot does not match etcd's checksum");
+        }
+        return bytes;
+    }
+}

@@ -1,0 +1,192 @@
+package io.kha.internal.operations;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kha.Backup;
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.KhaException;
+import io.kha.Secret;
+import io.kha.internal.engine.Engine;
+import io.kha.internal.recipe.BackupAllowed;
+import io.kha.internal.recipe.BackupContents;
+import io.kha.internal.recipe.SnapshotFolder;
+import io.kha.internal.recipe.SnapshotKept;
+import io.kha.internal.recipe.SnapshotName;
+import io.kha.internal.recipe.SurvivingMembers;
+import io.kha.step.Fleet;
+import io.kha.step.Inventory;
+import io.kha.step.Placement;
+import io.kha.step.Recipe;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Read;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Makes a backup. The file gets its name only after it was read back whole. Every method returns the size of etcd's snapshot in bytes. */
+public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Backup backup) {
+    /** Pieces of a megabyte in one execution, and so in memory. */
+    private static final int AT_ONCE = 16;
+
+    private interface Work {
+        long into(Path part) throws IOException, InterruptedException;
+    }
+
+    /** A backup from the first healthy member. */
+    public long run() throws InterruptedException {
+        return made(part -> {
+            var fleet = read(false);
+            BackupAllowed.require(fleet);
+            var master = BackupContents.source(fleet);
+            return take(part, fleet, master, SnapshotKept.source(fleet, inventory), SnapshotKept.Work.TAKE);
+        });
+    }
+
+    /** A backup from a member that needs no quorum. */
+    public long from(String survivor) throws InterruptedException {
+        var named = cluster.host(survivor);
+        if (!cluster.etcdMembers().contains(named)) {
+            throw new IllegalArgumentException(
+                    survivor + " is no member of etcd; the members are " + cluster.etcdMembers());
+        }
+        return made(part -> {
+            var fleet = read(true);
+            BackupAllowed.require(fleet, List.of(named));
+            var master = BackupContents.source(fleet);
+            return SnapshotKept.isCurrent(named, fleet, inventory)
+                    ? take(part, fleet, master, named, SnapshotKept.Work.TAKE)
+                    : take(part, fleet, master, SurvivingMembers.newest(survivor, fleet), SnapshotKept.Work.REPLAY);
+        });
+    }
+
+    /** A backup of a snapshot that a master keeps. */
+    public long copy(Host master, SnapshotName name) throws InterruptedException {
+        var folder = new SnapshotFolder(name.path());
+        return made(part -> {
+            var text = read(master, List.of(folder.about())).text(folder.about().path());
+            if (text.isEmpty()) {
+                throw new IOException(master + " does not have " + name.path()
+                        + " any more; kha.snapshots(cluster) lists what is there");
+            }
+            var about = new ObjectMapper().readTree(text);
+            var paths = new ArrayList<String>();
+            about.path("keys").forEach(path -> paths.add(path.asText()));
+            var seen = read(master, paths.stream().map(folder::key).toList());
+            var keys = new TreeMap<String, Secret>();
+            for (var path : paths) {
+                keys.put(path, content(seen, folder.key(path)));
+            }
+            return write(part, BackupContents.from(about, name.taken(), keys), master, folder);
+        });
+    }
+
+    private long made(Work work) throws InterruptedException {
+        var file = backup.file().toAbsolutePath();
+        var folder = file.getParent();
+        if (Files.exists(file) || folder == null || !Files.isDirectory(folder)) {
+            throw new KhaException(file
+                    + (Files.exists(file)
+                            ? " exists, and kha overwrites no backup: give another name"
+                            : " is in no folder that exists: create the folder"));
+        }
+        try {
+            var part = Files.createTempFile(folder, ".kha-backup-", ".part"); // for its owner alone
+            try {
+                long bytes = work.into(part);
+                Files.move(part, file);
+                return bytes;
+            } finally {
+                Files.deleteIfExists(part);
+            }
+        } catch (IOException | UnknownRead e) {
+            throw new KhaException("no backup was made in " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Reads masters and members; once more if an apiserver names a file that the definition does not. */
+    private Fleet read(boolean logs) throws InterruptedException {
+        var reads = new LinkedHashMap<Host, List<Read<?>>>();
+        Stream.concat(cluster.masters().stream(), cluster.etcdMembers().stream())
+                .forEach(host ->
+                        reads.put(host, new ArrayList<>(SnapshotKept.firstReads(new Scope(host, cluster, inventory)))));
+        Function<Host, List<Read<?>>> wanted = host -> Objects.requireNonNull(reads.get(host));
+        if (logs) {
+            cluster.etcdMembers().forEach(member -> wanted.apply(member).add(SurvivingMembers.log(cluster)));
+        }
+        var hosts = List.copyOf(reads.keySet());
+        var fleet = engine.read(cluster, inventory, hosts, wanted);
+        var again = false;
+        for (var master : fleet.answering(cluster.masters())) {
+            again |= BackupContents.furtherRead(fleet.seen(master), cluster)
+                    .map(wanted.apply(master)::add)
+                    .isPresent();
+        }
+        return again ? engine.read(cluster, inventory, hosts, wanted) : fleet;
+    }
+
+    private Seen read(Host host, List<Read.File> files) throws InterruptedException {
+        return engine.read(cluster, List.of(host), any -> List.copyOf(files)).seen(host);
+    }
+
+    /** After a failure the pieces stay until the next backup or a reset. */
+    private long take(Path part, Fleet fleet, Seen master, Host member, SnapshotKept.Work work)
+            throws IOException, InterruptedException {
+        var contents = BackupContents.of(master, fleet);
+        var kept = SnapshotKept.of(engine.source().random().nextLong(), master, cluster, work);
+        carryOut(member, kept);
+        long bytes = write(part, contents, member, kept.folder());
+        carryOut(member, kept.removed());
+        return bytes;
+    }
+
+    private long write(Path part, BackupContents contents, Host host, SnapshotFolder folder)
+            throws IOException, InterruptedException {
+        var told = read(host, List.of(folder.count(), folder.nodes()));
+        int count = Integer.parseInt("0" + told.text(folder.count().path()).strip());
+        var whole = contents.withNodes(told.text(folder.nodes().path()).lines().toList());
+        try (var raw = Files.newOutputStream(part);
+                var out = BackupFile.begin(
+                        BackupCipher.around(raw, backup, engine.source().random()), whole)) {
+            for (int from = 0; from < count; from += AT_ONCE) {
+                var pieces = IntStream.range(from, Math.min(count, from + AT_ONCE))
+                        .mapToObj(folder::piece)
+                        .toList();
+                var seen = read(host, pieces);
+                for (var piece : pieces) {
+                    out.write(content(seen, piece).reveal());
+                }
+            }
+        }
+        try (var channel = FileChannel.open(part, StandardOpenOption.WRITE)) {
+            channel.force(true);
+        }
+        return BackupFile.read(part, backup, OutputStream.nullOutputStream()).bytes();
+    }
+
+    private static Secret content(Seen seen, Read.File file) throws IOException {
+        var content = seen.get(file).secret();
+        if (content == null) {
+            throw new IOException(file.path() + " is gone on " + seen.host() + "; another run may have removed it");
+        }
+        return content;
+    }
+
+    private void carryOut(Host member, SnapshotKept step) throws InterruptedException {
+        var recipe = Recipe.of(List.of(Placement.on(c -> List.of(member), step)));
+        engine.carryOut(cluster, ClusterJob.apply(recipe, inventory, Set.of()), "no backup was made");
+    }
+}

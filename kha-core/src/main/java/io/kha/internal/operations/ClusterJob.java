@@ -1,0 +1,161 @@
+package io.kha.internal.operations;
+
+import io.kha.Failure;
+import io.kha.Host;
+import io.kha.Plan;
+import io.kha.PlannedStep;
+import io.kha.Problem;
+import io.kha.internal.engine.Job;
+import io.kha.internal.recipe.ClosedPorts;
+import io.kha.internal.recipe.FoundingAllowed;
+import io.kha.internal.recipe.NodeAdopted;
+import io.kha.internal.recipe.Outages;
+import io.kha.internal.recipe.Ownership;
+import io.kha.internal.recipe.PlanIdentity;
+import io.kha.internal.recipe.PulledImages;
+import io.kha.internal.recipe.RemovedApis;
+import io.kha.internal.recipe.RemovedHosts;
+import io.kha.internal.recipe.ResetRecipe;
+import io.kha.internal.recipe.ResetScope;
+import io.kha.internal.recipe.Restore;
+import io.kha.internal.recipe.RestoreRecipe;
+import io.kha.internal.recipe.RotationNote;
+import io.kha.internal.recipe.RotationRecipe;
+import io.kha.internal.recipe.WorkersBehind;
+import io.kha.step.Fleet;
+import io.kha.step.Inventory;
+import io.kha.step.Recipe;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** The jobs of the engine: to apply a definition, to reset, to rotate and to restore. */
+public record ClusterJob(Kind kind, Recipe recipe, Inventory inventory, Set<String> absent) implements Job {
+    public enum Kind {
+        APPLY,
+        RESET_CLUSTER,
+        RESET_HOSTS,
+        ROTATE,
+        RESTORE
+    }
+
+    public static Job apply(Recipe recipe, Inventory inventory, Set<String> absent) {
+        return new ClusterJob(Kind.APPLY, recipe, inventory, absent);
+    }
+
+    public static Job resetCluster(Set<String> absent) {
+        return new ClusterJob(Kind.RESET_CLUSTER, ResetRecipe.ofCluster(), Inventory.EMPTY, absent);
+    }
+
+    public static Job resetHosts(List<Host> hosts, Set<String> absent) {
+        return new ClusterJob(Kind.RESET_HOSTS, ResetRecipe.ofHosts(hosts), Inventory.EMPTY, absent);
+    }
+
+    /** A stage of a rotation, which needs all hosts. */
+    public static Job rotate(Recipe stage, Inventory inventory) {
+        return new ClusterJob(Kind.ROTATE, stage, inventory, Set.of());
+    }
+
+    /** Adds the steps of a restore to the job that applies the definition. */
+    static Job restore(Job apply, Restore restore) {
+        return new ClusterJob(
+                Kind.RESTORE, RestoreRecipe.of(apply.recipe(), restore), apply.inventory(), apply.absent());
+    }
+
+    /**
+     * The job that has made a plan. Saved plans do not name their job, so the ids of their steps tell.
+     *
+     * @param recipe the recipe that applies definitions
+     * @param inventory is not asked for a reset, which must work without the definition's files
+     * @param more the names of hosts that are allowed to be absent, in addition to those of the plan
+     */
+    public static Job of(Plan plan, Recipe recipe, Supplier<Inventory> inventory, Set<String> more, Restores restores) {
+        var absent = new HashSet<>(plan.absent());
+        absent.addAll(more);
+        var reset = ResetRecipe.of(plan);
+        if (reset.isPresent()) {
+            var whole = has(reset.get(), "destroy/cluster");
+            return new ClusterJob(whole ? Kind.RESET_CLUSTER : Kind.RESET_HOSTS, reset.get(), Inventory.EMPTY, absent);
+        }
+        var stage = RotationRecipe.of(plan);
+        if (stage.isPresent()) {
+            return rotate(stage.get(), inventory.get());
+        }
+        var restore = restores.in(plan);
+        var apply = apply(recipe, inventory.get(), absent);
+        return restore.isPresent() ? restore(apply, restore.get()) : apply;
+    }
+
+    private static boolean has(Recipe recipe, String id) {
+        return recipe.placements().stream()
+                .anyMatch(placement -> placement.step().id().equals(id));
+    }
+
+    @Override
+    public List<Problem> review(Fleet fleet, List<PlannedStep> steps, boolean refused) {
+        var problems = new ArrayList<Problem>();
+        if (has(recipe, "pki/service-accounts")) { // that step reads the note
+            problems.addAll(RotationNote.problems(fleet, steps));
+        }
+        // An error may say the same in other words.
+        if (!refused && problems.stream().allMatch(p -> p.severity() == Problem.Severity.WARNING)) {
+            problems.addAll(RemovedHosts.warnings(fleet, steps));
+            problems.addAll(PulledImages.warnings(fleet));
+            problems.addAll(RemovedApis.warnings(fleet));
+            problems.addAll(WorkersBehind.warnings(fleet));
+            problems.addAll(Outages.warnings(fleet.cluster(), steps));
+            problems.addAll(NodeAdopted.warnings(fleet, steps));
+            problems.addAll(ResetScope.warnings(fleet, steps));
+        }
+        problems.addAll(ClosedPorts.warnings(fleet));
+        return problems;
+    }
+
+    @Override
+    public String adviceWithout(Host host) {
+        return switch (kind) {
+            case APPLY -> ", or plan without it: plan(cluster, \"" + host + "\")";
+            case RESET_CLUSTER -> ", or leave it as it is: resetCluster(cluster, \"" + host + "\")";
+            case RESET_HOSTS -> ", or name it in .leaving(..)";
+            case ROTATE -> ", then plan again";
+            case RESTORE ->
+                "; or switch the host off, and define a bare host in its place or none; a worker can be left out by its name, as the call's last argument";
+        };
+    }
+
+    @Override
+    public Optional<WorkerAdvice> workerAdvice() {
+        if (!has(recipe, "host/facts")) { // the step that finds workers unfit
+            return Optional.empty();
+        }
+        // For a worker that does not answer, an apply's adviceWithout has named the call already.
+        return Optional.of(
+                kind == Kind.RESTORE
+                        ? new WorkerAdvice("restore(cluster, backup, ", true)
+                        : new WorkerAdvice("plan(cluster, ", false));
+    }
+
+    @Override
+    public boolean needsAllWorkers(Problem error) {
+        return error.where().equals(FoundingAllowed.WHERE); // a worker may be all that shows the earlier cluster
+    }
+
+    @Override
+    public List<Read<?>> identityReads() {
+        return Ownership.READS;
+    }
+
+    @Override
+    public Plan identified(Plan plan, Fleet fleet) {
+        return PlanIdentity.identified(plan, recipe, fleet);
+    }
+
+    @Override
+    public Optional<Failure> otherCluster(Plan plan, Fleet fleet) {
+        return PlanIdentity.otherCluster(plan, fleet);
+    }
+}

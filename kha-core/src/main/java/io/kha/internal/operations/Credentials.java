@@ -1,0 +1,144 @@
+package io.kha.internal.operations;
+
+import io.kha.Access;
+import io.kha.Binaries;
+import io.kha.CertificateStatus;
+import io.kha.Cluster;
+import io.kha.ClusterStatus;
+import io.kha.Host;
+import io.kha.KhaException;
+import io.kha.Secret;
+import io.kha.internal.engine.Engine;
+import io.kha.internal.recipe.CertificatesPart;
+import io.kha.internal.recipe.JoinToken;
+import io.kha.internal.recipe.Ownership;
+import io.kha.internal.recipe.PersonalKubeconfig;
+import io.kha.internal.recipe.RequestsMade;
+import io.kha.internal.render.Kubeconfig;
+import io.kha.step.Fleet;
+import io.kha.step.Inventory;
+import io.kha.step.Placement;
+import io.kha.step.Recipe;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Read;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The calls that give out certificates, requests, kubeconfigs and tokens. */
+public record Credentials(Engine engine, Cluster cluster) {
+    static final Read.File ADMIN = Read.secret(Kubeconfig.ADMIN);
+
+    public Credentials {
+        Objects.requireNonNull(cluster, "cluster");
+    }
+
+    /** All certificates on all hosts. */
+    public List<CertificateStatus> certificates() throws InterruptedException {
+        var part = new CertificatesPart();
+        var fleet =
+                engine.read(cluster, cluster.hosts(), host -> part.reads(new Scope(host, cluster, Inventory.EMPTY)));
+        var status =
+                ClusterStatus.of(cluster, fleet.now(), all -> cluster.hosts().forEach(host -> {
+                    try {
+                        part.add(fleet.seen(host), fleet, all);
+                    } catch (UnknownRead u) {
+                        all.unknown(String.valueOf(u.getMessage()));
+                    }
+                }));
+        if (!status.unknown().isEmpty()) {
+            throw new KhaException("the list of certificates would have gaps: " + String.join("; ", status.unknown())
+                    + ". status(cluster).certificates() lists what can be read");
+        }
+        return status.certificates();
+    }
+
+    /** The administrator's kubeconfig. */
+    public Access admin() throws InterruptedException {
+        return new Access(kubeconfig()
+                .orElseThrow(() -> new KhaException("no master of " + cluster.name()
+                        + " that answers has a control plane: apply a plan first, or check the masters")));
+    }
+
+    /** The administrator's kubeconfig from any master that answers and has one. */
+    Optional<Secret> kubeconfig() throws InterruptedException {
+        var fleet = masters(List.of(ADMIN));
+        return cluster.masters().stream()
+                .flatMap(master -> kubeconfig(fleet.seen(master)).stream())
+                .findFirst()
+                .map(config -> Kubeconfig.atEndpoint(config, cluster));
+    }
+
+    private static Optional<Secret> kubeconfig(Seen master) {
+        try {
+            return Optional.ofNullable(master.get(ADMIN).secret())
+                    .filter(config -> !config.revealText().isBlank());
+        } catch (UnknownRead u) {
+            return Optional.empty(); // another master may have one
+        }
+    }
+
+    /** Reads the masters, and fails unless they say which cluster is meant. */
+    private Fleet masters(List<? extends Read<?>> wanted) throws InterruptedException {
+        var reads = Stream.<Read<?>>concat(Ownership.READS.stream(), wanted.stream())
+                .toList();
+        var fleet = engine.read(cluster, cluster.masters(), master -> reads);
+        Ownership.requireOneCluster(fleet);
+        return fleet;
+    }
+
+    /** A new kubeconfig for a person. */
+    public Access person(String user, Duration life, String... groups) throws InterruptedException {
+        var request = PersonalKubeconfig.request(user, life, groups);
+        return new Access(PersonalKubeconfig.of(request, masters(PersonalKubeconfig.READS), engine.source()));
+    }
+
+    /** Creates a token for joining. Masters that do not answer are left out. */
+    public JoinToken joinToken(Duration life) throws InterruptedException {
+        if (cluster.binaries().isPresent()) {
+            throw new KhaException(
+                    "a cluster from binaries has no kubeadm to join with: add the host to the definition's workers");
+        }
+        var token = JoinToken.create(engine.source(), life);
+        var recipe = Recipe.of(List.of(Placement.onApi(token)));
+        var masters = cluster.masters().stream().map(Host::name).collect(Collectors.toSet());
+        engine.carryOut(cluster, ClusterJob.apply(recipe, Inventory.EMPTY, masters), "no token was created");
+        return token;
+    }
+
+    /** Has the hosts make their requests, and writes those into the definition's folder that need a signature. */
+    public List<Path> requests(String... absent) throws InterruptedException {
+        if (cluster.binaries().flatMap(Binaries::signedIn).isEmpty()) {
+            throw new KhaException("kha signs the certificates of " + cluster.name()
+                    + " itself: for requests, set .binaries(Binaries.units().signedIn(folder))");
+        }
+        var names = HostNames.of(cluster, absent);
+        engine.carryOut(
+                cluster, ClusterJob.apply(RequestsMade.recipe(), Inventory.EMPTY, names), "no request was made");
+        var fleet = engine.read(cluster, cluster.hosts(), host -> RequestsMade.reads(host, cluster));
+        var silent = cluster.hosts().stream()
+                .filter(host -> !fleet.answers(host) && !names.contains(host.name()))
+                .toList();
+        if (!silent.isEmpty()) {
+            throw new KhaException(
+                    "the hosts " + silent + " no longer answer: make them reachable, then call requests again");
+        }
+        var open = RequestsMade.open(fleet);
+        open.forEach((file, request) -> {
+            try {
+                Files.writeString(file, request);
+            } catch (IOException e) {
+                throw new KhaException(file + " cannot be written: " + e, e);
+            }
+        });
+        return List.copyOf(open.keySet());
+    }
+}

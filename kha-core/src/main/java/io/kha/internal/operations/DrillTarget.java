@@ -1,0 +1,121 @@
+package io.kha.internal.operations;
+
+import io.kha.Cluster;
+import io.kha.ClusterStatus;
+import io.kha.Host;
+import io.kha.KhaException;
+import io.kha.Report;
+import io.kha.internal.engine.Engine;
+import io.kha.internal.engine.HostLocks;
+import io.kha.internal.recipe.VipPart;
+import io.kha.step.Check;
+import io.kha.step.Fleet;
+import io.kha.step.Inventory;
+import io.kha.step.StatusPart;
+import io.kha.transport.Connection;
+import io.kha.transport.Op;
+import io.kha.transport.TransportException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** A cluster as a drill uses it: its state, operations on its hosts under their locks, and connections to its API. */
+public record DrillTarget(
+        Engine engine, Cluster cluster, Inventory inventory, List<Check> checks, List<StatusPart> parts)
+        implements AutoCloseable {
+    /** All findings of now. */
+    public Report verify() throws InterruptedException {
+        return Verification.of(engine, cluster, inventory, checks, List.of());
+    }
+
+    /**
+     * Who leads now.
+     *
+     * @param api whether to ask the API too, which takes longer while a part of the control plane is stopped
+     * @param off hosts that cannot answer
+     */
+    public ClusterStatus leaders(boolean api, Set<Host> off) throws InterruptedException {
+        var finding = parts.stream()
+                .filter(StatusPart::findsLeaders)
+                .filter(part -> api || !part.hosts(cluster).contains(Fleet.API))
+                .toList();
+        return engine.status(cluster, inventory, finding, off);
+    }
+
+    /** Who has the VIP now. Nothing else is asked, because the time until an answer is part of what a drill measures. */
+    public ClusterStatus vip(Set<Host> off) throws InterruptedException {
+        return engine.status(cluster, inventory, List.of(new VipPart()), off);
+    }
+
+    /**
+     * Locks all masters and etcd members, so that nobody else stops one of them meanwhile.
+     *
+     * @throws TransportException if another writer has locked a host, or a host does not answer
+     */
+    public void lock() throws InterruptedException {
+        var hosts = new LinkedHashSet<>(cluster.masters());
+        hosts.addAll(cluster.etcdMembers());
+        locks().lock(hosts);
+    }
+
+    /**
+     * Carries out operations on a host, which stays locked until {@link #close()}.
+     *
+     * @throws TransportException if the host does not answer, another writer has locked it, or an operation fails
+     */
+    public void execute(Host host, Op... ops) throws InterruptedException {
+        locks().execute(host, ops);
+    }
+
+    private HostLocks locks() {
+        return new HostLocks(engine.connections());
+    }
+
+    /** Whether the hosts are simulated. Then time passes only by {@link #pause}, and nothing may happen on other threads. */
+    public boolean simulated() {
+        return !engine.connections().needsTunnels();
+    }
+
+    /**
+     * Opens connections to the API that belong to the caller, through a host.
+     *
+     * @param count how many, each for one thread
+     */
+    public List<Connection> toApi(Host through, int count) throws InterruptedException {
+        var opened = new ArrayList<Connection>();
+        if (simulated()) {
+            engine.connections().simulatedApi(cluster).ifPresent(opened::add);
+            return opened;
+        }
+        var provider = engine.api().orElse(null);
+        var config = new Credentials(engine, cluster).kubeconfig();
+        if (provider == null || config.isEmpty()) {
+            throw new KhaException("no connection to the Kubernetes API of " + cluster.name()
+                    + (provider == null ? ": add the module kha-k8s" : ": no master that answers has a kubeconfig"));
+        }
+        var host = engine.connections().separate(through);
+        opened.add(host);
+        for (int i = 0; i < count; i++) {
+            opened.add(0, provider.connect(cluster, config.get(), List.of(host)));
+        }
+        return opened;
+    }
+
+    public Instant now() {
+        return engine.source().now();
+    }
+
+    /** Lets time pass. */
+    public void pause(Duration time) throws InterruptedException {
+        engine.connections().pause(time);
+    }
+
+    /** Unlocks the hosts. */
+    @Override
+    public void close() {
+        locks().release();
+    }
+}

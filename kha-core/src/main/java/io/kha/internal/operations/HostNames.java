@@ -1,0 +1,50 @@
+package io.kha.internal.operations;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.model.Shown;
+import io.kha.internal.recipe.Leaving;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Names of hosts that a caller gives. */
+public final class HostNames {
+    private HostNames() {}
+
+    /**
+     * Returns the names as a set.
+     *
+     * @throws IllegalArgumentException if the cluster has no host of such a name; the message lists its hosts
+     */
+    public static Set<String> of(Cluster cluster, String... hosts) {
+        var unknown = new TreeSet<>(List.of(hosts));
+        var names = Leaving.withOthers(cluster).stream().map(Host::name).toList();
+        names.forEach(unknown::remove);
+        if (!unknown.isEmpty()) {
+            throw new IllegalArgumentException(cluster.name() + " has no host named "
+                    + unknown.stream().map(Shown::quoted).collect(Collectors.joining(", ")) + "; its hosts are "
+                    + String.join(", ", names));
+        }
+        return new TreeSet<>(List.of(hosts));
+    }
+
+    /**
+     * Returns the names as a set, for work that needs every master and member of etcd.
+     *
+     * @throws IllegalArgumentException if a name is not that of a worker, or if the worker is a member of etcd
+     */
+    public static Set<String> ofWorkers(Cluster cluster, String... hosts) {
+        var names = of(cluster, hosts);
+        for (var host : Leaving.withOthers(cluster)) {
+            if (names.contains(host.name())
+                    && (!cluster.workers().contains(host)
+                            || cluster.etcdMembers().contains(host))) {
+                throw new IllegalArgumentException(
+                        host + " cannot be left out: only workers that are not members of etcd can");
+            }
+        }
+        return names;
+    }
+}

@@ -1,0 +1,59 @@
+package io.kha.internal.operations;
+
+import io.kha.Backup;
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.KhaException;
+import io.kha.Plan;
+import io.kha.internal.engine.Engine;
+import io.kha.internal.engine.Job;
+import io.kha.internal.inventory.TemporaryFolder;
+import io.kha.internal.recipe.Leaving;
+import io.kha.internal.recipe.Ownership;
+import io.kha.internal.recipe.SnapshotName;
+import io.kha.step.UnknownRead;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/** Finds the snapshots that masters keep, and plans a restore from one. */
+public record KeptSnapshots(Engine engine, Cluster cluster) {
+    /** The snapshots on the cluster's masters that answer. */
+    public <T> List<T> list(BiFunction<Host, SnapshotName, T> as) throws InterruptedException {
+        var fleet = engine.read(cluster, cluster.masters(), host -> Stream.concat(
+                        Ownership.READS.stream(), Stream.of(SnapshotName.LIST))
+                .toList());
+        if (fleet.answering(cluster.masters()).isEmpty()) {
+            throw new KhaException(
+                    "no master of " + cluster.name() + " answers: make one reachable, then list the snapshots again");
+        }
+        cluster.masters().stream()
+                .flatMap(master -> Ownership.refusal(master, fleet).stream())
+                .findFirst()
+                .ifPresent(problem -> {
+                    throw new KhaException("the kept snapshots cannot be listed: " + problem);
+                });
+        try {
+            return cluster.masters().stream()
+                    .filter(master -> Leaving.isOurs(master, fleet))
+                    .flatMap(master ->
+                            SnapshotName.on(fleet.seen(master)).stream().map(name -> as.apply(master, name)))
+                    .toList();
+        } catch (UnknownRead e) {
+            throw new KhaException("the kept snapshots cannot be listed: " + e.getMessage(), e);
+        }
+    }
+
+    /** Plans a restore by way of a backup's file, so that the snapshot is checked as every backup is. */
+    public Plan restore(Host master, SnapshotName name, Restores restores, Job apply) throws InterruptedException {
+        try (var folder = TemporaryFolder.make()) {
+            var backup = Backup.at(folder.folder().resolve(name.toString()));
+            new BackupRun(engine, cluster, apply.inventory(), backup).copy(master, name);
+            return restores.plan(cluster, apply, backup);
+        } catch (IOException e) {
+            throw new KhaException(
+                    "the snapshot " + name + " cannot be copied into the temporary folder: " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,138 @@
+package io.kha.internal.operations;
+
+import io.kha.Backup;
+import io.kha.Cluster;
+import io.kha.KhaException;
+import io.kha.Plan;
+import io.kha.Problem;
+import io.kha.internal.engine.Engine;
+import io.kha.internal.engine.Job;
+import io.kha.internal.inventory.TemporaryFolder;
+import io.kha.internal.recipe.Restore;
+import io.kha.internal.recipe.RestoreFinished;
+import io.kha.internal.recipe.RestoreRecipe;
+import io.kha.internal.recipe.RestoreWarnings;
+import io.kha.internal.shell.Sha256;
+import io.kha.step.Fleet;
+import io.kha.step.Placement;
+import io.kha.step.Recipe;
+import io.kha.transport.Content;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.security.DigestOutputStream;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bouncycastle.crypto.io.InvalidCipherTextIOException;
+import org.jspecify.annotations.Nullable;
+
+/** Plans restores, and keeps the snapshot of the last one in a temporary folder. Not thread-safe. */
+public final class Restores implements AutoCloseable {
+    private final Engine engine;
+    private @Nullable TemporaryFolder folder;
+    private Optional<Restore> last = Optional.empty();
+
+    public Restores(Engine engine) {
+        this.engine = engine;
+    }
+
+    /** An ordinary plan. It also finishes a restore whose members have all swapped, at the cost of reading the hosts again. */
+    public Plan ordinary(Cluster cluster, Job apply) throws InterruptedException {
+        var plan = engine.plan(cluster, apply);
+        if (!RestoreFinished.isDue(plan)) {
+            return plan;
+        }
+        var members = members(cluster);
+        var restore = Restore.finishing(members);
+        return restore.isEmpty() ? plan : plan(restore.get(), members, apply);
+    }
+
+    /** The plan that gives the last restore up, or undoes it. */
+    public Plan undo(Cluster cluster, Job apply) throws InterruptedException {
+        var members = members(cluster);
+        var restore = Restore.undoing(members);
+        if (restore.isPresent()) {
+            return plan(restore.get(), members, apply);
+        }
+        // A member that does not answer may have the only note.
+        var notes = Recipe.of(List.of(Placement.on(Cluster::etcdMembers, new RestoreFinished())));
+        var plan = engine.plan(cluster, ClusterJob.apply(notes, apply.inventory(), apply.absent()));
+        return plan.errors().isEmpty() ? with(plan, List.of(RestoreWarnings.nothingToUndo(members))) : plan;
+    }
+
+    private Fleet members(Cluster cluster) throws InterruptedException {
+        return engine.read(cluster, cluster.etcdMembers(), host -> Restore.reads(cluster));
+    }
+
+    private Plan plan(Restore restore, Fleet members, Job apply) throws InterruptedException {
+        var plan = engine.plan(members.cluster(), ClusterJob.restore(apply, restore));
+        return plan.errors().isEmpty() || !restore.swaps() ? with(plan, RestoreWarnings.of(restore, members)) : plan;
+    }
+
+    private static Plan with(Plan plan, List<Problem> warnings) {
+        return plan.with(
+                plan.steps(),
+                Stream.concat(plan.problems().stream(), warnings.stream()).toList(),
+                plan.executions());
+    }
+
+    public Plan plan(Cluster cluster, Job apply, Backup backup) throws InterruptedException {
+        close();
+        if (!Files.isRegularFile(backup.file())) {
+            throw new KhaException(backup.file() + " is not a file: give the path of a backup");
+        }
+        try {
+            folder = TemporaryFolder.make();
+            var path = folder.folder().resolve("snapshot.db.gz");
+            var digest = Sha256.start();
+            BackupFile read;
+            try (var out = new DigestOutputStream(new BufferedOutputStream(Files.newOutputStream(path)), digest)) {
+                read = BackupFile.read(backup.file(), backup, out);
+            }
+            var snapshot =
+                    new Content.Local(path, Files.size(path), HexFormat.of().formatHex(digest.digest()));
+            var members = members(cluster);
+            var restore = Restore.of(read.contents(), snapshot, read.bytes(), members);
+            last = Optional.of(restore);
+            return plan(restore, members, apply);
+        } catch (IOException e) {
+            throw new KhaException(
+                    backup.file() + " cannot be restored ("
+                            + (e instanceof InvalidCipherTextIOException
+                                    ? "the passphrase is wrong, or the file is damaged"
+                                    : e.getMessage())
+                            + "): " + (backup.key().isPresent() ? "check the passphrase, or " : "")
+                            + "take another backup's file",
+                    e);
+        }
+    }
+
+    /** The restore that a plan carries out; empty if it is another plan. */
+    Optional<Restore> in(Plan plan) {
+        if (!RestoreRecipe.made(plan)) {
+            return Optional.empty();
+        }
+        var restore = Restore.in(plan, last);
+        if (restore.isEmpty()) {
+            throw new KhaException(
+                    "the plan restores a backup that this Kha has not read: call restore(cluster, backup) first, then apply the plan");
+        }
+        return restore;
+    }
+
+    @Override
+    public void close() {
+        var old = folder;
+        folder = null;
+        last = Optional.empty();
+        try {
+            if (old != null) {
+                old.close();
+            }
+        } catch (IOException e) {
+            throw new KhaException("a temporary copy of a snapshot cannot be removed: " + e, e);
+        }
+    }
+}

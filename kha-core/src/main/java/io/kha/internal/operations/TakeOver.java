@@ -1,0 +1,37 @@
+package io.kha.internal.operations;
+
+import io.kha.Cluster;
+import io.kha.KhaException;
+import io.kha.internal.engine.Engine;
+import io.kha.internal.engine.HostLocks;
+import io.kha.internal.recipe.Leaving;
+import io.kha.internal.recipe.Ownership;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Stops other runs that write to a cluster's hosts. */
+public final class TakeOver {
+    private TakeOver() {}
+
+    /**
+     * Takes over the cluster's hosts, and those leaving hosts that answer and still belong to it. Refuses hosts of other clusters.
+     *
+     * @return the hosts where this failed, with the reasons
+     */
+    public static List<String> of(Engine engine, Cluster cluster) throws InterruptedException {
+        var fleet = engine.read(cluster, Leaving.withOthers(cluster), host -> Ownership.READS);
+        var others = cluster.hosts().stream()
+                .flatMap(host -> Ownership.refusal(host, fleet).stream())
+                .distinct()
+                .toList();
+        if (!others.isEmpty()) {
+            throw new KhaException(others.stream()
+                    .map(problem -> "\n  - " + problem)
+                    .collect(Collectors.joining("", "no host was taken over:", "")));
+        }
+        var hosts = Leaving.withOthers(cluster).stream()
+                .filter(host -> !cluster.leaving().contains(host) || Ownership.isOurs(host, fleet))
+                .toList();
+        return new HostLocks(engine.connections()).takeOver(hosts);
+    }
+}

@@ -1,0 +1,53 @@
+package io.kha.internal.progress;
+
+import io.kha.Event;
+import io.kha.internal.model.Shown;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Prints events as lines, with the time since this listener was created. */
+public final class Lines implements Consumer<Event> {
+    private static final long UPLOAD = 100_000_000;
+    private static final Duration LONG = Duration.ofSeconds(1);
+
+    private final PrintStream out;
+    private final long begun = System.nanoTime();
+    private final Map<String, Long> sent = new HashMap<>();
+
+    public Lines(PrintStream out) {
+        this.out = out;
+    }
+
+    @Override
+    public void accept(Event event) {
+        if (shown(event)) {
+            out.println(line(Duration.ofNanos(System.nanoTime() - begun), event));
+        }
+    }
+
+    /** Returns an event as text, with control characters escaped. */
+    static String line(Duration at, Event event) {
+        return clock(at) + " " + Shown.lines(event.toString());
+    }
+
+    /** Returns a time as minutes and seconds. */
+    static String clock(Duration time) {
+        return String.format(Locale.ROOT, "%02d:%02d", time.toMinutes(), time.toSecondsPart());
+    }
+
+    private boolean shown(Event event) {
+        if (event instanceof Event.Sent s) {
+            var before = sent.put(s.host(), s.bytes());
+            return before != null && s.bytes() / UPLOAD > before / UPLOAD;
+        }
+        if (event instanceof Event.Began b) {
+            return Stream.of("wait", "run kubeadm", "apt", "dnf", "script").anyMatch(b.operation()::startsWith);
+        }
+        return !(event instanceof Event.Ended e) || e.exit() != 0 || e.took().compareTo(LONG) >= 0;
+    }
+}

@@ -1,0 +1,260 @@
+package io.kha.internal.progress;
+
+import io.kha.Event;
+import io.kha.Outcome;
+import io.kha.Plan;
+import io.kha.internal.model.Shown;
+import java.io.Console;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shows a run on a terminal: finished steps as lines that scroll, and below them a block with what runs on each host. Between two writes
+ * the cursor rests in the empty line above the block, so the lines of other threads stay. Long lines of the block are cut by the terminal,
+ * so the width of the window is not needed.
+ */
+public final class Screen implements Consumer<Event> {
+    private static final int HOSTS = 10;
+    private static final int NAME = 32;
+    private static final Duration REDRAW = Duration.ofMillis(100);
+    private static final String CLEAR_BELOW = "\033[J";
+
+    /** Without wrapping, a terminal puts the last character of a long line into the last column. This removes that character. */
+    private static final String CLEAR_RIGHT = "\033[K";
+
+    private static final String CUT = "\033[?7l";
+    private static final String WRAP = "\033[?7h";
+    private static final String BOLD = "\033[1m";
+    private static final String NORMAL = "\033[m";
+
+    /** One screen draws at a time. The runs of others are shown as lines. */
+    private static final AtomicBoolean DRAWING = new AtomicBoolean();
+
+    /** A host, its current operation and the start of that. */
+    private static final class Row {
+        final String host;
+        int planned;
+        int done;
+        String operation = "";
+        Duration since = Duration.ZERO;
+
+        Row(String host) {
+            this.host = host;
+        }
+    }
+
+    private final PrintStream out;
+    private final Supplier<Duration> clock;
+    private final Consumer<Event> next;
+    private final Lines lines;
+    private final Map<String, Row> rows = new LinkedHashMap<>();
+    private final Map<String, String> titles = new HashMap<>();
+    private int width;
+    private int planned;
+    private int done;
+    private Duration begun = Duration.ZERO;
+    private Duration drawn = Duration.ZERO;
+
+    /** Leaves the terminal in order when the program ends during a run; null when nothing is drawn. */
+    @Nullable
+    private Thread atExit;
+
+    public Screen(PrintStream out, Supplier<Duration> clock) {
+        this(out, clock, event -> {});
+    }
+
+    private Screen(PrintStream out, Supplier<Duration> clock, Consumer<Event> next) {
+        this.out = out;
+        this.clock = clock;
+        this.next = next;
+        this.lines = new Lines(out);
+    }
+
+    /** Whether standard output is a terminal that understands control sequences. */
+    public static boolean isAvailable() {
+        var terminal = System.getenv("TERM");
+        return terminal != null && !terminal.equals("dumb") && isTerminal(System.console());
+    }
+
+    private static boolean isTerminal(@Nullable Console console) {
+        try { // since Java 22 there can be a console without a terminal
+            return console != null
+                    && (boolean) Console.class.getMethod("isTerminal").invoke(console);
+        } catch (NoSuchMethodException e) {
+            return true;
+        } catch (ReflectiveOperationException e) {
+            return false;
+        }
+    }
+
+    @Override
+    public void accept(Event event) {
+        if (!show(event)) {
+            lines.accept(event);
+        }
+        next.accept(event);
+    }
+
+    @Override
+    public Consumer<Event> andThen(Consumer<? super Event> after) {
+        return new Screen(out, clock, next.andThen(after));
+    }
+
+    /** Draws while a plan is applied. */
+    public Outcome during(Plan plan, Supplier<Outcome> run) {
+        begin(plan);
+        try {
+            return run.get();
+        } finally {
+            end();
+        }
+    }
+
+    /** Starts to draw, unless another screen does. */
+    synchronized void begin(Plan plan) {
+        if (!DRAWING.compareAndSet(false, true)) {
+            return;
+        }
+        var hook = new Thread(this::interrupted, "kha-screen");
+        try {
+            Runtime.getRuntime().addShutdownHook(hook);
+        } catch (IllegalStateException e) {
+            return; // the program is ending
+        }
+        atExit = hook;
+        begun = clock.get();
+        rows.clear();
+        for (var step : plan.steps()) {
+            row(step.host()).planned++;
+            titles.put(step.id(), step.title());
+        }
+        width = rows.keySet().stream().mapToInt(String::length).max().orElse(0);
+        width = Math.min(width, NAME) + 2;
+        planned = plan.changes();
+        done = 0;
+        draw("");
+    }
+
+    /** Draws the times anew. */
+    public synchronized void redraw() {
+        draw("");
+    }
+
+    /** Removes the block. */
+    synchronized void end() {
+        if (atExit == null) {
+            return;
+        }
+        try {
+            Runtime.getRuntime().removeShutdownHook(atExit);
+        } catch (IllegalStateException e) {
+            return; // the program is ending, and the hook does the rest
+        }
+        atExit = null;
+        print(CLEAR_BELOW);
+        DRAWING.set(false);
+    }
+
+    /** Leaves the last state on the terminal, and the cursor below it. */
+    private synchronized void interrupted() {
+        if (atExit != null) {
+            atExit = null;
+            print(CLEAR_BELOW + block(elapsed()) + "\n");
+        }
+    }
+
+    private synchronized boolean show(Event event) {
+        if (atExit == null) {
+            return false;
+        }
+        var row = row(event.host());
+        if (event instanceof Event.Began b) {
+            row.operation = b.step() + ": " + b.operation();
+            row.since = elapsed();
+        } else if (event instanceof Event.Sent s) {
+            row.operation = s.step() + ": sent " + s.bytes() / 1_000_000 + " of " + s.total() / 1_000_000 + " MB";
+        } else if (event instanceof Event.Proven p) {
+            row.operation = "";
+            row.done++;
+            done = p.done();
+            planned = p.planned();
+            var title = titles.getOrDefault(p.step(), "done");
+            draw(CUT + start(event) + Shown.visible(p.step()) + ": " + title + CLEAR_RIGHT + WRAP + "\n");
+        } else if (event instanceof Event.Failed f) {
+            row.operation = "";
+            draw(start(event) + BOLD + "FAILED" + NORMAL + " " + Shown.lines(f.step() + ": " + f.what()) + "\n");
+        } else if (!(event instanceof Event.Ended)) {
+            draw(Lines.line(elapsed(), event) + "\n");
+        }
+        if (elapsed().minus(drawn).compareTo(REDRAW) > 0) {
+            draw("");
+        }
+        return true;
+    }
+
+    private Row row(String host) {
+        return rows.computeIfAbsent(host, Row::new);
+    }
+
+    private Duration elapsed() {
+        return clock.get().minus(begun);
+    }
+
+    private String start(Event event) {
+        return Lines.clock(elapsed()) + "  " + name(event.host());
+    }
+
+    private String name(String host) {
+        var name = Shown.visible(host);
+        if (name.length() > NAME) { // long names usually differ at the start or at the end
+            name = name.substring(0, NAME / 2 - 3) + "..." + name.substring(name.length() - NAME / 2);
+        }
+        return name + " ".repeat(Math.max(2, width - name.length()));
+    }
+
+    private void draw(String above) {
+        if (atExit != null) {
+            drawn = elapsed();
+            var block = block(drawn);
+            var height = block.chars().filter(c -> c == '\n').count();
+            print(CLEAR_BELOW + above + block + "\r\033[" + height + "A");
+        }
+    }
+
+    /** Writes a text at once, so that the end of the program cannot come in its middle. */
+    private void print(String text) {
+        out.print(text);
+        out.flush();
+    }
+
+    private String block(Duration elapsed) {
+        var busy = rows.values().stream()
+                .filter(row -> !row.operation.isEmpty())
+                .sorted(Comparator.comparing(row -> row.since))
+                .toList();
+        var shown = rows.size() <= HOSTS ? rows.values() : busy;
+        var text = new ArrayList<String>();
+        text.add(BOLD + Lines.clock(elapsed) + "  " + done + " of " + planned + " steps done" + NORMAL);
+        shown.stream().limit(HOSTS).forEach(row -> text.add("       " + name(row.host) + state(row, elapsed)));
+        if (shown.size() > HOSTS) {
+            text.add("       and " + (shown.size() - HOSTS) + " more hosts");
+        }
+        return CUT + "\n" + String.join(CLEAR_RIGHT + "\n", text) + CLEAR_RIGHT + WRAP;
+    }
+
+    private static String state(Row row, Duration elapsed) {
+        if (row.operation.isEmpty()) {
+            return row.done < row.planned ? "waiting" : "done";
+        }
+        return Lines.clock(elapsed.minus(row.since)) + "  " + Shown.visible(row.operation);
+    }
+}

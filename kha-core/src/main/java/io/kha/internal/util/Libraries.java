@@ -1,0 +1,130 @@
+package io.kha.internal.util;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.kha.KhaException;
+import io.kha.step.ClusterApi;
+import java.util.List;
+import java.util.Map;
+import java.util.ServiceConfigurationError;
+import java.util.ServiceLoader;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the versions of the libraries that kha uses. A program's build may choose other versions than kha needs, or mix two versions. The
+ * check runs when a {@link Kha} is created, so that an apply does not fail half-way.
+ */
+public final class Libraries {
+    private static final Pattern CLASS = Pattern.compile("\\b(?:\\w+[./])+[A-Z][\\w$]*");
+    private static final String EXTENSION = "org.bouncycastle.asn1.x509.Extension";
+
+    private static final List<Library> ALL = List.of(
+            new Library(
+                    "com.fasterxml.jackson.annotation.JsonProperty",
+                    "jackson-annotations 2.15 or later, in one version with the rest of Jackson"),
+            new Library(
+                    "com.fasterxml.jackson.core.JsonFactory",
+                    "jackson-core 2.15 or later, in one version with the rest of Jackson"),
+            new Library("com.fasterxml.jackson.databind.ObjectMapper", "jackson-databind 2.15 or later"),
+            new Library(
+                    "com.fasterxml.jackson.dataformat.yaml.YAMLFactory",
+                    "jackson-dataformat-yaml 2.15 or later, in one version with the rest of Jackson"),
+            new Library("com.google.gson.Gson", "gson 2.10 or later"),
+            new Library(EXTENSION, "bcprov-jdk18on as new as bcpkix-jdk18on"),
+            new Library("org.slf4j.Logger", "slf4j-api 2.0 or later"),
+            new Library("org.yaml.snakeyaml.Yaml", "snakeyaml 2.0 or later"));
+
+    private Libraries() {}
+
+    /**
+     * A library of which unsuitable versions are known.
+     *
+     * @param known a class that every version has
+     * @param wanted the library's name and the versions that kha works with
+     */
+    private record Library(String known, String wanted) {
+        boolean has(String name) {
+            return name.startsWith(known.substring(0, known.lastIndexOf('.') + 1));
+        }
+    }
+
+    /**
+     * Uses the libraries that a plan needs. Of Bouncy Castle, which only an apply needs, only the files are compared: loading it takes
+     * long.
+     */
+    public static void check() {
+        attempt(() -> {
+            try {
+                return new YAMLMapper().readTree(new JsonMapper().writeValueAsString(Map.of("a", List.of(1))));
+            } catch (JsonProcessingException e) {
+                throw new IllegalStateException("Jackson does not read what it has written", e);
+            }
+        });
+        if (together("org.bouncycastle.cert.X509v3CertificateBuilder", "org.bouncycastle.cert.DeltaCertificateTool")
+                && !together(EXTENSION, "org.bouncycastle.asn1.x509.DeltaCertificateDescriptor")) {
+            throw mismatch(new NoClassDefFoundError("org/bouncycastle/asn1/x509/DeltaCertificateDescriptor"));
+        }
+    }
+
+    /** The client of the Kubernetes API that the program has, as the module kha-k8s provides it; null if there is none. */
+    @Nullable
+    public static ClusterApi clusterApi() {
+        try {
+            return ServiceLoader.load(ClusterApi.class)
+                    .findFirst()
+                    .or(() -> ServiceLoader.load(ClusterApi.class, Libraries.class.getClassLoader())
+                            .findFirst())
+                    .orElse(null);
+        } catch (ServiceConfigurationError e) {
+            if (e.getCause() instanceof LinkageError missing) {
+                throw mismatch(missing);
+            }
+            throw e;
+        }
+    }
+
+    /** What this gives; an error of a library of another version is told in words. */
+    static <T> T attempt(Supplier<T> work) {
+        try {
+            return work.get();
+        } catch (LinkageError e) {
+            throw mismatch(e);
+        }
+    }
+
+    /** Names the library that lacks something, where it is, and which version is wanted. */
+    public static KhaException mismatch(LinkageError e) {
+        var text = new StringBuilder("a library has a version that kha does not work with: ").append(e);
+        CLASS.matcher(String.valueOf(e.getMessage()))
+                .results()
+                .map(found -> found.group().replace('/', '.'))
+                .flatMap(name -> ALL.stream().filter(library -> library.has(name)))
+                .distinct()
+                .forEach(library -> text.append("; kha needs ")
+                        .append(library.wanted())
+                        .append(", found ")
+                        .append(place(library.known())));
+        return new KhaException(
+                text + "; set the version in the program's build (mvn dependency:tree shows where it comes from)", e);
+    }
+
+    /** Whether two classes come from one jar or folder. */
+    private static boolean together(String one, String other) {
+        return place(one).equals(place(other));
+    }
+
+    /** The jar or folder that a class is loaded from. */
+    private static String place(String name) {
+        var file = name.replace('.', '/') + ".class";
+        var loader = Libraries.class.getClassLoader();
+        var found = loader == null ? null : loader.getResource(file);
+        return found == null
+                ? "none"
+                : found.toString()
+                        .replaceFirst("!?/" + Pattern.quote(file) + "$", "")
+                        .replaceFirst("^jar:", "");
+    }
+}
