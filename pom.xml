@@ -197,6 +197,7 @@
               <doclint>all,-missing</doclint> <!-- a sentence that says what a method returns needs no tag besides -->
               <failOnWarnings>true</failOnWarnings>
               <use>false</use>
+              <excludePackageNames>io.kha.k8s.internal.*</excludePackageNames> <!-- kha-k8s has no module-info that would hide them -->
             </configuration>
             <executions><execution><id>javadoc</id><goals><goal>jar</goal></goals></execution></executions>
           </plugin>

@@ -1,6 +1,19 @@
 package io.kha.k8s;
 
 import io.kha.KhaException;
+import io.kha.k8s.internal.application.Api;
+import io.kha.k8s.internal.application.ControllerRoll;
+import io.kha.k8s.internal.application.Deployed;
+import io.kha.k8s.internal.application.Revisions;
+import io.kha.k8s.internal.application.Rolled;
+import io.kha.k8s.internal.application.Rollout;
+import io.kha.k8s.internal.application.Workload;
+import io.kha.k8s.internal.cluster.NodesPart;
+import io.kha.k8s.internal.cluster.NodesReady;
+import io.kha.k8s.internal.json.Doc;
+import io.kha.k8s.internal.objects.Desired;
+import io.kha.k8s.internal.objects.Kinds;
+import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.transport.Content;
 import io.kubernetes.client.openapi.ApiClient;
 import java.io.IOException;
@@ -57,7 +70,7 @@ public final class Application {
     public static Application deploy(ApiClient client, String manifest) {
         var api = new Api(client);
         var deployed = Deployed.of(api, manifest);
-        Rollout.await(api, deployed.workloads());
+        Rollout.await(api, deployed.workloads(), RolloutFailedException::new);
         var deployments = deployed.workloads().stream()
                 .filter(workload -> Workload.ROLLING.contains(workload.kind()))
                 .toList();
@@ -147,7 +160,7 @@ public final class Application {
     public Application roll(String image) {
         var deployment = deployment();
         if (deployment.kind().equals(Workload.CONTROLLER)) {
-            return awaited(new ControllerRoll(api, deployment).to(image));
+            return awaited(new ControllerRoll(api, deployment, RolloutFailedException::new).to(image));
         }
         var rolled = Rolled.to(image, now(deployment), api.version());
         api.carryOut(ObjectOps.strategic(
@@ -161,14 +174,14 @@ public final class Application {
     public Application rollBack() {
         var deployment = deployment();
         if (deployment.kind().equals(Workload.CONTROLLER)) {
-            return roll(new ControllerRoll(api, deployment).before());
+            return roll(new ControllerRoll(api, deployment, RolloutFailedException::new).before());
         }
         api.carryOut(Revisions.back(api, deployment, now(deployment)));
         return awaited(List.of());
     }
 
     private Application awaited(List<String> notes) {
-        Rollout.await(api, deployments);
+        Rollout.await(api, deployments, RolloutFailedException::new);
         return new Application(api, deployments, notes);
     }
 

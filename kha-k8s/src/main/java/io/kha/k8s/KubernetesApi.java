@@ -1,9 +1,19 @@
 package io.kha.k8s;
 
 import io.kha.Cluster;
-import io.kha.Cni;
-import io.kha.Host;
 import io.kha.Secret;
+import io.kha.k8s.internal.client.ApiConnection;
+import io.kha.k8s.internal.client.Deadlines;
+import io.kha.k8s.internal.client.Direct;
+import io.kha.k8s.internal.client.Kubeconfig;
+import io.kha.k8s.internal.client.Reach;
+import io.kha.k8s.internal.client.Request;
+import io.kha.k8s.internal.client.RetriedRequests;
+import io.kha.k8s.internal.client.Tunnels;
+import io.kha.k8s.internal.client.Way;
+import io.kha.k8s.internal.cluster.ApiRecipe;
+import io.kha.k8s.internal.cluster.SmokeApplication;
+import io.kha.k8s.internal.json.Yamls;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
 import io.kha.step.Fleet;
@@ -15,7 +25,6 @@ import io.kha.transport.TransportException;
 import io.kubernetes.client.openapi.ApiClient;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,86 +92,17 @@ public final class KubernetesApi implements ClusterApi {
 
     @Override
     public List<Placement> placements() {
-        Function<Cluster, List<Host>> api = cluster -> List.of(Fleet.API);
-        var today = List.of(
-                Placement.on(kubeadm(ClusterInfoEndpoint::where), new ClusterInfoEndpoint())
-                        .after("kubeadm/join-control-plane"),
-                Placement.on(kubeadm(KubeProxySettings::where), new KubeProxySettings()),
-                Placement.on(kubeadm(api), new KubeProxyEndpoint()),
-                Placement.on(
-                        KubernetesApi::withFlannel,
-                        new Manifest("network/flannel", "flannel", ClusterApi::networkManifest)),
-                Placement.on(
-                        KubernetesApi::withManifest,
-                        new Manifest("network/manifest", "the pods' network", ClusterApi::networkManifest)),
-                Placement.on(KubernetesApi::withNetwork, new NodesReady())
-                        .after("kubeadm/join-control-plane", "kubeadm/join"),
-                Placement.on(KubernetesApi::fromBinaries, new MastersLabelled()),
-                Placement.on(
-                        KubernetesApi::fromBinaries,
-                        new Manifest("binaries/addons", "rights on kubelets, and the cluster's DNS", Addons::manifest)),
-                Placement.on(kubeadm(api), new ControlPlaneReady()),
-                Placement.on(kubeadm(api), AddonReady.kubeProxy()),
-                Placement.on(KubernetesApi::withFlannel, AddonReady.flannel()),
-                Placement.on(KubernetesApi::withDns, AddonReady.dns()),
-                Placement.on(kubeadm(KubernetesApi::withOneDnsPod), new DnsReplicas()),
-                Placement.on(KubernetesApi::withSeveralNodes, new DnsSpread()));
-        return today.stream().map(OlderApi::of).toList();
-    }
-
-    /** Without a network of kha's nodes and DNS become Ready when the caller has brought one, which nobody here knows of. */
-    private static List<Host> withNetwork(Cluster cluster) {
-        return cluster.network().kind() == Cni.Kind.NONE ? withManifest(cluster) : List.of(Fleet.API);
-    }
-
-    private static Function<Cluster, List<Host>> kubeadm(Function<Cluster, List<Host>> where) {
-        return cluster -> cluster.binaries().isEmpty() ? where.apply(cluster) : List.of();
-    }
-
-    private static List<Host> fromBinaries(Cluster cluster) {
-        return cluster.binaries().isPresent() ? List.of(Fleet.API) : List.of();
-    }
-
-    private static List<Host> withDns(Cluster cluster) {
-        return Addons.hasDns(cluster) ? withNetwork(cluster) : List.of();
-    }
-
-    private static List<Host> withManifest(Cluster cluster) {
-        return cluster.network().manifest().isPresent() ? List.of(Fleet.API) : List.of();
-    }
-
-    private static List<Host> withSeveralNodes(Cluster cluster) {
-        return NodesReady.nodes(cluster).size() > 1 ? withDns(cluster) : List.of();
-    }
-
-    /** kubeadm makes one pod of kube-dns, and from 1.11 on two of CoreDNS. */
-    private static List<Host> withOneDnsPod(Cluster cluster) {
-        return cluster.kubernetes().atLeast(1, 11) ? List.of() : withSeveralNodes(cluster);
-    }
-
-    private static List<Host> withFlannel(Cluster cluster) {
-        return FlannelHealthy.wanted(cluster) ? List.of(Fleet.API) : List.of();
+        return ApiRecipe.placements();
     }
 
     @Override
     public List<Check> checks() {
-        var today = List.of(
-                new EndpointAnswers(),
-                new NodesHealthy(),
-                new ControlPlanePods(),
-                new Leaders(),
-                new KubeProxyHealthy(),
-                new FlannelHealthy(),
-                new FlannelSubnets(),
-                new PodsReached(),
-                new DnsPods(),
-                new DnsLookup());
-        return today.stream().map(OlderApi::of).toList();
+        return ApiRecipe.checks();
     }
 
     @Override
     public List<StatusPart> statusParts() {
-        return List.of(new NodesPart(), new ApiserversPart(), new LeadersPart());
+        return ApiRecipe.statusParts();
     }
 
     @Override

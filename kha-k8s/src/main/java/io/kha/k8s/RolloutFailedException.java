@@ -1,8 +1,6 @@
 package io.kha.k8s;
 
 import io.kha.KhaException;
-import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * Thrown when the pods of an {@link Application} do not become ready. The message says why, with the last lines of a pod that crashes, and
@@ -11,9 +9,7 @@ import java.util.stream.Collectors;
 public final class RolloutFailedException extends KhaException {
     private static final long serialVersionUID = 1L;
 
-    RolloutFailedException(String application, List<Trouble> troubles) {
-        super(troubles.stream()
-                .map(trouble -> "\n  " + trouble)
-                .collect(Collectors.joining("", application + " is not ready:", "")));
+    RolloutFailedException(String message) {
+        super(message);
     }
 }

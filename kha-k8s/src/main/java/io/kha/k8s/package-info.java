@@ -1,4 +1,4 @@
-/** Everything that talks to the Kubernetes API: the way to it, the steps on it, and what verify asks of it. */
+/** The Kubernetes API: for the steps and checks of kha, for clients of the official library, and for applications. */
 @NullMarked
 package io.kha.k8s;
 

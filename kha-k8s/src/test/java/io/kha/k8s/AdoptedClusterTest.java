@@ -71,7 +71,9 @@ class AdoptedClusterTest {
         fleet.hosts().forEach(host -> List.of(
                         "/var/lib/kha", "/etc/kubernetes/kha-init.yaml", "/etc/kubernetes/kha-join.yaml")
                 .forEach(host::delete));
-        patch(KubeProxyEndpoint.DAEMON_SET, "{spec: {template: {metadata: {annotations: null}}}}");
+        patch(
+                "/apis/apps/v1/namespaces/kube-system/daemonsets/kube-proxy",
+                "{spec: {template: {metadata: {annotations: null}}}}");
     }
 
     private void patch(String path, String body) {

@@ -1,20 +1,22 @@
 package io.kha.k8s;
 
 import com.google.gson.Gson;
+import io.kha.k8s.internal.json.Doc;
+import io.kha.k8s.internal.objects.ObjectOps;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
 /** Objects as the API answers them, as little of them as checks read. */
-final class ApiDocs {
+public final class ApiDocs {
     private ApiDocs() {}
 
-    static String list(String... items) {
+    public static String list(String... items) {
         return "{\"items\":[" + String.join(",", items) + "]}";
     }
 
-    static String node(String name, String ready, String message, String version) {
+    public static String node(String name, String ready, String message, String version) {
         return json(Map.of(
                 "metadata",
                 Map.of("name", name),
@@ -26,13 +28,13 @@ final class ApiDocs {
                         Map.of("kubeletVersion", version))));
     }
 
-    static String nodes(String... names) {
+    public static String nodes(String... names) {
         return list(Arrays.stream(names)
                 .map(n -> node(n, "True", "kubelet is posting ready status", "v1.36.2"))
                 .toArray(String[]::new));
     }
 
-    static String pod(String name, String node, String app, boolean ready) {
+    public static String pod(String name, String node, String app, boolean ready) {
         return json(Map.of(
                 "metadata",
                 Map.of("name", name, "labels", Map.of("k8s-app", app)),
@@ -51,7 +53,7 @@ final class ApiDocs {
     }
 
     /** The pods of a healthy kube-system of {@link Examples#ha()}, without those named and with others added. */
-    static String pods(List<String> without, String... added) {
+    public static String pods(List<String> without, String... added) {
         var pods = new ArrayList<String>();
         for (var master : List.of("m1", "m2", "m3")) {
             for (var component : List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler")) {
@@ -67,11 +69,11 @@ final class ApiDocs {
         return list(pods.toArray(String[]::new));
     }
 
-    static String pods() {
+    public static String pods() {
         return pods(List.of());
     }
 
-    static String lease(String name, String holder, String renewed) {
+    public static String lease(String name, String holder, String renewed) {
         return json(Map.of(
                 "metadata",
                 Map.of("name", name),
@@ -80,7 +82,7 @@ final class ApiDocs {
     }
 
     /** kube-proxy's DaemonSet whose pods carry this digest. */
-    static String daemonSet(String digest, int generation, int observed) {
+    public static String daemonSet(String digest, int generation, int observed) {
         return json(Map.of(
                 "metadata",
                 Map.of("name", "kube-proxy", "generation", generation),

@@ -15,17 +15,17 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
 /** A real kube-apiserver with its etcd on loopback ports, with certificates of its own. */
-final class ApiServer implements AutoCloseable {
+public final class ApiServer implements AutoCloseable {
     /** The addresses in its certificate; none of them is on this machine. */
-    static final String VIP = "192.168.60.80";
+    public static final String VIP = "192.168.60.80";
 
-    static final String MASTER = "192.168.60.71";
+    public static final String MASTER = "192.168.60.71";
 
     private final Path folder;
     private final List<Process> processes = new ArrayList<>();
-    final int port;
+    public final int port;
 
-    ApiServer(LabPrograms programs, Path folder) throws IOException, InterruptedException {
+    public ApiServer(LabPrograms programs, Path folder) throws IOException, InterruptedException {
         this.folder = folder;
         this.port = freePort();
         certificates();
@@ -159,7 +159,7 @@ final class ApiServer implements AutoCloseable {
     }
 
     /** An administrator's kubeconfig as kubeadm writes it, with the virtual address as server. */
-    Secret kubeconfig() throws IOException {
+    public Secret kubeconfig() throws IOException {
         return Secret.of("""
                 apiVersion: v1
                 kind: Config

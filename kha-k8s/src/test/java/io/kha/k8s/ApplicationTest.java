@@ -16,8 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** An application in a simulated cluster. */
-class ApplicationTest {
-    static final String WEB = """
+public class ApplicationTest {
+    public static final String WEB = """
             apiVersion: apps/v1
             kind: Deployment
             metadata: {name: web, namespace: shop}

@@ -10,6 +10,7 @@ import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Programs;
+import io.kha.k8s.internal.json.Doc;
 import io.kha.step.Source;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.ApiAnswer;
@@ -29,7 +30,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** A cluster of which nothing is there yet but bare hosts, and the controllers that work on it with the real steps. */
-final class BringUp {
+public final class BringUp {
     private static final String PODS = "/api/v1/pods";
 
     /** All objects that there are, but for those that processes renew: leases, and the endpoints that say the same. */
@@ -46,7 +47,7 @@ final class BringUp {
             "/apis/rbac.authorization.k8s.io/v1/clusterroles",
             "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings");
 
-    static final Cluster CLUSTER = Cluster.of("prod", c -> c.kubernetes("1.36.2")
+    public static final Cluster CLUSTER = Cluster.of("prod", c -> c.kubernetes("1.36.2")
             .masters(Host.of("m1", "10.0.0.1"), Host.of("m2", "10.0.0.2"), Host.of("m3", "10.0.0.3"))
             .workers(Host.of("w1", "10.0.0.11"))
             .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))
@@ -55,7 +56,7 @@ final class BringUp {
 
     private static final KeyPair KEYS = pair();
 
-    final SimulatedFleet fleet = SimulatedFleet.of(CLUSTER);
+    public final SimulatedFleet fleet = SimulatedFleet.of(CLUSTER);
     private int controllers;
 
     private static KeyPair pair() {
@@ -69,7 +70,7 @@ final class BringUp {
     }
 
     /** A controller that starts anew: what the first, the second makes is the same on every fleet. */
-    Kha kha(Transport transport) {
+    public Kha kha(Transport transport) {
         var random = random(++controllers);
         return Kha.over(transport, o -> o.executor(Runnable::run).source(new Source() {
             @Override
@@ -100,14 +101,14 @@ final class BringUp {
     }
 
     /** What a controller that starts anew makes of it. */
-    Outcome apply(Transport transport) {
+    public Outcome apply(Transport transport) {
         try (var kha = kha(transport)) {
             return kha.apply(kha.plan(CLUSTER));
         }
     }
 
     /** Fails unless a controller that starts anew finds nothing to do and nothing wrong. */
-    void isDone() {
+    public void isDone() {
         try (var kha = kha(fleet)) {
             var again = kha.plan(CLUSTER);
             assertTrue(again.isEmpty(), () -> again.diff() + again.problems());
@@ -116,7 +117,7 @@ final class BringUp {
     }
 
     /** Somebody changes something at the API. */
-    void byHand(Op op) {
+    public void byHand(Op op) {
         try (var api = fleet.cluster().orElseThrow()) {
             var reply = api.execute(new Batch(List.of(op), List.of(), 1), Watch.NONE);
             assertTrue(reply.results().get(0).ok(), reply::toString);
@@ -126,7 +127,7 @@ final class BringUp {
     }
 
     /** The objects in the API by list and name; of pods, which controllers make anew, only what does not count how often. */
-    Map<String, String> everything() {
+    public Map<String, String> everything() {
         var reads = LISTS.stream().<Read<?>>map(Read.Api::new).toList();
         var all = new TreeMap<String, String>();
         try (var api = fleet.cluster().orElseThrow()) {
@@ -149,14 +150,14 @@ final class BringUp {
     }
 
     /** The same without what no two clusters have in common. Where it is the same, no object was given another spec more often. */
-    Map<String, String> objects() {
+    public Map<String, String> objects() {
         var all = everything();
         all.replaceAll((name, object) -> object.replaceAll("\"(uid|resourceVersion)\":\"[^\"]*\",?", ""));
         return all;
     }
 
     /** What differs, line by line. */
-    static List<String> difference(Map<String, String> wanted, Map<String, String> found) {
+    public static List<String> difference(Map<String, String> wanted, Map<String, String> found) {
         var names = new TreeSet<>(wanted.keySet());
         names.addAll(found.keySet());
         return names.stream()

@@ -13,6 +13,7 @@ import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Outcome;
 import io.kha.Programs;
+import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;

@@ -20,10 +20,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** One controller's way to a fleet, on which every operation is seen before it is done and after it; the controller can die at any. */
-final class Effects implements Transport {
+public final class Effects implements Transport {
 
     /** The controller is dead: nothing that it was about to do is done. */
-    static final class Died extends Error {
+    public static final class Died extends Error {
         private static final long serialVersionUID = 1L;
 
         Died() {
@@ -37,8 +37,8 @@ final class Effects implements Transport {
      * @param op an operation that is about to be sent
      * @param done whether it was done instead, and nobody knows it yet
      */
-    record Moment(Host host, Op op, boolean done) {
-        boolean onApi() {
+    public record Moment(Host host, Op op, boolean done) {
+        public boolean onApi() {
             return host.equals(Fleet.API);
         }
     }
@@ -48,7 +48,7 @@ final class Effects implements Transport {
     private final List<Connection> open = new ArrayList<>();
     private boolean dead;
 
-    Effects(Transport to, Consumer<Moment> seen) {
+    public Effects(Transport to, Consumer<Moment> seen) {
         this.to = to;
         this.seen = seen;
     }
@@ -59,7 +59,7 @@ final class Effects implements Transport {
     }
 
     /** Ends the controller here: its connections break. */
-    Died die() {
+    public Died die() {
         dead = true;
         open.forEach(Connection::close);
         return new Died();

@@ -7,15 +7,15 @@ import io.kha.Host;
 import io.kha.Programs;
 
 /** Clusters that tests are about. */
-final class Examples {
+public final class Examples {
     private Examples() {}
 
     /** Three masters and a worker behind a virtual address. */
-    static Cluster ha() {
+    public static Cluster ha() {
         return ha("1.36.2");
     }
 
-    static Cluster ha(String version) {
+    public static Cluster ha(String version) {
         return Cluster.of("prod", c -> c.kubernetes(version)
                 .programs(Programs.present())
                 .masters(Host.of("m1", "192.168.60.71"), Host.of("m2", "192.168.60.72"), Host.of("m3", "192.168.60.73"))

@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The programs of the newest Kubernetes that the lab keeps outside the repository, if that is 1.34 or later. */
-record LabPrograms(Path apiserver, Path etcd) {
+public record LabPrograms(Path apiserver, Path etcd) {
 
     /** Those of the lab's cache, with etcd from it or from the system; empty when one is missing. */
-    static Optional<LabPrograms> find() throws IOException {
+    public static Optional<LabPrograms> find() throws IOException {
         var set = System.getenv("KHA_LAB_CACHE");
         var cache = set != null ? Path.of(set) : Path.of(System.getProperty("user.home"), ".cache", "kha-lab");
         return versions(cache.resolve("kubernetes")).stream()

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 
 /** Threads that a closed connection has left behind. */
-final class Leftovers {
+public final class Leftovers {
     private Leftovers() {}
 
     /** There are none; a thread that has ended its work is given two seconds to be gone. */
-    static void none() {
+    public static void none() {
         for (int i = 0; i < 200 && !threads().isEmpty(); i++) {
             try {
                 Thread.sleep(10);

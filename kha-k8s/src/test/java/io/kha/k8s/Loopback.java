@@ -8,10 +8,10 @@ import java.net.SocketAddress;
 import javax.net.SocketFactory;
 
 /** Sockets that lead to a port of this machine whatever address they are told. */
-final class Loopback extends SocketFactory {
+public final class Loopback extends SocketFactory {
     private final int port;
 
-    Loopback(int port) {
+    public Loopback(int port) {
         this.port = port;
     }
 

@@ -21,27 +21,27 @@ import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 
 /** A host from which addresses are reached that are ports of this machine. */
-final class LoopbackHost implements Connection {
+public final class LoopbackHost implements Connection {
     private final Map<String, Integer> routes = new ConcurrentHashMap<>();
     private final Set<String> hanging = ConcurrentHashMap.newKeySet();
     private final CountDownLatch gate = new CountDownLatch(1);
-    final Queue<String> asked = new ConcurrentLinkedQueue<>();
-    final Queue<Socket> opened = new ConcurrentLinkedQueue<>();
+    public final Queue<String> asked = new ConcurrentLinkedQueue<>();
+    public final Queue<Socket> opened = new ConcurrentLinkedQueue<>();
 
-    boolean closed;
+    public boolean closed;
 
     /** What a real connection's buffers still have of what came over it last. */
     @Nullable
     Object lastRead;
 
     /** From now on this address leads to that port. */
-    LoopbackHost route(String address, int port) {
+    public LoopbackHost route(String address, int port) {
         routes.put(address, port);
         return this;
     }
 
     /** From now on nothing answers at this address. */
-    void cut(String address) {
+    public void cut(String address) {
         routes.remove(address);
     }
 

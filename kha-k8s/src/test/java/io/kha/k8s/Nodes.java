@@ -1,6 +1,7 @@
 package io.kha.k8s;
 
 import com.google.gson.Gson;
+import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
@@ -9,10 +10,10 @@ import java.util.Map;
 import java.util.function.Function;
 
 /** Nodes put into an API as kubelets would. */
-final class Nodes {
+public final class Nodes {
     private Nodes() {}
 
-    static void put(Function<Op, OpResult> api, String name, String ready, String message) {
+    public static void put(Function<Op, OpResult> api, String name, String ready, String message) {
         var node = new Gson().toJson(Map.of("apiVersion", "v1", "kind", "Node", "metadata", Map.of("name", name)));
         var path = "/api/v1/nodes/" + name;
         check(api.apply(ObjectOps.create("create", "/api/v1/nodes", path, Content.of(node))));

@@ -10,12 +10,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** A server on this machine, without TLS, and a caller's client of it that has no time limit of its own. */
-final class PlainServer implements AutoCloseable {
-    final ApiClient client = new ApiClient();
+public final class PlainServer implements AutoCloseable {
+    public final ApiClient client = new ApiClient();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final HttpServer server;
 
-    PlainServer(HttpHandler handler) throws IOException {
+    public PlainServer(HttpHandler handler) throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setExecutor(threads);
         server.createContext("/", handler);

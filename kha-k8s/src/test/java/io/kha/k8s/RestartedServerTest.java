@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.k8s.internal.client.Deadlines;
+import io.kha.k8s.internal.client.Direct;
+import io.kha.k8s.internal.client.Request;
+import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.transport.Batch;
 import io.kha.transport.Connection;
 import io.kha.transport.Content;

@@ -1,0 +1,51 @@
+package io.kha.k8s.internal.application;
+
+import com.google.gson.JsonObject;
+import io.kha.KhaException;
+import io.kha.Version;
+import io.kha.k8s.internal.json.Doc;
+import io.kha.k8s.internal.objects.ObjectOps;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import java.util.Comparator;
+
+/** The earlier versions of a Deployment's pods, which its ReplicaSets keep. */
+public final class Revisions {
+    private static final String REVISION = "deployment.kubernetes.io/revision";
+    private static final String HASH = "pod-template-hash";
+
+    private Revisions() {}
+
+    /** The API group and version that has Deployments, or ReplicaSets. */
+    public static String group(Version kubernetes, String kind) {
+        return kubernetes.atLeast(1, 9) ? "apps/v1" : kind.equals("Deployment") ? "apps/v1beta1" : "extensions/v1beta1";
+    }
+
+    /** The change to the pods that a Deployment had before its last rollout. */
+    public static Op.Api back(Api api, Workload deployment, Doc now) {
+        var current = revision(now);
+        var before = api
+                .list("/apis/" + group(api.version(), "ReplicaSet") + "/namespaces/" + deployment.namespace()
+                        + "/replicasets")
+                .stream()
+                .filter(set -> set.at("metadata", "ownerReferences").items().stream()
+                        .anyMatch(owner -> owner.text("uid").equals(now.text("metadata", "uid"))))
+                .filter(set -> revision(set) < current)
+                .max(Comparator.comparing(Revisions::revision))
+                .orElseThrow(() -> new KhaException(deployment
+                        + " has no earlier version: only one was rolled out, or its" + " revisionHistoryLimit is 0"));
+        var next = now.json().getAsJsonObject().deepCopy();
+        var template = before.at("spec", "template").json().deepCopy();
+        if (new Doc(template).at("metadata", "labels").json() instanceof JsonObject labels) {
+            labels.remove(HASH);
+        }
+        next.getAsJsonObject("spec").add("template", template);
+        next.getAsJsonObject("metadata").remove("resourceVersion"); // the status changes all the time
+        return ObjectOps.replace("roll " + deployment + " back", deployment.path(), Content.of(next.toString()));
+    }
+
+    private static long revision(Doc object) {
+        var revision = object.text("metadata", "annotations", REVISION);
+        return revision.isEmpty() ? 0 : Long.parseLong(revision);
+    }
+}

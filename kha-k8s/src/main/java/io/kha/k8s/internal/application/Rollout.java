@@ -1,0 +1,160 @@
+package io.kha.k8s.internal.application;
+
+import io.kha.KhaException;
+import io.kha.k8s.internal.json.Doc;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Waits until pods are ready. Ends early when the same trouble lasts a minute, such as an image that cannot be pulled, and otherwise when
+ * nothing has become ready for as long as the Deployment's {@code progressDeadlineSeconds} say.
+ */
+public final class Rollout {
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final long LASTING = Duration.ofMinutes(1).toNanos();
+
+    private final Api api;
+    private final Function<String, KhaException> failure;
+    private final Map<Workload, Doc> open = new HashMap<>();
+    private final Map<String, Long> since = new HashMap<>();
+
+    private Rollout(Api api, Function<String, KhaException> failure) {
+        this.api = api;
+        this.failure = failure;
+    }
+
+    /**
+     * Waits for the pods of the workloads.
+     *
+     * @param failure makes the exception from the reasons why pods are not ready; its class is exported, and so lies above this package
+     */
+    public static void await(Api api, List<Workload> workloads, Function<String, KhaException> failure) {
+        new Rollout(api, failure).await(workloads);
+    }
+
+    private void await(List<Workload> workloads) {
+        var state = "";
+        var changed = System.nanoTime();
+        while (true) {
+            try {
+                look(workloads);
+                if (open.isEmpty()) {
+                    return;
+                }
+                var now = counts();
+                if (!now.equals(state)) {
+                    state = now;
+                    changed = System.nanoTime();
+                }
+                if (lasts() || System.nanoTime() - changed > patience()) {
+                    throw failure.apply(reasons());
+                }
+            } catch (KhaException e) {
+                if (!Api.passing(e) || System.nanoTime() - changed > patience()) {
+                    throw e;
+                }
+            }
+            Api.pause(PAUSE);
+        }
+    }
+
+    private void look(List<Workload> workloads) {
+        open.clear();
+        for (var workload : workloads) {
+            var now = api.object(workload.path())
+                    .orElseThrow(() -> new KhaException(workload + " was deleted while its pods were waited for"));
+            if (!workload.ready(now)) {
+                open.put(workload, now);
+            }
+        }
+    }
+
+    private String counts() {
+        return open.entrySet().stream()
+                .map(entry ->
+                        entry.getKey() + " " + entry.getValue().at("status").texts())
+                .sorted()
+                .collect(Collectors.joining());
+    }
+
+    private long patience() {
+        var seconds = open.values().stream()
+                .mapToLong(now -> now.number("spec", "progressDeadlineSeconds"))
+                .max()
+                .orElse(0);
+        return Duration.ofSeconds(seconds == 0 ? 600 : seconds).toNanos();
+    }
+
+    /** Whether some trouble has been seen at each look for a minute. */
+    private boolean lasts() {
+        var now = new HashMap<String, Long>();
+        open.forEach((workload, object) -> {
+            if (object.is("ReplicaFailure")) {
+                now.put(workload + " replicas", System.nanoTime());
+            }
+            for (var pod : workload.unready(api, object)) {
+                var lasting = PodTrouble.lasting(pod);
+                if (!lasting.isEmpty()) {
+                    now.put(workload + " " + lasting, System.nanoTime());
+                }
+            }
+        });
+        since.keySet().retainAll(now.keySet());
+        now.forEach(since::putIfAbsent);
+        return since.values().stream().anyMatch(first -> System.nanoTime() - first > LASTING);
+    }
+
+    private String reasons() {
+        var troubles = new ArrayList<Trouble>();
+        open.forEach((workload, object) -> {
+            var making = making(workload, object);
+            if (!making.isEmpty()) {
+                troubles.add(new Trouble(workload.toString(), "the pods cannot be created", making, room(making)));
+            }
+            for (var pod : workload.unready(api, object)) {
+                var trouble = PodTrouble.of(api, pod);
+                if (troubles.stream().noneMatch(trouble::like)) {
+                    troubles.add(trouble);
+                }
+            }
+        });
+        if (troubles.isEmpty()) {
+            troubles.add(new Trouble(
+                    "the cluster",
+                    "the pods were not created, or not replaced",
+                    "",
+                    "verify the cluster (Kha.verify): a controller-manager has to lead"));
+        }
+        var names = open.keySet().stream().map(Workload::toString).sorted().collect(Collectors.joining(", "));
+        return troubles.stream()
+                .map(trouble -> "\n  " + trouble)
+                .collect(Collectors.joining("", names + " is not ready:", ""));
+    }
+
+    /** Why no further pod is made; empty if nothing was said. */
+    private String making(Workload workload, Doc object) {
+        var refusal = object.condition("ReplicaFailure");
+        if (refusal.text("status").equals("True")) {
+            return refusal.text("message");
+        }
+        return api
+                .list("/api/v1/namespaces/" + workload.namespace() + "/events?fieldSelector=involvedObject.name%3D"
+                        + workload.name())
+                .stream()
+                .filter(event -> event.text("reason").equals("FailedCreate"))
+                .reduce((first, last) -> last)
+                .map(event -> event.text("message"))
+                .orElse("");
+    }
+
+    private static String room(String why) {
+        return why.contains("quota")
+                ? "raise the namespace's ResourceQuota, or ask for less: a rollout needs room for one more pod"
+                : "correct what the message names";
+    }
+}

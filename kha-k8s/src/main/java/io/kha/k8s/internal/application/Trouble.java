@@ -1,0 +1,24 @@
+package io.kha.k8s.internal.application;
+
+/**
+ * Why a pod, or the object that makes it, is not ready.
+ *
+ * @param where the object
+ * @param what the problem in words
+ * @param said what the cluster or the pod said about it, in lines; may be empty
+ * @param remedy what to do
+ */
+record Trouble(String where, String what, String said, String remedy) {
+
+    /** Whether another pod has the same trouble. */
+    boolean like(Trouble other) {
+        return what.equals(other.what) && remedy.equals(other.remedy);
+    }
+
+    @Override
+    public String toString() {
+        var text = new StringBuilder(where + ": " + what);
+        said.strip().lines().forEach(line -> text.append("\n    ").append(line.replaceAll("\\p{Cntrl}", " ")));
+        return text.append("\n  what to do: ").append(remedy).toString();
+    }
+}

@@ -1,0 +1,20 @@
+package io.kha.k8s.internal.client;
+
+import java.time.Duration;
+
+/**
+ * How long requests may take.
+ *
+ * @param connect until a way to the API is open
+ * @param read until the next byte of an answer
+ * @param call for a request as a whole, by every way there is
+ */
+public record Deadlines(Duration connect, Duration read, Duration call) {
+    public static final Deadlines DEFAULT =
+            new Deadlines(Duration.ofSeconds(10), Duration.ofSeconds(30), Duration.ofSeconds(60));
+
+    /** The same with this much left for the whole. */
+    Deadlines left(Duration whole) {
+        return new Deadlines(connect, read, whole);
+    }
+}

@@ -1,0 +1,66 @@
+package io.kha.k8s.internal.client;
+
+import io.kha.transport.ApiAnswer;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Asks again, five times, when an apiserver answers as one that has just started or is overloaded does: it forbids what it will allow
+ * once it has read the roles, has no time, or has lost its etcd. What it refused that way was not done; what it failed at may have been,
+ * and is repeated where twice is once: a GET, a merge patch (RFC 7386), a server-side apply. It is left alone
+ * for as long as it says. Whoever asked is heard before each time.
+ */
+public final class RetriedRequests implements Reach {
+    private static final int TRIES = 6;
+    private static final Set<Integer> REFUSED = Set.of(403, 429);
+    private static final Set<Integer> FAILED = Set.of(500, 502, 503, 504);
+    private static final Set<String> TWICE_IS_ONCE =
+            Set.of("application/merge-patch+json", "application/apply-patch+yaml");
+
+    private final Reach reach;
+    private final Duration pause;
+
+    public RetriedRequests(Reach reach, Duration pause) {
+        this.reach = reach;
+        this.pause = pause;
+    }
+
+    @Override
+    public ApiAnswer ask(Request request) throws InterruptedException {
+        return ask(request, () -> {});
+    }
+
+    /** The same; {@code again} is run each time before the request is sent once more, and keeps it back by an exception. */
+    ApiAnswer ask(Request request, Runnable again) throws InterruptedException {
+        var answer = reach.ask(request);
+        for (int i = 1; i < TRIES && passing(request, answer); i++) {
+            TimeUnit.NANOSECONDS.sleep(Math.max(pause.toNanos(), request.later().toNanos()));
+            again.run();
+            if (REFUSED.contains(answer.status())) {
+                request.refused();
+            }
+            answer = reach.ask(request);
+        }
+        return answer;
+    }
+
+    private static boolean passing(Request request, ApiAnswer answer) {
+        return REFUSED.contains(answer.status()) || (FAILED.contains(answer.status()) && repeatable(request));
+    }
+
+    private static boolean repeatable(Request request) {
+        return request.isRead()
+                || (request.method().equals("PATCH") && TWICE_IS_ONCE.contains(String.valueOf(request.contentType())));
+    }
+
+    @Override
+    public ApiAnswer askThere(Request request) throws InterruptedException {
+        return reach.askThere(request);
+    }
+
+    @Override
+    public void close() {
+        reach.close();
+    }
+}

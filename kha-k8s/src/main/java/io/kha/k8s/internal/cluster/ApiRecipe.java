@@ -1,0 +1,102 @@
+package io.kha.k8s.internal.cluster;
+
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.Host;
+import io.kha.k8s.internal.client.OlderApi;
+import io.kha.step.Check;
+import io.kha.step.ClusterApi;
+import io.kha.step.Fleet;
+import io.kha.step.Placement;
+import io.kha.step.StatusPart;
+import java.util.List;
+import java.util.function.Function;
+
+/** All that kha does on the API of a cluster: its steps with the clusters that need them, its checks, and the parts of a status. */
+public final class ApiRecipe {
+    private ApiRecipe() {}
+
+    /** The steps, in their order. */
+    public static List<Placement> placements() {
+        Function<Cluster, List<Host>> api = cluster -> List.of(Fleet.API);
+        var today = List.of(
+                Placement.on(kubeadm(ClusterInfoEndpoint::where), new ClusterInfoEndpoint())
+                        .after("kubeadm/join-control-plane"),
+                Placement.on(kubeadm(KubeProxySettings::where), new KubeProxySettings()),
+                Placement.on(kubeadm(api), new KubeProxyEndpoint()),
+                Placement.on(
+                        ApiRecipe::withFlannel,
+                        new Manifest("network/flannel", "flannel", ClusterApi::networkManifest)),
+                Placement.on(
+                        ApiRecipe::withManifest,
+                        new Manifest("network/manifest", "the pods' network", ClusterApi::networkManifest)),
+                Placement.on(ApiRecipe::withNetwork, new NodesReady())
+                        .after("kubeadm/join-control-plane", "kubeadm/join"),
+                Placement.on(ApiRecipe::fromBinaries, new MastersLabelled()),
+                Placement.on(
+                        ApiRecipe::fromBinaries,
+                        new Manifest("binaries/addons", "rights on kubelets, and the cluster's DNS", Addons::manifest)),
+                Placement.on(kubeadm(api), new ControlPlaneReady()),
+                Placement.on(kubeadm(api), AddonReady.kubeProxy()),
+                Placement.on(ApiRecipe::withFlannel, AddonReady.flannel()),
+                Placement.on(ApiRecipe::withDns, AddonReady.dns()),
+                Placement.on(kubeadm(ApiRecipe::withOneDnsPod), new DnsReplicas()),
+                Placement.on(ApiRecipe::withSeveralNodes, new DnsSpread()));
+        return today.stream().map(OlderApi::of).toList();
+    }
+
+    /** Without a network of kha's nodes and DNS become Ready when the caller has brought one, which nobody here knows of. */
+    private static List<Host> withNetwork(Cluster cluster) {
+        return cluster.network().kind() == Cni.Kind.NONE ? withManifest(cluster) : List.of(Fleet.API);
+    }
+
+    private static Function<Cluster, List<Host>> kubeadm(Function<Cluster, List<Host>> where) {
+        return cluster -> cluster.binaries().isEmpty() ? where.apply(cluster) : List.of();
+    }
+
+    private static List<Host> fromBinaries(Cluster cluster) {
+        return cluster.binaries().isPresent() ? List.of(Fleet.API) : List.of();
+    }
+
+    private static List<Host> withDns(Cluster cluster) {
+        return Addons.hasDns(cluster) ? withNetwork(cluster) : List.of();
+    }
+
+    private static List<Host> withManifest(Cluster cluster) {
+        return cluster.network().manifest().isPresent() ? List.of(Fleet.API) : List.of();
+    }
+
+    private static List<Host> withSeveralNodes(Cluster cluster) {
+        return NodesReady.nodes(cluster).size() > 1 ? withDns(cluster) : List.of();
+    }
+
+    /** kubeadm makes one pod of kube-dns, and from 1.11 on two of CoreDNS. */
+    private static List<Host> withOneDnsPod(Cluster cluster) {
+        return cluster.kubernetes().atLeast(1, 11) ? List.of() : withSeveralNodes(cluster);
+    }
+
+    private static List<Host> withFlannel(Cluster cluster) {
+        return FlannelHealthy.wanted(cluster) ? List.of(Fleet.API) : List.of();
+    }
+
+    /** What verify asks of the API. */
+    public static List<Check> checks() {
+        var today = List.of(
+                new EndpointAnswers(),
+                new NodesHealthy(),
+                new ControlPlanePods(),
+                new Leaders(),
+                new KubeProxyHealthy(),
+                new FlannelHealthy(),
+                new FlannelSubnets(),
+                new PodsReached(),
+                new DnsPods(),
+                new DnsLookup());
+        return today.stream().map(OlderApi::of).toList();
+    }
+
+    /** What a status reads from the API. */
+    public static List<StatusPart> statusParts() {
+        return List.of(new NodesPart(), new ApiserversPart(), new LeadersPart());
+    }
+}

@@ -1,0 +1,36 @@
+package io.kha.k8s.internal.cluster;
+
+import io.kha.Cluster;
+import io.kha.ClusterStatus;
+import io.kha.k8s.internal.json.Doc;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads whether each master's own apiserver is ready, and its version. */
+final class ApiserversPart extends ApiPart {
+    private static final String VERSION = "/version";
+
+    @Override
+    List<String> paths(Cluster cluster) {
+        var urls = new ArrayList<String>();
+        for (var master : cluster.masters()) {
+            urls.add(EndpointAnswers.own(master, cluster));
+            urls.add(EndpointAnswers.server(master, cluster) + VERSION);
+        }
+        return urls;
+    }
+
+    @Override
+    void addFromApi(Seen api, Fleet fleet, ClusterStatus.Builder status) {
+        for (var master : fleet.cluster().masters()) {
+            var version = api.api(EndpointAnswers.server(master, fleet.cluster()) + VERSION);
+            status.host(master.name())
+                    .apiserver(api.api(EndpointAnswers.own(master, fleet.cluster()))
+                            .found())
+                    .apiserverVersion(
+                            version.found() ? Doc.parse(version.body()).text("gitVersion") : "");
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package io.kha.k8s.internal.cluster;
+
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.k8s.internal.json.Doc;
+import io.kha.k8s.internal.json.Pods;
+import io.kha.k8s.internal.json.Warnings;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import java.util.List;
+
+/**
+ * {@code dns/pods}: the cluster's DNS is there and its pods are ready, one at least where kha makes the pods' network; several of them are
+ * not on one node where another could take one.
+ */
+final class DnsPods extends ApiCheck {
+
+    @Override
+    public String id() {
+        return "dns/pods";
+    }
+
+    @Override
+    boolean applies(Cluster cluster) {
+        return Addons.hasDns(cluster);
+    }
+
+    @Override
+    List<String> paths(Cluster cluster) {
+        return List.of(Pods.PATH, NodesReady.NODES);
+    }
+
+    @Override
+    void find(Seen api, Fleet fleet, Findings findings) {
+        var cluster = fleet.cluster();
+        var pods = Pods.of(api).labelled("k8s-app", "kube-dns").all().stream()
+                .filter(pod -> !Pods.ended(pod))
+                .toList();
+        if (pods.isEmpty()) {
+            findings.warning(
+                    "",
+                    "the cluster has no DNS",
+                    cluster.binaries().isPresent() ? "apply the cluster" : "kubeadm init phase addon coredns");
+        }
+        if (!pods.isEmpty()
+                && cluster.network().kind() != Cni.Kind.NONE
+                && pods.stream().noneMatch(Pods::ready)) {
+            findings.error(
+                    "",
+                    "no DNS pod is ready: pods cannot resolve names",
+                    "kubectl -n kube-system describe pod -l k8s-app=kube-dns");
+        }
+        var staying = new Pods(pods).staying();
+        var crowded = staying.onlyNode();
+        if (crowded.isPresent() && DnsNodes.of(api).size() > 1) {
+            findings.warning(
+                    crowded.get(),
+                    "all DNS pods are on this node: if the node fails, pods cannot resolve names",
+                    "kubectl -n kube-system delete pod "
+                            + staying.on(crowded.get()).all().get(0).name()
+                            + "; Kubernetes starts another pod on another node");
+        }
+        for (var pod : staying.all()) {
+            if (!Pods.ready(pod)) {
+                var warnings = Warnings.of(Doc.list(api, Warnings.path(Pods.PATH))); // asked for only where it matters
+                findings.warning(
+                        pod.text("spec", "nodeName"),
+                        "pod " + pod.name() + " is not ready: " + Pods.trouble(pod) + warnings.of(pod.name()),
+                        "kubectl -n kube-system describe pod " + pod.name());
+            }
+        }
+    }
+}

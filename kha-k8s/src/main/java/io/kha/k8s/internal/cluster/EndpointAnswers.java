@@ -1,0 +1,72 @@
+package io.kha.k8s.internal.cluster;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import java.util.ArrayList;
+import java.util.List;
+
+/** {@code api/endpoint}: the API is ready at the cluster's endpoint, and each master's apiserver at its own address. */
+final class EndpointAnswers extends ApiCheck {
+
+    @Override
+    public String id() {
+        return "api/endpoint";
+    }
+
+    @Override
+    List<String> paths(Cluster cluster) {
+        var urls = new ArrayList<String>();
+        urls.add(endpoint(cluster));
+        cluster.masters().stream()
+                .map(m -> own(m, cluster))
+                .filter(u -> !urls.contains(u))
+                .forEach(urls::add);
+        return urls;
+    }
+
+    @Override
+    void find(Seen api, Fleet fleet, Findings findings) {
+        var cluster = fleet.cluster();
+        var answer = api.api(endpoint(cluster));
+        if (!answer.found()) {
+            findings.error(
+                    "",
+                    "the API does not answer at its endpoint "
+                            + cluster.endpoint().hostPort() + ": " + words(answer.status(), answer.body()),
+                    "check the load balancer, and which host has the address");
+        }
+        for (var master : cluster.masters()) {
+            var own = api.api(own(master, cluster));
+            if (!own.found()) {
+                findings.error(
+                        master.name(),
+                        "the apiserver is not ready: " + words(own.status(), own.body()),
+                        "check the pod kube-apiserver-" + master.name() + " and etcd");
+            }
+        }
+    }
+
+    static String endpoint(Cluster cluster) {
+        return "https://" + cluster.endpoint().hostPort() + health(cluster);
+    }
+
+    static String own(Host master, Cluster cluster) {
+        return server(master, cluster) + health(cluster);
+    }
+
+    /** A master's own apiserver, as a URL has it. */
+    static String server(Host master, Cluster cluster) {
+        var address = master.address().contains(":") ? "[" + master.address() + "]" : master.address();
+        return "https://" + address + ":" + cluster.kubeadm().bindPort();
+    }
+
+    private static String health(Cluster cluster) {
+        return cluster.kubernetes().atLeast(1, 16) ? "/readyz" : "/healthz";
+    }
+
+    private static String words(int status, String body) {
+        return status == 0 ? body : "the answer is " + status;
+    }
+}

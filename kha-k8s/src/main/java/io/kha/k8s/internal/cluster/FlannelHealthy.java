@@ -1,0 +1,77 @@
+package io.kha.k8s.internal.cluster;
+
+import io.kha.Binaries;
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.Host;
+import io.kha.k8s.internal.json.Doc;
+import io.kha.k8s.internal.json.Pods;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import java.util.List;
+
+/**
+ * {@code flannel/healthy}: where flannel is the network, it runs on every node, and has told the others the node's own address: else pods
+ * do not reach those of other nodes.
+ */
+final class FlannelHealthy extends ApiCheck {
+    static final String DAEMON_SET = "/apis/apps/v1/namespaces/kube-flannel/daemonsets/kube-flannel-ds";
+    static final String PODS = "/api/v1/namespaces/kube-flannel/pods";
+    private static final String NOTE = "flannel.alpha.coreos.com/";
+
+    @Override
+    public String id() {
+        return "flannel/healthy";
+    }
+
+    /** Whether flannel is the network. */
+    static boolean wanted(Cluster cluster) {
+        return cluster.network().kind() == Cni.Kind.FLANNEL
+                && cluster.binaries().flatMap(Binaries::flanneld).isEmpty();
+    }
+
+    @Override
+    List<String> paths(Cluster cluster) {
+        return wanted(cluster) ? List.of(DAEMON_SET, PODS, NodesReady.NODES) : List.of();
+    }
+
+    @Override
+    void find(Seen api, Fleet fleet, Findings findings) {
+        if (!wanted(fleet.cluster())) {
+            return;
+        }
+        var daemonSet = Doc.object(api, DAEMON_SET);
+        if (daemonSet.isEmpty()) {
+            findings.error("", "the cluster has no flannel", "apply the cluster");
+            return;
+        }
+        DaemonSets.everywhere(
+                "flannel",
+                daemonSet.get(),
+                new Pods(Doc.list(api, PODS)),
+                fleet.cluster(),
+                "kubectl -n kube-flannel describe pod",
+                findings);
+        var nodes = Doc.list(api, NodesReady.NODES);
+        for (var host : NodesReady.nodes(fleet.cluster())) {
+            nodes.stream()
+                    .filter(node -> node.name().equals(host.name()))
+                    .forEach(node -> address(host, node, findings));
+        }
+    }
+
+    /** Finds another address than the node's, unless somebody has set one on the node, as flannel lets them. */
+    private static void address(Host host, Doc node, Findings findings) {
+        var ip = host.address().contains(":") ? "public-ipv6" : "public-ip";
+        var told = node.text("metadata", "annotations", NOTE + ip);
+        var set = node.text("metadata", "annotations", NOTE + ip + "-overwrite")
+                + node.text("metadata", "annotations", NOTE + "node-" + ip);
+        if (!told.isEmpty() && set.isEmpty() && !told.equals(host.address())) {
+            findings.error(
+                    host.name(),
+                    "flannel has told the other nodes the address " + told + ", not " + host.address()
+                            + ": pods on other nodes cannot reach pods on this node",
+                    "apply the cluster, then verify again; if the address stays, read flannel's log on the node");
+        }
+    }
+}

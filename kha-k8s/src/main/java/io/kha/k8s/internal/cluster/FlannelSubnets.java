@@ -1,0 +1,68 @@
+package io.kha.k8s.internal.cluster;
+
+import io.kha.Cluster;
+import io.kha.k8s.internal.json.Doc;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * {@code flannel/subnets}: where flannel is the network, it gives the pods of each node addresses of the node's own subnet. It can keep
+ * those of an earlier node when a host has joined again.
+ */
+final class FlannelSubnets extends ApiCheck {
+    static final Read.File SUBNETS = Read.text("/run/flannel/subnet.env");
+    private static final Pattern SUBNET = Pattern.compile("(?m)^FLANNEL_(?:IPV6_)?SUBNET=(\\S+)$");
+
+    @Override
+    public String id() {
+        return "flannel/subnets";
+    }
+
+    @Override
+    List<String> paths(Cluster cluster) {
+        return FlannelHealthy.wanted(cluster) ? List.of(NodesReady.NODES) : List.of();
+    }
+
+    @Override
+    List<Read<?>> ofNodes(Cluster cluster) {
+        return FlannelHealthy.wanted(cluster) ? List.of(SUBNETS) : List.of();
+    }
+
+    @Override
+    void find(Seen api, Fleet fleet, Findings findings) {
+        if (!FlannelHealthy.wanted(fleet.cluster())) {
+            return;
+        }
+        var nodes = Doc.list(api, NodesReady.NODES);
+        for (var host : fleet.answering(NodesReady.nodes(fleet.cluster()))) {
+            var subnets = SUBNET.matcher(fleet.seen(host).text(SUBNETS.path()))
+                    .results()
+                    .map(found -> found.group(1))
+                    .toList();
+            nodes.stream()
+                    .filter(node -> node.name().equals(host.name()) && !subnets.isEmpty())
+                    .map(node -> node.text("spec", "podCIDR"))
+                    .filter(own -> !own.isEmpty() && !subnets.contains(first(own)))
+                    .forEach(own -> findings.error(
+                            host.name(),
+                            "flannel gives pods on this node addresses of " + String.join(", ", subnets)
+                                    + ", but the node has the subnet " + own
+                                    + ", so other nodes do not reach these pods",
+                            "drain the node, reboot it, then run `kubectl uncordon " + host.name() + "`"));
+        }
+    }
+
+    /** A subnet as flannel writes it: with its first address. */
+    private static String first(String subnet) {
+        int slash = subnet.indexOf('/');
+        var address = subnet.substring(0, slash);
+        int dot = address.lastIndexOf('.');
+        return (dot < 0
+                        ? address + "1"
+                        : address.substring(0, dot + 1) + (Integer.parseInt(address.substring(dot + 1)) + 1))
+                + subnet.substring(slash);
+    }
+}

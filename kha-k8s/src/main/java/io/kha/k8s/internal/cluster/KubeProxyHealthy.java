@@ -1,0 +1,60 @@
+package io.kha.k8s.internal.cluster;
+
+import io.kha.Cluster;
+import io.kha.k8s.internal.json.Doc;
+import io.kha.k8s.internal.json.Pods;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import java.util.List;
+
+/** {@code kube-proxy/healthy}: kube-proxy finds the API at the endpoint, and runs on every node with its present configuration. */
+final class KubeProxyHealthy extends ApiCheck {
+
+    @Override
+    public String id() {
+        return "kube-proxy/healthy";
+    }
+
+    @Override
+    boolean applies(Cluster cluster) {
+        return cluster.binaries().isEmpty();
+    }
+
+    @Override
+    List<String> paths(Cluster cluster) {
+        return List.of(KubeProxyEndpoint.CONFIG_MAP, KubeProxyEndpoint.DAEMON_SET, Pods.PATH);
+    }
+
+    @Override
+    void find(Seen api, Fleet fleet, Findings findings) {
+        var cluster = fleet.cluster();
+        var configMap = Doc.object(api, KubeProxyEndpoint.CONFIG_MAP);
+        var config = configMap.map(KubeProxyConfig::new);
+        var daemonSet = Doc.object(api, KubeProxyEndpoint.DAEMON_SET);
+        if (config.isEmpty() || daemonSet.isEmpty()) {
+            findings.warning(
+                    "",
+                    "the cluster has no kube-proxy",
+                    "kubeadm init phase addon kube-proxy, unless another program replaces kube-proxy");
+            return;
+        }
+        var server = KubeProxyEndpoint.server(cluster);
+        if (!config.get().isAt(server)) {
+            findings.error(
+                    "",
+                    "kube-proxy uses the API at "
+                            + String.join(", ", config.get().servers()) + ", not at " + server,
+                    "apply the cluster");
+        }
+        if (!KubeProxyConfig.isInForce(configMap.get(), daemonSet.get())) {
+            findings.warning("", "kube-proxy may run with an older configuration", "apply the cluster");
+        }
+        DaemonSets.everywhere(
+                "kube-proxy",
+                daemonSet.get(),
+                Pods.of(api).labelled("k8s-app", "kube-proxy"),
+                cluster,
+                "kubectl -n kube-system describe pod -l k8s-app=kube-proxy",
+                findings);
+    }
+}

@@ -1,0 +1,92 @@
+package io.kha.k8s.internal.cluster;
+
+import com.google.gson.Gson;
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.k8s.internal.json.Doc;
+import io.kha.k8s.internal.objects.ObjectOps;
+import io.kha.step.ClusterApi;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * {@code kube-proxy/settings}: kube-proxy has the definition's settings. Before 1.9 kubeadm has no place for them, and starts kube-proxy by
+ * flags. A configuration file would do, but there 0 means the default.
+ */
+final class KubeProxySettings extends ApiStep {
+
+    /** Where the step is needed. */
+    static List<Host> where(Cluster cluster) {
+        return cluster.kubernetes().atLeast(1, 9)
+                        || cluster.kubeadm().kubeProxy().isEmpty()
+                ? List.of()
+                : List.of(Fleet.API);
+    }
+
+    @Override
+    public String id() {
+        return "kube-proxy/settings";
+    }
+
+    @Override
+    public String title() {
+        return "kube-proxy has its settings";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of(new Read.Api(KubeProxyEndpoint.DAEMON_SET));
+    }
+
+    @Override
+    Decision decideOnAnswers(Seen seen, Fleet fleet) {
+        var daemonSet = Doc.object(seen, KubeProxyEndpoint.DAEMON_SET);
+        var command = command(fleet.cluster());
+        return daemonSet.isEmpty() || commands(daemonSet.get()).contains(command)
+                ? Decision.satisfied()
+                : change("kube-proxy has other settings", fleet.cluster());
+    }
+
+    private static List<List<String>> commands(Doc daemonSet) {
+        return daemonSet.at("spec", "template", "spec", "containers").items().stream()
+                .map(container ->
+                        container.at("command").items().stream().map(Doc::text).toList())
+                .toList();
+    }
+
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        return change(OPEN, fleet.cluster());
+    }
+
+    private static Decision change(String reason, Cluster cluster) {
+        return Decision.change(reason, start(command(cluster)));
+    }
+
+    private static List<String> command(Cluster cluster) {
+        var flags = new TreeMap<>(ClusterApi.kubeProxyFlags(cluster));
+        flags.put("kubeconfig", "/var/lib/kube-proxy/" + KubeProxyConfig.KUBECONFIG);
+        var command = new ArrayList<>(List.of("/usr/local/bin/kube-proxy"));
+        flags.forEach((flag, value) -> command.add("--" + flag + "=" + value));
+        return command;
+    }
+
+    private static Op start(List<String> command) {
+        var container = new TreeMap<String, Object>(Map.of("name", "kube-proxy", "command", command));
+        var template = Map.of("spec", Map.of("containers", List.of(container)));
+        return ObjectOps.strategic(
+                "start kube-proxy with its settings",
+                KubeProxyEndpoint.DAEMON_SET,
+                Content.of(new Gson().toJson(Map.of("spec", Map.of("template", template)))));
+    }
+}

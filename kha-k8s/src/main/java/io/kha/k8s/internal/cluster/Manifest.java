@@ -1,0 +1,124 @@
+package io.kha.k8s.internal.cluster;
+
+import io.kha.Cluster;
+import io.kha.k8s.internal.json.Doc;
+import io.kha.k8s.internal.objects.Desired;
+import io.kha.k8s.internal.objects.Kinds;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Digests;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The objects of a manifest are in the cluster: each one that is missing, or was made from another manifest, is applied. Server-side
+ * apply from Kubernetes 1.16 on, which takes over fields that somebody else set; creation or a merge before.
+ */
+final class Manifest extends ApiStep {
+    private static final int MANY = 10;
+
+    private final String id;
+    private final String title;
+    private final Function<Cluster, String> manifest;
+    private volatile @Nullable ReadText read; // a manifest of several MB is asked for many times in a run
+
+    private record ReadText(String text, List<Desired> objects) {}
+
+    Manifest(String id, String title, Function<Cluster, String> manifest) {
+        this.id = id;
+        this.title = title;
+        this.manifest = manifest;
+    }
+
+    @Override
+    public String id() {
+        return id;
+    }
+
+    @Override
+    public String title() {
+        return title;
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<Read<?>>();
+        desired(scope.cluster()).forEach(d -> reads.add(new Read.Api(d.path())));
+        return List.copyOf(reads);
+    }
+
+    @Override
+    Decision decideOnAnswers(Seen seen, Fleet fleet) {
+        var changes = changes(desired(fleet.cluster()), seen, fleet.cluster());
+        return changes instanceof Decision.Change change
+                ? Decision.change(origin(fleet.cluster()) + change.reason(), change.ops())
+                : changes;
+    }
+
+    /** The change to those objects that are absent or were made from another manifest. */
+    static Decision changes(List<Desired> all, Seen seen, Cluster cluster) {
+        var changed = new ArrayList<Desired>();
+        var there = new HashSet<Desired>();
+        var reasons = new ArrayList<String>();
+        for (var desired : all) {
+            var object = Doc.object(seen, desired.path());
+            if (object.isEmpty() || !desired.is(object.get())) {
+                reasons.add(desired.name() + (object.isEmpty() ? " is absent" : " was made from another manifest"));
+                changed.add(desired);
+                object.ifPresent(found -> there.add(desired));
+            }
+        }
+        if (changed.size() < all.size() && changed.stream().allMatch(d -> d.passing() && !there.contains(d))) {
+            return Decision.satisfied(); // they have run: what comes after them is there
+        }
+        var ops = Kinds.inOrder(changed, desired -> op(cluster, desired, there.contains(desired)));
+        return Decision.of(words(reasons), ops);
+    }
+
+    private static String words(List<String> reasons) {
+        return reasons.size() <= MANY
+                ? String.join("; ", reasons)
+                : String.join("; ", reasons.subList(0, MANY - 1)) + "; and " + (reasons.size() - MANY + 1) + " more";
+    }
+
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        return Decision.change(
+                origin(fleet.cluster()) + OPEN,
+                Kinds.inOrder(desired(fleet.cluster()), d -> op(fleet.cluster(), d, false)));
+    }
+
+    /** Where a given manifest came from, and its digest; empty for kha's own. */
+    private String origin(Cluster cluster) {
+        var source = cluster.network().manifestSource();
+        return cluster.network()
+                .manifest()
+                .filter(given -> id.startsWith("network/"))
+                .map(given -> (source.isEmpty() ? "the given manifest" : source) + " (sha256 "
+                        + Digests.sha256(given.getBytes(StandardCharsets.UTF_8)) + "): ")
+                .orElse("");
+    }
+
+    static Op op(Cluster cluster, Desired desired, boolean exists) {
+        return cluster.kubernetes().atLeast(1, 16) ? desired.apply() : desired.before116(exists);
+    }
+
+    private List<Desired> desired(Cluster cluster) {
+        var text = manifest.apply(cluster);
+        var last = read;
+        if (last == null || !last.text().equals(text)) {
+            last = new ReadText(text, Desired.of(text));
+            read = last;
+        }
+        return last.objects();
+    }
+}

@@ -1,0 +1,65 @@
+package io.kha.k8s.internal.cluster;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.k8s.internal.json.Doc;
+import io.kha.k8s.internal.objects.ObjectOps;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/** {@code binaries/labels}: the nodes of masters have their role as a label, which a kubelet may not give itself. */
+final class MastersLabelled extends ApiStep {
+    @Override
+    public String id() {
+        return "binaries/labels";
+    }
+
+    @Override
+    public String title() {
+        return "the masters' nodes have their role";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of(new Read.Api(NodesReady.NODES));
+    }
+
+    private static String label(Cluster cluster) {
+        return "node-role.kubernetes.io/" + (cluster.kubernetes().atLeast(1, 20) ? "control-plane" : "master");
+    }
+
+    @Override
+    Decision decideOnAnswers(Seen seen, Fleet fleet) {
+        var without = Doc.list(seen, NodesReady.NODES).stream()
+                .filter(node -> !node.at("metadata", "labels").texts().containsKey(label(fleet.cluster())))
+                .map(Doc::name)
+                .toList();
+        return Decision.of("the label is missing", ops(fleet, without::contains));
+    }
+
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        return Decision.of(OPEN, ops(fleet, name -> true));
+    }
+
+    private static List<Op> ops(Fleet fleet, Predicate<String> which) {
+        var body = Doc.of(Map.of("metadata", Map.of("labels", Map.of(label(fleet.cluster()), ""))));
+        return fleet.cluster().masters().stream()
+                .map(Host::name)
+                .filter(which)
+                .<Op>map(name -> ObjectOps.merge(
+                        "label " + name + " as " + label(fleet.cluster()),
+                        NodesReady.NODES + "/" + name,
+                        Content.of(body.toString())))
+                .toList();
+    }
+}

@@ -1,0 +1,68 @@
+package io.kha.k8s.internal.cluster;
+
+import io.kha.Cluster;
+import io.kha.k8s.internal.client.Wait;
+import io.kha.k8s.internal.json.Doc;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** {@code nodes/healthy}: every host is a Ready node that takes pods, with a kubelet of the version, and there are no others. */
+final class NodesHealthy extends ApiCheck {
+
+    @Override
+    public String id() {
+        return "nodes/healthy";
+    }
+
+    @Override
+    List<String> paths(Cluster cluster) {
+        return List.of(NodesReady.NODES);
+    }
+
+    @Override
+    void find(Seen api, Fleet fleet, Findings findings) {
+        var cluster = fleet.cluster();
+        var nodes = Doc.list(api, NodesReady.NODES).stream()
+                .collect(Collectors.toMap(Doc::name, Function.identity(), (a, b) -> a));
+        for (var host : NodesReady.nodes(cluster)) {
+            var node = nodes.get(host.name());
+            if (node == null) {
+                findings.error(host.name(), "the host is not a node of the cluster", NodesReady.join(cluster));
+                continue;
+            }
+            if (!node.is("Ready")) {
+                findings.error(
+                        host.name(),
+                        Wait.observation(node, "Ready"),
+                        "read the kubelet's log on the host: journalctl -u kubelet");
+            }
+            var version = node.text("status", "nodeInfo", "kubeletVersion");
+            if (!version.equals("v" + cluster.kubernetes())) {
+                findings.error(host.name(), NodesReady.otherVersion(version, cluster), NodesReady.KEEP);
+            }
+            if (node.text("spec", "unschedulable").equals("true")) {
+                findings.warning(host.name(), "the node takes no new pods", "kubectl uncordon " + host.name());
+            }
+        }
+        var known = NodesReady.nodes(cluster).stream()
+                .flatMap(host -> Stream.of(host.name(), host.address()))
+                .collect(Collectors.toSet());
+        var others = nodes.values().stream()
+                .filter(node -> !known.contains(node.name())
+                        && node.at("status", "addresses").items().stream()
+                                .noneMatch(a -> known.contains(a.text("address"))))
+                .map(Doc::name)
+                .sorted()
+                .toList();
+        if (!others.isEmpty()) {
+            findings.warning(
+                    "",
+                    "the definition does not name these nodes of the cluster: " + String.join(", ", others),
+                    "name them, or name them in .leaving(..); nodes that joined by a command need nothing");
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package io.kha.k8s.internal.cluster;
+
+import io.kha.Cluster;
+import io.kha.ClusterStatus;
+import io.kha.Host;
+import io.kha.k8s.internal.json.Doc;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Reads the nodes. A node belongs to the host with its name, or else to the host with its address. */
+public final class NodesPart extends ApiPart {
+
+    @Override
+    List<String> paths(Cluster cluster) {
+        return List.of(NodesReady.NODES);
+    }
+
+    @Override
+    void addFromApi(Seen api, Fleet fleet, ClusterStatus.Builder status) {
+        var nodes = Doc.list(api, NodesReady.NODES);
+        var byName = index(nodes, Doc::name);
+        var byAddress = index(nodes, NodesPart::address);
+        var others = new HashSet<>(byName.keySet());
+        for (var host : fleet.cluster().hosts()) {
+            var node = byName.getOrDefault(host.name(), byAddress.get(host.address()));
+            if (node == null) {
+                status.host(host.name()).noNode();
+            } else {
+                others.remove(node.name());
+                tell(status, host, node);
+            }
+        }
+        nodes.stream()
+                .filter(node -> others.contains(node.name()))
+                .forEach(node -> tell(status, new Host(node.name(), address(node), 22), node));
+    }
+
+    private static void tell(ClusterStatus.Builder status, Host host, Doc node) {
+        status.host(host.name())
+                .address(host.address())
+                .node(
+                        node.name(),
+                        node.is("Ready"),
+                        node.text("spec", "unschedulable").equals("true"))
+                .os(node.text("status", "nodeInfo", "osImage"))
+                .kubelet(node.text("status", "nodeInfo", "kubeletVersion"))
+                .runtime(node.text("status", "nodeInfo", "containerRuntimeVersion"));
+    }
+
+    /** The node's internal address. */
+    public static String address(Doc node) {
+        return node.at("status", "addresses").items().stream()
+                .filter(address -> address.text("type").equals("InternalIP"))
+                .map(address -> address.text("address"))
+                .findFirst()
+                .orElse("");
+    }
+
+    private static Map<String, Doc> index(List<Doc> nodes, Function<Doc, String> key) {
+        return nodes.stream().collect(Collectors.toMap(key, Function.identity(), (a, b) -> a));
+    }
+}

@@ -1,0 +1,113 @@
+package io.kha.k8s.internal.cluster;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.k8s.internal.json.Doc;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * {@code nodes/ready}: waits until the nodes of all hosts that answer are Ready. Refuses what waiting does not mend: a host that is a node
+ * of another name, and a kubelet of another version.
+ */
+public final class NodesReady extends AwaitReady {
+    public static final String NODES = "/api/v1/nodes";
+
+    /** The remedy. */
+    static final String KEEP =
+            "define the version that the nodes have, or finish the upgrade; a kubelet that was replaced by hand needs a restart";
+
+    /** How a host becomes a node that is none: a kubelet says once, when it starts, that it is there. */
+    static final String JOIN =
+            "apply the cluster: the host joins. If the host had joined before, run `systemctl restart kubelet` there. If it had joined a"
+                    + " cluster that no longer exists, run `kubeadm reset -f --skip-phases=remove-etcd-member` there, and apply;"
+                    + " a reset without this option can delete the data of an etcd member";
+
+    /** Before 1.15 a reset has no such option, and spares an etcd that kubeadm did not make. */
+    static String join(Cluster cluster) {
+        if (cluster.binaries().isPresent()) {
+            return "apply the cluster; if the host was a node before, run `systemctl restart kubelet` there";
+        }
+        return cluster.kubernetes().atLeast(1, 15)
+                ? JOIN
+                : JOIN.replaceFirst(" -f --skip[^`]*", "").replaceFirst("; a reset.*", "");
+    }
+
+    NodesReady() {
+        super(NODES);
+    }
+
+    /** The hosts that are nodes. */
+    static List<Host> nodes(Cluster cluster) {
+        return Stream.concat(cluster.masters().stream(), cluster.workers().stream())
+                .distinct()
+                .toList();
+    }
+
+    @Override
+    public String id() {
+        return "nodes/ready";
+    }
+
+    @Override
+    public String title() {
+        return "nodes Ready";
+    }
+
+    @Override
+    Decision decideOnAnswers(Seen seen, Fleet fleet) {
+        var ready = Doc.list(seen, NODES).stream()
+                .filter(node -> node.is("Ready")) // a dead one tells of what was: a join makes it anew
+                .collect(Collectors.toMap(Doc::name, Function.identity(), (a, b) -> a));
+        for (var host : fleet.answering(nodes(fleet.cluster()))) {
+            var own = ready.get(host.name());
+            var refusal = own == null ? otherName(host, ready.values()) : otherVersion(host, own, fleet.cluster());
+            if (refusal.isPresent()) {
+                return refusal.get();
+            }
+        }
+        return super.decideOnAnswers(seen, fleet);
+    }
+
+    private static Optional<Decision> otherVersion(Host host, Doc node, Cluster cluster) {
+        var version = node.text("status", "nodeInfo", "kubeletVersion");
+        return version.isEmpty() || version.equals("v" + cluster.kubernetes())
+                ? Optional.empty()
+                : Optional.of(Decision.refused(host.name(), otherVersion(version, cluster), KEEP));
+    }
+
+    private static Optional<Decision> otherName(Host host, Collection<Doc> nodes) {
+        return nodes.stream()
+                .filter(n -> n.at("status", "addresses").items().stream()
+                        .anyMatch(a -> a.text("type").equals("InternalIP")
+                                && a.text("address").equals(host.address())))
+                .findFirst()
+                .map(n -> Decision.refused(
+                        host.name(),
+                        "the node at " + host.address() + " has the name " + n.name(),
+                        "use that name in the definition: Host.of(\"" + n.name() + "\", \"" + host.address()
+                                + "\"); or if the node no longer exists: kubectl delete node " + n.name()));
+    }
+
+    /** The message about a kubelet that is not of the cluster's version. The steps that install programs use the same words. */
+    static String otherVersion(String version, Cluster cluster) {
+        return "the node has Kubernetes " + version.replaceFirst("^v", "") + ", not " + cluster.kubernetes();
+    }
+
+    @Override
+    List<String> names(Fleet fleet) {
+        return fleet.answering(nodes(fleet.cluster())).stream().map(Host::name).toList();
+    }
+
+    @Override
+    String objects(int count) {
+        return count == 1 ? "1 node" : count + " nodes";
+    }
+}

@@ -1,0 +1,21 @@
+package io.kha.k8s.internal.json;
+
+/** The API answered a read with something that is neither the object nor its absence. */
+public final class UnexpectedAnswer extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final String what;
+
+    UnexpectedAnswer(String path, int status, String message) {
+        super(null, null, false, false);
+        this.what = "GET " + path + " answered " + status + (message.isEmpty() ? "" : ": " + message);
+    }
+
+    public String what() {
+        return what;
+    }
+
+    public String remedy() {
+        return "read the apiservers' logs, and check that the kubeconfig is an administrator's";
+    }
+}

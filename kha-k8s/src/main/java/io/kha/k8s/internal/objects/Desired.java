@@ -1,0 +1,94 @@
+package io.kha.k8s.internal.objects;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import io.kha.KhaException;
+import io.kha.k8s.internal.json.Doc;
+import io.kha.transport.Content;
+import io.kha.transport.Digests;
+import io.kha.transport.Op;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/**
+ * An object as a manifest wants it. What kha has applied carries the manifest's digest as an annotation; it is applied again when the
+ * digest is another one, or none.
+ *
+ * @param name kind, namespace and name, as a plan shows it
+ * @param list the path of the list it belongs to
+ * @param path its own path
+ * @param digest of the object as the manifest has it
+ * @param body the object with its digest, JSON
+ */
+public record Desired(String name, String list, String path, String digest, String body) {
+
+    /**
+     * The objects of a manifest, in an order that works.
+     *
+     * @throws KhaException if the text is no manifest, or has a kind that neither Kubernetes nor the manifest defines
+     */
+    public static List<Desired> of(String manifest) {
+        var objects = ManifestText.objects(manifest);
+        var kinds = new Kinds(objects);
+        return objects.stream()
+                .map(object -> {
+                    var digest = Digests.sha256(object.toString().getBytes(StandardCharsets.UTF_8));
+                    return of(object, kinds.require(object), digest, annotated(object, digest));
+                })
+                .toList();
+    }
+
+    /** An object that carries no digest: it is applied each time. */
+    public static Desired of(Doc object, Kinds.Resource resource) {
+        return of(object, resource, "", object);
+    }
+
+    private static Desired of(Doc object, Kinds.Resource resource, String digest, Doc body) {
+        var namespace = resource.namespaced() ? object.text("metadata", "namespace") : "";
+        var list = resource.list(object.text("apiVersion"), namespace);
+        var name = object.text("kind") + " " + (namespace.isEmpty() ? "" : namespace + "/") + object.name();
+        return new Desired(name, list, list + "/" + object.name(), digest, body.toString());
+    }
+
+    private static Doc annotated(Doc object, String digest) {
+        var copy = object.json().getAsJsonObject().deepCopy();
+        child(child(copy, "metadata"), "annotations").add(ObjectOps.DIGEST, new JsonPrimitive(digest));
+        return new Doc(copy);
+    }
+
+    private static JsonObject child(JsonObject parent, String key) {
+        if (!(parent.get(key) instanceof JsonObject child)) {
+            var made = new JsonObject();
+            parent.add(key, made);
+            return made;
+        }
+        return child;
+    }
+
+    /** The name without kind and namespace. */
+    String id() {
+        return path.substring(list.length() + 1);
+    }
+
+    /** Whether it is a job that the cluster deletes some time after its end. */
+    public boolean passing() {
+        return list.endsWith("/jobs") && body.contains("\"ttlSecondsAfterFinished\"");
+    }
+
+    /** Whether an object is there as this manifest made it. */
+    public boolean is(Doc there) {
+        return there.text("metadata", "annotations", ObjectOps.DIGEST).equals(digest);
+    }
+
+    /** Makes it so by server-side apply. */
+    public Op apply() {
+        return ObjectOps.apply("apply " + name, path, Content.of(body));
+    }
+
+    /** Makes it so where the API has no server-side apply. */
+    public Op before116(boolean exists) {
+        return exists
+                ? ObjectOps.merge("apply " + name, path, Content.of(body))
+                : ObjectOps.create("apply " + name, list, path, Content.of(body));
+    }
+}

@@ -1,0 +1,110 @@
+package io.kha.k8s.internal.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.transport.ApiAnswer;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+class RetriedRequestsTest {
+    private final ArrayDeque<Integer> statuses = new ArrayDeque<>();
+    private final List<Boolean> repeatable = new ArrayList<>();
+
+    @Test
+    void anApiserverThatHasJustStartedIsAskedAgain() throws Exception {
+        assertEquals(200, asked("GET", 403, 503, 429, 200));
+        assertEquals(201, asked("POST", 403, 429, 201));
+    }
+
+    @Test
+    void whatStaysForbiddenIsForbidden() throws Exception {
+        assertEquals(403, asked("GET", 403, 403, 403, 403, 403, 403));
+    }
+
+    @Test
+    void aWriteThatFailedIsRepeatedWhereTwiceIsOnce() throws Exception {
+        assertEquals(200, asked("PATCH application/merge-patch+json", 500, 503, 200));
+        assertEquals(200, asked("PATCH application/apply-patch+yaml", 500, 200));
+        assertEquals(500, asked("PATCH application/json-patch+json", 500));
+        assertEquals(503, asked("POST application/json", 503));
+        assertEquals(500, asked("DELETE", 500));
+    }
+
+    @Test
+    void whoAskedCanKeepEachRepeatBack() {
+        statuses.addAll(List.of(403, 503, 200));
+        var request = Request.of("PATCH", "/", "application/merge-patch+json", new byte[1]);
+        var asked = new AtomicInteger();
+        var patient = new RetriedRequests(new Scripted(), Duration.ZERO);
+        assertThrows(
+                IllegalStateException.class,
+                () -> patient.ask(request, () -> {
+                    if (asked.incrementAndGet() == 2) {
+                        throw new IllegalStateException("no");
+                    }
+                }));
+        assertEquals(List.of(200), List.copyOf(statuses));
+    }
+
+    @Test
+    void whatWasRefusedCanGoByAnotherWay() throws Exception {
+        assertEquals(201, asked("POST", 429, 201));
+        assertEquals(List.of(true, true), repeatable);
+        repeatable.clear();
+        assertEquals(200, asked("PATCH application/merge-patch+json", 500, 200));
+        assertEquals(List.of(true, false), repeatable, "a failure may have changed something");
+    }
+
+    @Test
+    void aServerIsLeftAloneForAsLongAsItSays() throws Exception {
+        statuses.addAll(List.of(429, 200));
+        var request = Request.get("/");
+        request.answered("1");
+        var begun = System.nanoTime();
+        assertEquals(
+                200,
+                new RetriedRequests(new Scripted(), Duration.ZERO).ask(request).status());
+        assertTrue(System.nanoTime() - begun >= Duration.ofSeconds(1).toNanos());
+    }
+
+    @Test
+    void absenceAndConflictAreAnswers() throws Exception {
+        assertEquals(404, asked("GET", 404));
+        assertEquals(409, asked("POST", 409));
+    }
+
+    /** The status it ends with; every one that the server has to give must be taken. */
+    private int asked(String what, Integer... gives) throws InterruptedException {
+        statuses.addAll(List.of(gives));
+        var words = what.split(" ");
+        var request = words.length == 1
+                ? Request.of(words[0], "/", "", null)
+                : Request.of(words[0], "/", words[1], new byte[1]);
+        var answer = new RetriedRequests(new Scripted(), Duration.ZERO).ask(request);
+        assertEquals(0, statuses.size());
+        return answer.status();
+    }
+
+    private final class Scripted implements Reach {
+        @Override
+        public ApiAnswer ask(Request request) {
+            repeatable.add(request.repeatable());
+            request.sending();
+            return new ApiAnswer(statuses.remove(), "");
+        }
+
+        @Override
+        public ApiAnswer askThere(Request request) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void close() {}
+    }
+}

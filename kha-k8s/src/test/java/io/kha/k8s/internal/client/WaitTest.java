@@ -1,0 +1,83 @@
+package io.kha.k8s.internal.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.kha.k8s.ApiDocs;
+import io.kha.k8s.internal.json.Doc;
+import io.kha.k8s.internal.json.Pods;
+import io.kha.transport.ApiAnswer;
+import io.kha.transport.Op;
+import io.kha.transport.Watch;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** What a wait that fails tells. */
+class WaitTest {
+    private static final String EVENT =
+            "{\"reason\":\"%s\",\"message\":\"%s\",\"%s\":\"%s\",\"involvedObject\":{\"name\":\"%s\"},\"source\":{\"host\":\"%s\"}}";
+
+    @Test
+    void thePodsLastWarning() throws Exception {
+        var events = ApiDocs.list(
+                EVENT.formatted("FailedScheduling", "no node", "eventTime", "2026-11-21T10:00:01.500000Z", "dns-1", ""),
+                EVENT.formatted("Failed", "no image", "lastTimestamp", "2026-11-21T10:00:02Z", "dns-1", "w1"),
+                EVENT.formatted("Failed", "older", "lastTimestamp", "2026-11-21T10:00:00Z", "dns-1", "w1"));
+        assertEquals(
+                "dns-1: not Ready (False) (Failed: no image)\ndns-2: not Ready (False)",
+                waited(
+                        Pods.PATH,
+                        Map.of(
+                                Pods.PATH,
+                                ApiDocs.list(pod("dns-1"), pod("dns-2")),
+                                "/api/v1/namespaces/kube-system/events",
+                                events)));
+    }
+
+    @Test
+    void whatKeepsFlannelFromANode() throws Exception {
+        var event = EVENT.formatted("Failed", "no image", "lastTimestamp", "2026-11-21T10:00:02Z", "flannel-1", "n1");
+        assertEquals(
+                "n1: not Ready: cni plugin not initialized (Failed: no image)",
+                waited(
+                        "/api/v1/nodes",
+                        Map.of(
+                                "/api/v1/nodes",
+                                ApiDocs.list(ApiDocs.node("n1", "False", "cni plugin not initialized", "v1.36.2")),
+                                "/api/v1/namespaces/kube-flannel/events",
+                                ApiDocs.list(event))));
+    }
+
+    @Test
+    void noMoreWhereEventsAreNotTold() throws Exception {
+        assertEquals("dns-1: not Ready (False)", waited(Pods.PATH, Map.of(Pods.PATH, ApiDocs.list(pod("dns-1")))));
+    }
+
+    private static String pod(String name) {
+        return ApiDocs.pod(name, "w1", "kube-dns", false);
+    }
+
+    private static String waited(String path, Map<String, String> answers) throws InterruptedException {
+        var names = Doc.parse(answers.get(path)).at("items").items().stream()
+                .map(Doc::name)
+                .toList();
+        var op = new Op.AwaitCondition("all are Ready", path, names, 0, "Ready", Duration.ZERO, Duration.ofMillis(1));
+        return new Wait(new Answering(answers)).carryOut(op, Watch.NONE).err();
+    }
+
+    private record Answering(Map<String, String> answers) implements Reach {
+        @Override
+        public ApiAnswer ask(Request request) {
+            var body = answers.get(request.path());
+            return body == null ? new ApiAnswer(403, "{\"message\":\"forbidden\"}") : new ApiAnswer(200, body);
+        }
+
+        @Override
+        public ApiAnswer askThere(Request request) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void close() {}
+    }
+}

@@ -1,0 +1,409 @@
+package io.kha.k8s.internal.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Cni;
+import io.kha.k8s.ApiDocs;
+import io.kha.k8s.Examples;
+import io.kha.k8s.KubernetesApi;
+import io.kha.k8s.internal.json.Doc;
+import io.kha.k8s.internal.json.Pods;
+import io.kha.k8s.internal.json.Warnings;
+import io.kha.step.Check;
+import io.kha.transport.CommandAnswer;
+import io.kha.transport.FileState;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Each check is seen to be content with a healthy cluster, and to find what it is there for. */
+class ChecksTest {
+    private static final String SERVER = "https://192.168.60.80:8443";
+    private static final String LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/";
+    private static final String NODE_LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases";
+    private static final String NOW = "2026-11-21T10:00:00.000000Z";
+
+    @Test
+    void aHealthyClusterHasNoFindings() {
+        for (var check : new KubernetesApi().checks()) {
+            assertEquals(List.of(), found(check, healthy()), check.id());
+        }
+    }
+
+    @Test
+    void theEndpointDoesNotAnswer() {
+        var given = healthy().answered(SERVER + "/readyz", 0, "192.168.60.80 port 8443: Connection refused");
+        assertEquals(
+                List.of("ERROR api/endpoint: the API does not answer at its endpoint 192.168.60.80:8443:"
+                        + " 192.168.60.80"
+                        + " port 8443: Connection refused: check the load balancer, and which host has the address"),
+                found(new EndpointAnswers(), given));
+    }
+
+    @Test
+    void oneMastersApiserverIsNotReady() {
+        var given = healthy().answered("https://192.168.60.72:6443/readyz", 500, "[-]etcd failed");
+        assertEquals(
+                List.of("ERROR api/endpoint m2: the apiserver is not ready: the answer is 500: check the pod"
+                        + " kube-apiserver-m2 and etcd"),
+                found(new EndpointAnswers(), given));
+    }
+
+    @Test
+    void nodesThatAreMissingNotReadyOldCordonedOrOthers() {
+        var given = healthy()
+                .there(
+                        NodesReady.NODES,
+                        ApiDocs.list(
+                                ApiDocs.node("m1", "Unknown", "Kubelet stopped posting node status.", "v1.36.2"),
+                                ApiDocs.node("m2", "True", "", "v1.36.1"),
+                                "{\"spec\":{\"unschedulable\":true},"
+                                        + ApiDocs.node("m3", "True", "", "v1.36.2")
+                                                .substring(1),
+                                ApiDocs.node("w9", "True", "", "v1.36.2")));
+        assertEquals(
+                List.of(
+                        "ERROR nodes/healthy m1: not Ready: Kubelet stopped posting node status.: read the"
+                                + " kubelet's log on the host: journalctl -u kubelet",
+                        "ERROR nodes/healthy m2: the node has Kubernetes 1.36.1, not 1.36.2: " + NodesReady.KEEP,
+                        "WARNING nodes/healthy m3: the node takes no new pods: kubectl uncordon m3",
+                        "ERROR nodes/healthy w1: the host is not a node of the cluster: " + NodesReady.JOIN,
+                        "WARNING nodes/healthy: the definition does not name these nodes of the cluster: w9:"
+                                + " name them,"
+                                + " or name them in .leaving(..); nodes that joined by a command need nothing"),
+                found(new NodesHealthy(), given));
+    }
+
+    @Test
+    void controlPlanePodsThatAreMissingOrCrash() {
+        var given = healthy()
+                .there(
+                        Pods.PATH,
+                        ApiDocs.pods(
+                                List.of("kube-scheduler-m2", "kube-apiserver-m3"),
+                                ApiDocs.pod("kube-apiserver-m3", "m3", "", false)));
+        assertEquals(
+                List.of(
+                        "ERROR control-plane/pods m2: no pod kube-scheduler-m2: check that"
+                                + " /etc/kubernetes/manifests/kube-scheduler.yaml exists, and read the kubelet's log",
+                        "ERROR control-plane/pods m3: pod kube-apiserver-m3 is not ready: CrashLoopBackOff:"
+                                + " kubectl -n"
+                                + " kube-system logs kube-apiserver-m3"),
+                found(new ControlPlanePods(), given));
+    }
+
+    @Test
+    void aLeaderThatIsMissingStrangeOrStale() {
+        var missing = healthy().absent(LEASES + "kube-scheduler");
+        assertEquals(
+                List.of("ERROR control-plane/leaders: kube-scheduler has no leader: read the logs of its pods on the"
+                        + " masters"),
+                found(new Leaders(), missing));
+        var strange = healthy().there(LEASES + "kube-scheduler", ApiDocs.lease("kube-scheduler", "laptop_4b1e", NOW));
+        assertEquals(
+                List.of(
+                        "WARNING control-plane/leaders: kube-scheduler is led by laptop_4b1e, which is not a master of this cluster: find out which other cluster uses this API or etcd"),
+                found(new Leaders(), strange));
+        var renamed = healthy()
+                .there(LEASES + "kube-scheduler", ApiDocs.lease("kube-scheduler", "laptop_4b1e", NOW))
+                .calledItself(Examples.ha().masters().get(1), "laptop");
+        assertEquals(List.of(), found(new Leaders(), renamed), "a host's own name is not its node's");
+        var stale = healthy()
+                .there(
+                        LEASES + "kube-scheduler",
+                        ApiDocs.lease("kube-scheduler", "m2_4b1e", "2026-11-21T09:58:00.000000Z"));
+        assertEquals(
+                List.of("ERROR control-plane/leaders m2: kube-scheduler's leader has not renewed its lease for 120 s:"
+                        + " read the logs of its pods on the masters"),
+                found(new Leaders(), stale));
+    }
+
+    @Test
+    void nobodyCouldTakeOver() {
+        var given = healthy().there(Pods.PATH, ApiDocs.pods(List.of("kube-scheduler-m1", "kube-scheduler-m3")));
+        assertEquals(
+                List.of("ERROR control-plane/leaders: kube-scheduler has no other process that could take over:"
+                        + " start its pods on the other masters"),
+                found(new Leaders(), given));
+    }
+
+    @Test
+    void before120LeadersAreInAnAnnotationOfEndpoints() {
+        var old = Examples.ha("1.19.16");
+        var record = "{\\\"holderIdentity\\\":\\\"m1.example.com_9f\\\",\\\"leaseDurationSeconds\\\":15,"
+                + "\\\"renewTime\\\":\\\"2026-11-21T09:50:00Z\\\"}";
+        var endpoints =
+                "{\"metadata\":{\"annotations\":{\"control-plane.alpha.kubernetes.io/leader\":\"" + record + "\"}}}";
+        var given = new Given(old)
+                .there(Pods.PATH, ApiDocs.pods())
+                .there(NODE_LEASES, ApiDocs.list(ApiDocs.lease("m1", "m1", NOW)))
+                .there("/api/v1/namespaces/kube-system/endpoints/kube-scheduler", endpoints)
+                .there(
+                        "/api/v1/namespaces/kube-system/endpoints/kube-controller-manager",
+                        endpoints.replace("09:50:00Z", "09:59:58Z"));
+        assertEquals(
+                List.of("ERROR control-plane/leaders m1: kube-scheduler's leader has not renewed its lease for"
+                        + " 600 s: read the logs of its pods on the masters"),
+                found(new Leaders(), given));
+    }
+
+    @Test
+    void kubeProxyAtAnotherAddress() {
+        var elsewhere = KubeProxy.configMap("https://192.168.60.71:6443");
+        var given = healthy()
+                .there(KubeProxyEndpoint.CONFIG_MAP, elsewhere)
+                .there(KubeProxyEndpoint.DAEMON_SET, ApiDocs.daemonSet(digest(elsewhere), 2, 2));
+        assertEquals(
+                List.of("ERROR kube-proxy/healthy: kube-proxy uses the API at https://192.168.60.71:6443, not at"
+                        + " https://192.168.60.80:8443: apply the cluster"),
+                found(new KubeProxyHealthy(), given));
+    }
+
+    @Test
+    void kubeProxyMissingOnANodeOrWithAnOldConfiguration() {
+        var given = healthy().there(Pods.PATH, ApiDocs.pods(List.of("kube-proxy-w1")));
+        assertEquals(
+                List.of("ERROR kube-proxy/healthy w1: no kube-proxy pod is ready on this node: kubectl -n"
+                        + " kube-system describe"
+                        + " pod -l k8s-app=kube-proxy"),
+                found(new KubeProxyHealthy(), given));
+        given.there(KubeProxyEndpoint.DAEMON_SET, ApiDocs.daemonSet(digest(KubeProxy.configMap(SERVER)), 3, 2));
+        assertEquals(
+                List.of("WARNING kube-proxy/healthy w1: kube-proxy is restarting on this node: verify again in"
+                        + " a minute"),
+                found(new KubeProxyHealthy(), given));
+        given.there(KubeProxyEndpoint.DAEMON_SET, ApiDocs.daemonSet("old", 2, 2))
+                .there(Pods.PATH, ApiDocs.pods());
+        assertEquals(
+                List.of("WARNING kube-proxy/healthy: kube-proxy may run with an older configuration: apply the"
+                        + " cluster"),
+                found(new KubeProxyHealthy(), given));
+    }
+
+    @Test
+    void thereIsNoKubeProxy() {
+        var given = healthy().absent(KubeProxyEndpoint.CONFIG_MAP);
+        assertEquals(
+                List.of("WARNING kube-proxy/healthy: the cluster has no kube-proxy: kubeadm init phase addon"
+                        + " kube-proxy, unless another program replaces kube-proxy"),
+                found(new KubeProxyHealthy(), given));
+    }
+
+    @Test
+    void dnsIsMissingOrDown() {
+        assertEquals(
+                List.of("WARNING dns/pods: the cluster has no DNS: kubeadm init phase addon coredns"),
+                found(new DnsPods(), healthy().there(Pods.PATH, ApiDocs.pods(List.of("coredns-1")))));
+        assertEquals(
+                List.of("WARNING dns/pods m2: pod coredns-2 is not ready: CrashLoopBackOff: kubectl -n kube-system"
+                        + " describe pod coredns-2"),
+                found(
+                        new DnsPods(),
+                        healthy()
+                                .there(
+                                        Pods.PATH,
+                                        ApiDocs.pods(List.of(), ApiDocs.pod("coredns-2", "m2", "kube-dns", false)))));
+    }
+
+    @Test
+    void allPodsOfDnsAreOnOneNode() {
+        var crowded = ApiDocs.pods(List.of(), ApiDocs.pod("coredns-2", "m1", "kube-dns", true));
+        var found = found(new DnsPods(), healthy().there(Pods.PATH, crowded));
+        assertEquals(
+                List.of(
+                        "WARNING dns/pods m1: all DNS pods are on this node: if the node fails, pods cannot"
+                                + " resolve names: kubectl -n kube-system delete pod coredns-1; Kubernetes starts another pod on another node"),
+                found);
+        assertEquals(
+                List.of(),
+                found(new DnsPods(), healthy().there(Pods.PATH, crowded).there(NodesReady.NODES, ApiDocs.nodes("m1"))),
+                "no other node could take one");
+        var spread = ApiDocs.pods(List.of(), ApiDocs.pod("coredns-2", "m2", "kube-dns", true));
+        assertEquals(List.of(), found(new DnsPods(), healthy().there(Pods.PATH, spread)));
+    }
+
+    @Test
+    void noPodOfDnsIsReady() {
+        var down = ApiDocs.pods(List.of("coredns-1"), ApiDocs.pod("coredns-2", "m2", "kube-dns", false));
+        var pod = "WARNING dns/pods m2: pod coredns-2 is not ready: CrashLoopBackOff: kubectl -n kube-system"
+                + " describe pod coredns-2";
+        assertEquals(
+                List.of(
+                        "ERROR dns/pods: no DNS pod is ready: pods cannot resolve names: kubectl -n kube-system"
+                                + " describe pod -l k8s-app=kube-dns",
+                        pod),
+                found(new DnsPods(), healthy().there(Pods.PATH, down)));
+        var none = Examples.ha().with(c -> c.network(Cni.none("10.244.0.0/16")));
+        assertEquals(
+                List.of(pod),
+                found(
+                        new DnsPods(),
+                        new Given(none).there(Pods.PATH, down).there(Warnings.path(Pods.PATH), ApiDocs.list())));
+    }
+
+    @Test
+    void flannelIsMissingOrDown() {
+        var one = ApiDocs.list(ApiDocs.pod("kube-flannel-ds-1", "m1", "", true));
+        var found = found(new FlannelHealthy(), healthy().there(FlannelHealthy.PODS, one));
+        assertEquals(3, found.size(), found::toString);
+        assertEquals(
+                "ERROR flannel/healthy m2: no flannel pod is ready on this node: kubectl -n kube-flannel"
+                        + " describe pod",
+                found.get(0));
+        assertEquals(
+                List.of("ERROR flannel/healthy: the cluster has no flannel: apply the cluster"),
+                found(new FlannelHealthy(), healthy().absent(FlannelHealthy.DAEMON_SET)));
+        var bridge = Examples.ha().with(c -> c.network(Cni.bridge("10.244.0.0/16")));
+        assertEquals(List.of(), found(new FlannelHealthy(), new Given(bridge)));
+    }
+
+    @Test
+    void flannelHasToldAnotherAddress() {
+        var node = "{\"metadata\":{\"name\":\"m1\",\"annotations\":{\"flannel.alpha.coreos.com/public-ip\":\"%s\"%s}}}";
+        var nat = ApiDocs.list(node.formatted("10.0.2.15", ""));
+        assertEquals(
+                List.of("ERROR flannel/healthy m1: flannel has told the other nodes the address 10.0.2.15, not"
+                        + " 192.168.60.71: pods on other nodes cannot reach pods on this node: apply the"
+                        + " cluster, then verify again; if the address stays, read flannel's log on the node"),
+                found(new FlannelHealthy(), healthy().there(NodesReady.NODES, nat)));
+        var right = ApiDocs.list(node.formatted("192.168.60.71", ""));
+        assertEquals(List.of(), found(new FlannelHealthy(), healthy().there(NodesReady.NODES, right)));
+        var set = ",\"flannel.alpha.coreos.com/public-ip-overwrite\":\"203.0.113.7\"";
+        var chosen = ApiDocs.list(node.formatted("203.0.113.7", set));
+        assertEquals(List.of(), found(new FlannelHealthy(), healthy().there(NodesReady.NODES, chosen)));
+    }
+
+    @Test
+    void flannelKeepsTheSubnetOfAnEarlierNode() {
+        var nodes = ApiDocs.list("{\"metadata\":{\"name\":\"m1\"},\"spec\":{\"podCIDR\":\"10.244.2.0/24\"}}");
+        var given = healthy().there(NodesReady.NODES, nodes);
+        assertEquals(List.of(), found(new FlannelSubnets(), subnet(given, "10.244.2.1/24")));
+        assertEquals(
+                List.of("ERROR flannel/subnets m1: flannel gives pods on this node addresses of 10.244.5.1/24, but the"
+                        + " node has the subnet 10.244.2.0/24, so other nodes do not reach these pods: drain the node,"
+                        + " reboot it, then run `kubectl uncordon m1`"),
+                found(new FlannelSubnets(), subnet(given, "10.244.5.1/24")));
+    }
+
+    private static Given subnet(Given given, String subnet) {
+        var text = "FLANNEL_NETWORK=10.244.0.0/16\nFLANNEL_SUBNET=" + subnet + "\nFLANNEL_MTU=1450\n";
+        return given.told(
+                "m1",
+                FlannelSubnets.SUBNETS,
+                new FileState(FileState.Kind.FILE, "0644", "root:root", text.length(), "", text, null));
+    }
+
+    @Test
+    void dnsIsAskedFromNodesAndPods() {
+        var read = DnsLookup.read(Examples.ha());
+        var given = healthy()
+                .told("m1", read, new CommandAnswer(0, "host\npod 6b 68 85 80 00 01 00 01\n", ""))
+                .told(
+                        "w1",
+                        read,
+                        new CommandAnswer(0, "host 6b 68 85 80 00 01 00 01\npod 6b 68 85 83 00 01 00 00\n", ""));
+        var found = found(new DnsLookup(), given);
+        assertEquals(2, found.size(), found::toString);
+        assertTrue(
+                found.get(0)
+                        .startsWith(
+                                "ERROR dns/lookup m1: the cluster's DNS at 10.96.0.10 does not answer the node: check that kube-proxy"),
+                found::toString);
+        assertTrue(
+                found.get(1)
+                        .startsWith("ERROR dns/lookup w1: the cluster's DNS at 10.96.0.10 does not know"
+                                + " kubernetes.default.svc.cluster.local when a pod on the node asks: "),
+                found::toString);
+        assertEquals(
+                List.of(),
+                found(new DnsLookup(), given.there(Pods.PATH, ApiDocs.pods(List.of("coredns-1")))),
+                "dns/pods tells of pods that are not ready");
+    }
+
+    @Test
+    void podsAreAskedFromAnotherNode() {
+        var probed = "\"spec\":{\"containers\":[{\"ports\":[{\"name\":\"live\",\"containerPort\":8080}],"
+                + "\"livenessProbe\":{\"httpGet\":{\"path\":\"/health\",\"port\":\"live\"}}}],";
+        var pod = ApiDocs.pod("coredns-1", "m1", "kube-dns", true).replace("\"spec\":{", probed);
+        var given = healthy().there(Pods.PATH, ApiDocs.pods(List.of("coredns-1"), pod));
+        var url = "https://192.168.60.72:6443" + Pods.PATH + "/coredns-1:8080/proxy/health";
+        assertEquals(List.of(), found(new PodsReached(), given.answered(url, 200, "OK")));
+        assertEquals(List.of(), found(new PodsReached(), given.answered(url, 404, "{}")), "it has gone");
+        var dial = "{\"message\":\"error trying to reach service: dial tcp 10.244.0.2:8080: i/o timeout\"}";
+        assertEquals(
+                List.of("ERROR network/pods m1: pods on this node cannot be reached from m2: error trying to reach"
+                        + " service: dial tcp"
+                        + " 10.244.0.2:8080: i/o timeout: open what the pods' network needs between the"
+                        + " nodes (flannel's vxlan: UDP port 8472), and check that net.ipv4.ip_forward"
+                        + " is 1 there"),
+                found(new PodsReached(), given.answered(url, 503, dial)));
+    }
+
+    @Test
+    void aPodsLastWarningSaysWhyItIsNotReady() {
+        var event = "{\"reason\":\"FailedCreatePodSandBox\",\"message\":\"%s\",\"lastTimestamp\":\"%s\","
+                + "\"involvedObject\":{\"name\":\"coredns-2\"}}";
+        var events = ApiDocs.list(
+                event.formatted("no subnet.env", "2026-11-21T09:59:00Z"),
+                event.formatted("older", "2026-11-21T09:58:00Z"));
+        var given = healthy()
+                .there(Pods.PATH, ApiDocs.pods(List.of(), ApiDocs.pod("coredns-2", "m2", "kube-dns", false)))
+                .there(Warnings.path(Pods.PATH), events);
+        assertEquals(
+                List.of("WARNING dns/pods m2: pod coredns-2 is not ready: CrashLoopBackOff"
+                        + " (FailedCreatePodSandBox: no"
+                        + " subnet.env): kubectl -n kube-system describe pod coredns-2"),
+                found(new DnsPods(), given));
+    }
+
+    @Test
+    void aPodOfDnsThatWasEvictedIsNoFinding() {
+        var evicted = ApiDocs.pod("coredns-2", "m2", "kube-dns", false).replace("\"Running\"", "\"Failed\"");
+        assertEquals(List.of(), found(new DnsPods(), healthy().there(Pods.PATH, ApiDocs.pods(List.of(), evicted))));
+        assertEquals(
+                List.of("WARNING dns/pods: the cluster has no DNS: kubeadm init phase addon coredns"),
+                found(new DnsPods(), healthy().there(Pods.PATH, ApiDocs.pods(List.of("coredns-1"), evicted))));
+    }
+
+    @Test
+    void anAnswerThatSaysNothingIsAFinding() {
+        var given = healthy().answered(Pods.PATH, 403, "{\"message\":\"pods is forbidden\"}");
+        assertEquals(
+                List.of("ERROR dns/pods: GET /api/v1/namespaces/kube-system/pods answered 403: pods is"
+                        + " forbidden: read the apiservers' logs, and check that the kubeconfig is an"
+                        + " administrator's"),
+                found(new DnsPods(), given));
+    }
+
+    private static Given healthy() {
+        var given = new Given(Examples.ha())
+                .answered(SERVER + "/readyz", 200, "ok")
+                .there(NodesReady.NODES, ApiDocs.nodes("m1", "m2", "m3", "w1"))
+                .there(Pods.PATH, ApiDocs.pods())
+                .there(Warnings.path(Pods.PATH), ApiDocs.list())
+                .there(NODE_LEASES, ApiDocs.list(ApiDocs.lease("m1", "m1", NOW)))
+                .there(
+                        LEASES + "kube-controller-manager",
+                        ApiDocs.lease("kube-controller-manager", "m1_9f2c", "2026-11-21T09:59:58.123456Z"))
+                .there(LEASES + "kube-scheduler", ApiDocs.lease("kube-scheduler", "m2_4b1e", NOW))
+                .there(KubeProxyEndpoint.CONFIG_MAP, KubeProxy.configMap(SERVER))
+                .there(FlannelHealthy.DAEMON_SET, ApiDocs.daemonSet("", 2, 2))
+                .there(
+                        FlannelHealthy.PODS,
+                        ApiDocs.list(Stream.of("m1", "m2", "m3", "w1")
+                                .map(node -> ApiDocs.pod("kube-flannel-ds-" + node, node, "", true))
+                                .toArray(String[]::new)))
+                .there(KubeProxyEndpoint.DAEMON_SET, ApiDocs.daemonSet(digest(KubeProxy.configMap(SERVER)), 2, 2));
+        Examples.ha().masters().forEach(m -> given.answered("https://" + m.address() + ":6443/readyz", 200, "ok"));
+        return given;
+    }
+
+    private static String digest(String configMap) {
+        return new KubeProxyConfig(Doc.parse(configMap)).digest();
+    }
+
+    private static List<String> found(Check check, Given given) {
+        return check.findings(given).stream().map(Object::toString).toList();
+    }
+}
