@@ -1,7 +1,7 @@
 package io.kha;
 
 import io.kha.internal.pki.PublicKeyDigest;
-import io.kha.internal.recipe.JoinToken;
+import io.kha.internal.recipe.kubeadm.JoinToken;
 import io.kha.internal.render.Kubeconfig;
 import java.time.Instant;
 

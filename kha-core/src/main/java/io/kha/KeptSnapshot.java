@@ -1,6 +1,6 @@
 package io.kha;
 
-import io.kha.internal.recipe.SnapshotName;
+import io.kha.internal.recipe.backup.SnapshotName;
 import java.time.Instant;
 import java.util.Objects;
 

@@ -1,7 +1,7 @@
 package io.kha.testing;
 
 import io.kha.internal.pki.CertificateText;
-import io.kha.internal.recipe.HostFiles;
+import io.kha.internal.recipe.base.HostFiles;
 import io.kha.transport.ContainerState;
 import io.kha.transport.Engine;
 import io.kha.transport.Read;

@@ -1,6 +1,6 @@
 package io.kha.testing;
 
-import io.kha.internal.recipe.Memo;
+import io.kha.internal.recipe.base.Memo;
 import io.kha.transport.Digests;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

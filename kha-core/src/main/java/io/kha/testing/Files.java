@@ -2,7 +2,7 @@ package io.kha.testing;
 
 import io.kha.Secret;
 import io.kha.internal.model.FileText;
-import io.kha.internal.recipe.HostFiles;
+import io.kha.internal.recipe.base.HostFiles;
 import io.kha.transport.Digests;
 import io.kha.transport.FileState;
 import io.kha.transport.FileState.Kind;

@@ -1,6 +1,6 @@
 package io.kha.testing;
 
-import io.kha.internal.recipe.SysctlFiles;
+import io.kha.internal.recipe.host.SysctlFiles;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;

@@ -1,6 +1,6 @@
 package io.kha.testing;
 
-import io.kha.internal.recipe.AptSource;
+import io.kha.internal.recipe.base.AptSource;
 import io.kha.transport.Op;
 import io.kha.transport.PackageState;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.kha.internal.engine;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.internal.recipe.Memo;
+import io.kha.internal.recipe.base.Memo;
 import io.kha.internal.render.SettingLines;
 import io.kha.step.Cells;
 import io.kha.step.Fleet;

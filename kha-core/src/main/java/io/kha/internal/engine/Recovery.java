@@ -3,7 +3,7 @@ package io.kha.internal.engine;
 import io.kha.Cluster;
 import io.kha.Event;
 import io.kha.Host;
-import io.kha.internal.recipe.HostUpdated;
+import io.kha.internal.recipe.upgrade.RollingHostUpdate;
 import io.kha.transport.Op;
 import io.kha.transport.TransportException;
 import java.time.Duration;
@@ -65,7 +65,7 @@ final class Recovery {
         var hopeless = trouble.kind() != TransportException.Kind.UNREACHABLE
                 && trouble.kind() != TransportException.Kind.TIMEOUT;
         if (batch.ops.get(batch.current()) instanceof Op.Exec exec
-                && HostUpdated.reboots(exec)
+                && RollingHostUpdate.reboots(exec)
                 && trouble.kind() != TransportException.Kind.HOST_KEY
                 && facts.now()
                         .isBefore(boots.computeIfAbsent(host, h -> facts.now().plus(BOOT)))) {

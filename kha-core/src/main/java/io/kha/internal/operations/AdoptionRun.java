@@ -12,7 +12,7 @@ import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.adoption.Obstacles;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.Remedies;
-import io.kha.internal.recipe.Leaving;
+import io.kha.internal.recipe.identity.Ownership;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         var first = engine.read(
                 entry,
                 List.of(master(), Fleet.API),
-                host -> host.equals(Fleet.API) ? FoundCluster.READS : List.of(Credentials.ADMIN, Leaving.CLAIM));
+                host -> host.equals(Fleet.API) ? FoundCluster.READS : List.of(Credentials.ADMIN, Ownership.CLAIM));
         if (!first.seen(master()).get(Credentials.ADMIN).isFile()) {
             throw refusal(List.of(Problem.error(
                     master().name(), "the host has no " + Credentials.ADMIN.path(), "name a master of the cluster")));
@@ -82,7 +82,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
                         .filter(node -> masters.contains(node.seen().host()))
                         .toList()));
         require(obstacles);
-        var claim = first.seen(master()).text(Leaving.CLAIM.path()).strip();
+        var claim = first.seen(master()).text(Ownership.CLAIM.path()).strip();
         if (!claim.isEmpty()) {
             losses.add(Problem.warning(
                     claim,

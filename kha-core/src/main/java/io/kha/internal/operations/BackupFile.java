@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Backup;
 import io.kha.Secret;
-import io.kha.internal.recipe.BackupContents;
+import io.kha.internal.recipe.backup.BackupContents;
 import io.kha.internal.shell.Sha256;
 import io.kha.transport.Read;
 import java.io.BufferedInputStream;

@@ -7,12 +7,14 @@ import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Secret;
 import io.kha.internal.engine.Engine;
-import io.kha.internal.recipe.BackupAllowed;
-import io.kha.internal.recipe.BackupContents;
-import io.kha.internal.recipe.SnapshotFolder;
-import io.kha.internal.recipe.SnapshotKept;
-import io.kha.internal.recipe.SnapshotName;
-import io.kha.internal.recipe.SurvivingMembers;
+import io.kha.internal.recipe.backup.BackupAllowed;
+import io.kha.internal.recipe.backup.BackupContents;
+import io.kha.internal.recipe.backup.BackupSnapshot;
+import io.kha.internal.recipe.backup.SnapshotFolder;
+import io.kha.internal.recipe.backup.SnapshotName;
+import io.kha.internal.recipe.etcdmember.SurvivingMembers;
+import io.kha.internal.recipe.restore.RestoreFinished;
+import io.kha.internal.recipe.restore.RestoreProgress;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Placement;
@@ -52,7 +54,12 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
             var fleet = read(false);
             BackupAllowed.require(fleet);
             var master = BackupContents.source(fleet);
-            return take(part, fleet, master, SnapshotKept.source(fleet, inventory), SnapshotKept.Work.TAKE);
+            return take(
+                    part,
+                    fleet,
+                    master,
+                    BackupSnapshot.source(fleet, inventory, () -> RestoreFinished.cause(fleet)),
+                    BackupSnapshot.Work.TAKE);
         });
     }
 
@@ -67,9 +74,9 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
             var fleet = read(true);
             BackupAllowed.require(fleet, List.of(named));
             var master = BackupContents.source(fleet);
-            return SnapshotKept.isCurrent(named, fleet, inventory)
-                    ? take(part, fleet, master, named, SnapshotKept.Work.TAKE)
-                    : take(part, fleet, master, SurvivingMembers.newest(survivor, fleet), SnapshotKept.Work.REPLAY);
+            return BackupSnapshot.isCurrent(named, fleet, inventory)
+                    ? take(part, fleet, master, named, BackupSnapshot.Work.TAKE)
+                    : take(part, fleet, master, SurvivingMembers.newest(survivor, fleet), BackupSnapshot.Work.REPLAY);
         });
     }
 
@@ -121,9 +128,10 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
     private Fleet read(boolean logs) throws InterruptedException {
         var reads = new LinkedHashMap<Host, List<Read<?>>>();
         Stream.concat(cluster.masters().stream(), cluster.etcdMembers().stream())
-                .forEach(host ->
-                        reads.put(host, new ArrayList<>(SnapshotKept.firstReads(new Scope(host, cluster, inventory)))));
+                .forEach(host -> reads.put(
+                        host, new ArrayList<>(BackupSnapshot.firstReads(new Scope(host, cluster, inventory)))));
         Function<Host, List<Read<?>>> wanted = host -> Objects.requireNonNull(reads.get(host));
+        cluster.etcdMembers().forEach(member -> wanted.apply(member).addAll(RestoreProgress.READS));
         if (logs) {
             cluster.etcdMembers().forEach(member -> wanted.apply(member).add(SurvivingMembers.log(cluster)));
         }
@@ -143,10 +151,10 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
     }
 
     /** After a failure the pieces stay until the next backup or a reset. */
-    private long take(Path part, Fleet fleet, Seen master, Host member, SnapshotKept.Work work)
+    private long take(Path part, Fleet fleet, Seen master, Host member, BackupSnapshot.Work work)
             throws IOException, InterruptedException {
         var contents = BackupContents.of(master, fleet);
-        var kept = SnapshotKept.of(engine.source().random().nextLong(), master, cluster, work);
+        var kept = BackupSnapshot.of(engine.source().random().nextLong(), master, cluster, work);
         carryOut(member, kept);
         long bytes = write(part, contents, member, kept.folder());
         carryOut(member, kept.removed());
@@ -185,7 +193,7 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
         return content;
     }
 
-    private void carryOut(Host member, SnapshotKept step) throws InterruptedException {
+    private void carryOut(Host member, BackupSnapshot step) throws InterruptedException {
         var recipe = Recipe.of(List.of(Placement.on(c -> List.of(member), step)));
         engine.carryOut(cluster, ClusterJob.apply(recipe, inventory, Set.of()), "no backup was made");
     }

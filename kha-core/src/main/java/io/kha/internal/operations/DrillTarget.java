@@ -7,7 +7,7 @@ import io.kha.KhaException;
 import io.kha.Report;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.HostLocks;
-import io.kha.internal.recipe.VipPart;
+import io.kha.internal.recipe.endpoint.VipPart;
 import io.kha.step.Check;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;

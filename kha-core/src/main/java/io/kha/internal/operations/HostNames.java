@@ -3,7 +3,7 @@ package io.kha.internal.operations;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Shown;
-import io.kha.internal.recipe.Leaving;
+import io.kha.internal.recipe.base.Where;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,7 +20,7 @@ public final class HostNames {
      */
     public static Set<String> of(Cluster cluster, String... hosts) {
         var unknown = new TreeSet<>(List.of(hosts));
-        var names = Leaving.withOthers(cluster).stream().map(Host::name).toList();
+        var names = Where.withLeaving(cluster).stream().map(Host::name).toList();
         names.forEach(unknown::remove);
         if (!unknown.isEmpty()) {
             throw new IllegalArgumentException(cluster.name() + " has no host named "
@@ -37,7 +37,7 @@ public final class HostNames {
      */
     public static Set<String> ofWorkers(Cluster cluster, String... hosts) {
         var names = of(cluster, hosts);
-        for (var host : Leaving.withOthers(cluster)) {
+        for (var host : Where.withLeaving(cluster)) {
             if (names.contains(host.name())
                     && (!cluster.workers().contains(host)
                             || cluster.etcdMembers().contains(host))) {

@@ -8,9 +8,8 @@ import io.kha.Plan;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.Job;
 import io.kha.internal.inventory.TemporaryFolder;
-import io.kha.internal.recipe.Leaving;
-import io.kha.internal.recipe.Ownership;
-import io.kha.internal.recipe.SnapshotName;
+import io.kha.internal.recipe.backup.SnapshotName;
+import io.kha.internal.recipe.identity.Ownership;
 import io.kha.step.UnknownRead;
 import java.io.IOException;
 import java.util.List;
@@ -36,7 +35,7 @@ public record KeptSnapshots(Engine engine, Cluster cluster) {
                 });
         try {
             return cluster.masters().stream()
-                    .filter(master -> Leaving.isOurs(master, fleet))
+                    .filter(master -> Ownership.isOurs(master, fleet))
                     .flatMap(master ->
                             SnapshotName.on(fleet.seen(master)).stream().map(name -> as.apply(master, name)))
                     .toList();

@@ -4,8 +4,8 @@ import io.kha.Cluster;
 import io.kha.KhaException;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.HostLocks;
-import io.kha.internal.recipe.Leaving;
-import io.kha.internal.recipe.Ownership;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.identity.Ownership;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -19,7 +19,7 @@ public final class TakeOver {
      * @return the hosts where this failed, with the reasons
      */
     public static List<String> of(Engine engine, Cluster cluster) throws InterruptedException {
-        var fleet = engine.read(cluster, Leaving.withOthers(cluster), host -> Ownership.READS);
+        var fleet = engine.read(cluster, Where.withLeaving(cluster), host -> Ownership.READS);
         var others = cluster.hosts().stream()
                 .flatMap(host -> Ownership.refusal(host, fleet).stream())
                 .distinct()
@@ -29,7 +29,7 @@ public final class TakeOver {
                     .map(problem -> "\n  - " + problem)
                     .collect(Collectors.joining("", "no host was taken over:", "")));
         }
-        var hosts = Leaving.withOthers(cluster).stream()
+        var hosts = Where.withLeaving(cluster).stream()
                 .filter(host -> !cluster.leaving().contains(host) || Ownership.isOurs(host, fleet))
                 .toList();
         return new HostLocks(engine.connections()).takeOver(hosts);

@@ -3,7 +3,7 @@ package io.kha.internal.operations;
 import io.kha.Cluster;
 import io.kha.Report;
 import io.kha.internal.engine.Engine;
-import io.kha.internal.recipe.ExpiredCertificates;
+import io.kha.internal.recipe.certificates.ExpiredCertificates;
 import io.kha.step.Check;
 import io.kha.step.Inventory;
 import io.kha.step.StatusPart;

@@ -2,6 +2,21 @@ package io.kha.internal.recipe;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.binaries.FlagsKnown;
+import io.kha.internal.recipe.binaries.KubeconfigsWritten;
+import io.kha.internal.recipe.binaries.ProgramsPlaced;
+import io.kha.internal.recipe.binaries.SettingsKept;
+import io.kha.internal.recipe.binaries.SignedCertificatesChecked;
+import io.kha.internal.recipe.binaries.TrustPlaced;
+import io.kha.internal.recipe.binaries.UnitCertificatesIssued;
+import io.kha.internal.recipe.binaries.UnitsExpired;
+import io.kha.internal.recipe.binaries.UnitsRestarted;
+import io.kha.internal.recipe.binaries.UnitsStarted;
+import io.kha.internal.recipe.network.DockerBridge;
+import io.kha.internal.recipe.network.FlannelNetworkStored;
+import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.render.UnitProgram;
 import io.kha.step.Placement;
@@ -9,14 +24,12 @@ import io.kha.step.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The chapters of the standard recipe for clusters without kubeadm. In other clusters these steps have no hosts. */
 public final class BinariesRecipe {
     static final String CONTROL_PLANE = "binaries/control-plane";
     static final String CONTROL_PLANE_SET = "binaries/control-plane-set";
-    static final String NODE = "binaries/node";
     static final String NODE_SET = "binaries/node-set";
     static final String FLANNELD_SET = "binaries/flanneld-set";
     private static final String FLANNELD = "binaries/flanneld";
@@ -30,15 +43,6 @@ public final class BinariesRecipe {
         return step.id().startsWith("binaries/");
     }
 
-    static Function<Cluster, List<Host>> when(Predicate<Cluster> condition, Function<Cluster, List<Host>> hosts) {
-        return cluster -> condition.test(cluster) ? hosts.apply(cluster) : List.of();
-    }
-
-    /** Selects hosts only in a cluster of kubeadm. */
-    static Function<Cluster, List<Host>> kubeadm(Function<Cluster, List<Host>> hosts) {
-        return when(cluster -> cluster.binaries().isEmpty(), hosts);
-    }
-
     /** The steps that have to pass on all hosts before any setting changes. */
     static String[] checked() {
         return Stream.of(UnitProgram.values())
@@ -48,7 +52,7 @@ public final class BinariesRecipe {
 
     static List<Placement> programs() {
         var all = new ArrayList<>(List.of(
-                Placement.on(when(Signed::outside, Cluster::hosts), new SignedChecked()),
+                Placement.on(Where.when(OutsideAuthority::outside, Cluster::hosts), new SignedCertificatesChecked()),
                 Placement.on(NODES, new ProgramsPlaced())));
         for (var program : UnitProgram.values()) {
             all.add(Placement.on(program::hosts, new FlagsKnown(program)).after("binaries/programs"));
@@ -58,10 +62,10 @@ public final class BinariesRecipe {
 
     static List<Placement> certificates() {
         return List.of(
-                Placement.on(when(cluster -> cluster.binaries().isPresent(), Cluster::hosts), new TrustPlaced())
+                Placement.on(Where.when(cluster -> cluster.binaries().isPresent(), Cluster::hosts), new TrustPlaced())
                         .after("pki/service-accounts", "pki/authorities"),
                 Placement.on(NODES, new UnitsExpired()),
-                Placement.on(NODES, new IdentitiesIssued()));
+                Placement.on(NODES, new UnitCertificatesIssued()));
     }
 
     /** Before the load balancer, which may be one of Docker's containers. */
@@ -69,7 +73,7 @@ public final class BinariesRecipe {
         var flanneld = List.of(UnitProgram.FLANNELD);
         Function<Cluster, List<Host>> hosts = UnitProgram.FLANNELD::hosts;
         return List.of(
-                Placement.on(when(Flanneld::isUsed, Cluster::etcdMembers), new FlannelNetworkStored())
+                Placement.on(Where.when(Flanneld::isUsed, Cluster::etcdMembers), new FlannelNetworkStored())
                         .after("etcd/healthy"),
                 Placement.on(hosts, new UnitsStarted(FLANNELD, "flanneld runs", flanneld))
                         .after("binaries/flannel-network")
@@ -97,7 +101,10 @@ public final class BinariesRecipe {
                                         UnitProgram.CONTROL_PLANE))
                         .after(CONTROL_PLANE)
                         .rolling(""),
-                Placement.on(NODES, new UnitsStarted(NODE, "the kubelet and kube-proxy run", UnitProgram.NODE))
+                Placement.on(
+                                NODES,
+                                new UnitsStarted(
+                                        Names.NODE_UNITS_STEP, "the kubelet and kube-proxy run", UnitProgram.NODE))
                         .after(CONTROL_PLANE, CONTROL_PLANE_SET));
     }
 

@@ -1,6 +1,39 @@
 package io.kha.internal.recipe;
 
 import io.kha.Cluster;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Order;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.certificates.KubeadmRenewed;
+import io.kha.internal.recipe.certificates.KubeletExpired;
+import io.kha.internal.recipe.certificates.NodeBack;
+import io.kha.internal.recipe.endpoint.VipReleased;
+import io.kha.internal.recipe.etcd.DeadMembersRemoved;
+import io.kha.internal.recipe.etcd.EtcdServersListed;
+import io.kha.internal.recipe.etcd.LeavingMembersRemoved;
+import io.kha.internal.recipe.kubeadm.SettingNotes;
+import io.kha.internal.recipe.network.RoutesRemoved;
+import io.kha.internal.recipe.removal.ClusterStays;
+import io.kha.internal.recipe.removal.DeadMastersDeleted;
+import io.kha.internal.recipe.removal.Distrusted;
+import io.kha.internal.recipe.removal.HostReset;
+import io.kha.internal.recipe.removal.NodeStopped;
+import io.kha.internal.recipe.removal.NodesDeleted;
+import io.kha.internal.recipe.restore.RestoreFinished;
+import io.kha.internal.recipe.settings.AddonsSet;
+import io.kha.internal.recipe.settings.ControlPlaneSet;
+import io.kha.internal.recipe.settings.EncryptionStage;
+import io.kha.internal.recipe.settings.EndpointMoved;
+import io.kha.internal.recipe.settings.KubeletSet;
+import io.kha.internal.recipe.settings.SettingsRecovered;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.upgrade.ControlPlaneUpgraded;
+import io.kha.internal.recipe.upgrade.DockerProxyChanged;
+import io.kha.internal.recipe.upgrade.DrainingStep;
+import io.kha.internal.recipe.upgrade.KubeletUpgraded;
+import io.kha.internal.recipe.upgrade.MaintenanceAllowed;
+import io.kha.internal.recipe.upgrade.MovedToContainerd;
+import io.kha.internal.recipe.upgrade.RollingHostUpdate;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
 import io.kha.step.Step;
@@ -20,24 +53,22 @@ final class MaintenanceRecipe {
             "encryption/keys",
             "encryption/first");
 
-    private static final DrainingStep RUNTIME = new DockerLeft();
+    private static final DrainingStep RUNTIME = new MovedToContainerd();
     private static final DrainingStep KUBELET = new KubeletUpgraded();
     private static final DrainingStep PROXY = new DockerProxyChanged();
-    private static final DrainingStep HOST = new HostUpdated();
+    private static final DrainingStep HOST = new RollingHostUpdate();
 
     private MaintenanceRecipe() {}
 
     /** The steps that come first in the recipe, where they see the cluster as it is. */
     static List<Placement> checks(boolean api) {
-        var stays = Placement.on(Leaving.meanwhile(Cluster::masters), new ClusterStays());
+        var stays = Placement.on(Where.whileLeaving(Cluster::masters), new ClusterStays());
         return List.of(
                 stays,
                 Placement.on(Cluster::etcdMembers, new RestoreFinished()),
                 onApi(api, new MaintenanceAllowed(List.of(RUNTIME, KUBELET, PROXY, HOST), Cluster::leaving)),
                 onApi(api, new DeadMastersDeleted()),
-                Placement.on(
-                        SettingNotes.on(BinariesRecipe.when(cluster -> api, StandardRecipe::nodes)),
-                        new SettingsRecovered()));
+                Placement.on(SettingNotes.on(Where.when(cluster -> api, Where::nodes)), new SettingsRecovered()));
     }
 
     private static Placement onApi(boolean api, Step step) {
@@ -47,13 +78,13 @@ final class MaintenanceRecipe {
     /** Changes of existing nodes, each on all hosts before the next. New hosts join afterwards, with the new version. */
     static List<Placement> changes() {
         var steps = Stream.of(
-                Placement.on(StackedEtcd.only(Cluster::masters), new DeadMembersRemoved()),
-                Placement.on(StackedEtcd.unless(BinariesRecipe.kubeadm(Cluster::masters)), new EtcdServersListed()),
+                Placement.on(Where.stacked(Cluster::masters), new DeadMembersRemoved()),
+                Placement.on(Where.unlessStacked(Where.kubeadm(Cluster::masters)), new EtcdServersListed()),
                 Placement.on(SettingNotes.on(Cluster::masters), new ControlPlaneSet()),
-                Placement.on(SettingNotes.on(StandardRecipe::nodes), new EndpointMoved()),
-                Placement.on(SettingNotes.on(StandardRecipe::nodes), new KubeletSet()),
+                Placement.on(SettingNotes.on(Where::nodes), new EndpointMoved()),
+                Placement.on(SettingNotes.on(Where::nodes), new KubeletSet()),
                 Placement.on(DrainingStep::hosts, RUNTIME),
-                Placement.on(ControlPlaneUpgraded::masters, new ControlPlaneUpgraded()),
+                Placement.on(Pending::upgradableMasters, new ControlPlaneUpgraded()),
                 Placement.on(KubeadmRenewed::masters, new KubeadmRenewed()),
                 Placement.on(EncryptionStage::masters, EncryptionStage.KEYS),
                 Placement.on(EncryptionStage::masters, EncryptionStage.FIRST),
@@ -64,7 +95,7 @@ final class MaintenanceRecipe {
                 Placement.on(DrainingStep::hosts, HOST));
         // Not one host at a time: a stacked etcd needs the other masters.
         var back = Placement.on(KubeletExpired::nodes, new NodeBack());
-        return inTurn(
+        return Order.inTurn(
                 List.of(
                         "upgrade/dead-nodes",
                         "settings/recovered",
@@ -72,7 +103,7 @@ final class MaintenanceRecipe {
                         "images/loaded",
                         "etcd/healthy",
                         "endpoint/keepalived",
-                        BinariesRecipe.NODE),
+                        Names.NODE_UNITS_STEP),
                 Stream.concat(Stream.of(back), steps.map(step -> step.rolling("")))
                         .toList());
     }
@@ -81,7 +112,7 @@ final class MaintenanceRecipe {
     static List<Placement> addons(boolean api) {
         var first = new ArrayList<>(SETTINGS);
         first.addAll(List.of("kubeadm/join-control-plane", "kubeadm/join", api ? "leaving/nodes" : "leaving/drained"));
-        return inTurn(
+        return Order.inTurn(
                 first,
                 List.of(
                         Placement.on(SettingNotes.on(Cluster::masters), new AddonsSet())
@@ -95,36 +126,26 @@ final class MaintenanceRecipe {
         var steps = new ArrayList<>(List.of(
                 Placement.on(Cluster::leaving, new NodeStopped("leaving/drained"))
                         .rolling(""),
-                Placement.on(Leaving.meanwhile(StandardRecipe::nodes), new RoutesLeft()),
-                Placement.on(Leaving.meanwhile(Cluster::etcdMembers), new EtcdLeft()),
+                Placement.on(Where.whileLeaving(Where::nodes), new RoutesRemoved()),
+                Placement.on(Where.whileLeaving(Cluster::etcdMembers), new LeavingMembersRemoved()),
                 Placement.on(Cluster::leaving, new HostReset("leaving/reset", "nothing of the cluster is on the host")),
-                Placement.on(Leaving.meanwhile(Cluster::hosts), new Distrusted())));
+                Placement.on(Where.whileLeaving(Cluster::hosts), new Distrusted())));
         if (api) {
             steps.add(
                     1,
                     Placement.on(
-                            Leaving.meanwhile(cluster -> List.of(Fleet.API)),
+                            Where.whileLeaving(cluster -> List.of(Fleet.API)),
                             new NodesDeleted("leaving/nodes", Cluster::leaving)));
         }
-        return inTurn(
+        return Order.inTurn(
                 List.of(
                         "kubeadm/join-control-plane",
                         "kubeadm/join",
-                        BinariesRecipe.NODE,
+                        Names.NODE_UNITS_STEP,
                         BinariesRecipe.NODE_SET,
                         "upgrade/kubelet",
                         PROXY.id(),
                         "upgrade/host"),
                 steps);
-    }
-
-    static List<Placement> inTurn(List<String> first, List<Placement> placements) {
-        var before = new ArrayList<>(first);
-        var all = new ArrayList<Placement>();
-        for (var placement : placements) {
-            all.add(placement.after(before.toArray(String[]::new)));
-            before.add(placement.step().id());
-        }
-        return all;
     }
 }

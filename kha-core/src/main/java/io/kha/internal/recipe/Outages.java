@@ -4,6 +4,9 @@ import io.kha.Cluster;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.model.Release;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.restore.RestoreRecipe;
+import io.kha.internal.recipe.rotation.RotationRecipe;
 import io.kha.internal.render.UnitProgram;
 import io.kha.transport.Op;
 import java.util.ArrayList;
@@ -37,7 +40,7 @@ public final class Outages {
                     "this plan stops the API, and takes back every change since the backup",
                     "switch off all former hosts of the cluster that the definition does not name");
         }
-        if (ids.contains(ResetRecipe.CLUSTER)) {
+        if (ids.contains(Names.DESTROY_STEP)) {
             warn.accept(
                     "this plan destroys the cluster and all its data",
                     "check that the definition names all hosts; others are not reset");

@@ -4,6 +4,8 @@ import io.kha.Failure;
 import io.kha.Loss;
 import io.kha.Plan;
 import io.kha.Problem;
+import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.removal.HostReset;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;
 import java.util.ArrayList;

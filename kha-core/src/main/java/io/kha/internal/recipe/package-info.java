@@ -1,4 +1,4 @@
-/** The standard recipe, with a file for each step. */
+/** The standard recipe: the order of all steps. The steps are in the chapters below, a package each. */
 @NullMarked
 package io.kha.internal.recipe;
 

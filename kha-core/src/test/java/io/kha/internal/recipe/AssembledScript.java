@@ -2,6 +2,7 @@ package io.kha.internal.recipe;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.recipe.base.HostScript;
 import io.kha.transport.Op;
 import java.time.Duration;
 import java.util.List;

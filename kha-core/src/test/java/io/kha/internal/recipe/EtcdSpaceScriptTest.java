@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.etcd.EtcdAlarmLifted;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -3,6 +3,7 @@ package io.kha.internal.recipe;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Host;
 import io.kha.Secret;
+import io.kha.internal.recipe.base.HostFiles;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.ContainerState;
 import io.kha.transport.Content;

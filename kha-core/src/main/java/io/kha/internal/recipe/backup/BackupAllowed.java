@@ -1,0 +1,68 @@
+package io.kha.internal.recipe.backup;
+
+import io.kha.Host;
+import io.kha.KhaException;
+import io.kha.Problem;
+import io.kha.internal.recipe.etcd.EtcdDataChecked;
+import io.kha.internal.recipe.etcd.EtcdUndivided;
+import io.kha.internal.recipe.etcdmember.EtcdData;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.identity.Ownership;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Refuses a backup that could be empty, another cluster's, or that of the wrong one of two etcds. */
+public final class BackupAllowed {
+    private BackupAllowed() {}
+
+    /** What {@link #require} needs of masters and members. */
+    public static List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<>(Ownership.READS);
+        if (scope.cluster().etcdMembers().contains(scope.host())) {
+            reads.addAll(new EtcdDataChecked(false).reads(scope));
+        }
+        return reads;
+    }
+
+    /** A member that is down for lack of its data does not keep the others from being backed up. */
+    public static void require(Fleet fleet) {
+        var cluster = fleet.cluster();
+        var members = fleet.answering(cluster.etcdMembers());
+        var healthy = members.stream()
+                .filter(host -> new EtcdMember(cluster, host, fleet.inventory()).healthy(fleet.seen(host)))
+                .toList();
+        require(fleet, healthy.isEmpty() ? members : healthy);
+        refuse(EtcdUndivided.refusal(fleet).stream().map(BackupAllowed::error).toList());
+    }
+
+    /** @param sources the members whose data may be taken. Who names one may also save one of two etcds */
+    public static void require(Fleet fleet, List<Host> sources) {
+        var cluster = fleet.cluster();
+        refuse(Stream.concat(cluster.masters().stream(), cluster.etcdMembers().stream())
+                .flatMap(host -> Ownership.refusal(host, fleet).stream())
+                .distinct()
+                .toList());
+        refuse(fleet.answering(sources).stream()
+                .flatMap(host -> EtcdData.trouble(fleet.seen(host), fleet).stream())
+                .map(BackupAllowed::error)
+                .toList());
+    }
+
+    private static Problem error(Decision.Refused why) {
+        return Problem.error(why.where(), why.what(), why.remedy());
+    }
+
+    private static void refuse(List<Problem> problems) {
+        if (!problems.isEmpty()) {
+            throw new KhaException(problems.stream()
+                    .map(problem -> "\n  - " + problem)
+                    .collect(Collectors.joining("", "no backup was made:", "")));
+        }
+    }
+}

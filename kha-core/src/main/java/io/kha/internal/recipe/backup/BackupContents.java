@@ -1,0 +1,308 @@
+package io.kha.internal.recipe.backup;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.KhaException;
+import io.kha.Kubeadm;
+import io.kha.Secret;
+import io.kha.internal.pki.CertificateAuthority;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.identity.ClusterIdentity;
+import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.pki.CaFiles;
+import io.kha.internal.recipe.pki.EncryptionFile;
+import io.kha.internal.recipe.pki.OutsideAuthority;
+import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.recipe.state.RunningSettings;
+import io.kha.internal.render.EncryptionConfig;
+import io.kha.internal.render.PkiFiles;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * What a backup has beside the snapshot of etcd.
+ *
+ * @param settings what a definition must share with the backup's cluster
+ * @param nodes the names of the snapshot's nodes
+ * @param keys the authorities and the service-account keys, by their paths on masters
+ */
+public record BackupContents(
+        Instant taken, Map<String, String> settings, String endpoint, List<String> nodes, Map<String, Secret> keys) {
+    /** Keys come before their certificates, as the steps that make them have it. */
+    public static final List<String> PATHS = Stream.concat(
+                    Stream.of(PkiFiles.TOKEN_KEY, PkiFiles.TOKEN_PUBLIC_KEY),
+                    Stream.of(CaFiles.values()).flatMap(ca -> Stream.of(ca.key(), ca.certificate())))
+            .toList();
+
+    private static final String ENCRYPTION = "encryptionKeys";
+    private static final String IDENTITY = "identity";
+    private static final String OTHER_NODES = "otherNodes";
+
+    /** The files that a definition names, with that of the keys that encrypt Secrets, without which a snapshot is worthless. */
+    public static List<String> paths(Cluster cluster) {
+        var encryption = cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER).entrySet().stream()
+                .filter(flag -> flag.getKey().endsWith("encryption-provider-config")
+                        && flag.getValue().startsWith("/"))
+                .map(flag -> onHost(flag.getValue(), cluster));
+        return Stream.concat(
+                        PATHS.stream().filter(path -> !OutsideAuthority.outside(cluster) || !path.endsWith("ca.key")),
+                        encryption)
+                .toList();
+    }
+
+    /** Where the host has a file of the apiserver's pod. */
+    private static String onHost(String path, Cluster cluster) {
+        return cluster.kubeadm().extraVolumes(Kubeadm.Component.APISERVER).stream()
+                .filter(volume ->
+                        cluster.binaries().isEmpty() && (path + "/").startsWith(folder(volume.mountPath()) + "/"))
+                .max(Comparator.comparing(volume -> volume.mountPath().length()))
+                .map(volume -> folder(volume.hostPath())
+                        + path.substring(folder(volume.mountPath()).length()))
+                .orElse(path);
+    }
+
+    private static String folder(String path) {
+        return path.replaceFirst("/+$", "");
+    }
+
+    /** What a backup first reads of a master. */
+    static List<Read<?>> reads(Cluster cluster) {
+        var reads = new ArrayList<>(RunningSettings.reads());
+        reads.addAll(
+                List.of(Ownership.CLAIM, Read.secret(EncryptionConfig.PATH), EncryptionFile.READ, RotationNote.READ));
+        Stream.concat(PATHS.stream(), paths(cluster).stream())
+                .distinct()
+                .map(Read::secret)
+                .forEach(reads::add);
+        return reads;
+    }
+
+    /** The read of an encryption file that only the master's apiserver names; empty if {@link #reads} has all. */
+    public static Optional<Read<?>> furtherRead(Seen master, Cluster cluster) {
+        return usersEncryption(master, cluster)
+                .filter(path -> path.startsWith("/") && !paths(cluster).contains(path))
+                .map(Read::secret);
+    }
+
+    private static Optional<String> usersEncryption(Seen master, Cluster cluster) {
+        return new RunningSettings(master, cluster)
+                .encryptionFile()
+                .filter(path -> !path.equals(EncryptionConfig.PATH));
+    }
+
+    /** The files that a restore cannot do without. */
+    private static Stream<String> needed(Seen master, Cluster cluster) {
+        return Stream.concat(
+                paths(cluster).stream().filter(PATHS::contains), usersEncryption(master, cluster).stream());
+    }
+
+    /** The files that a backup takes if the master has them. Those of the definition are there for a restore with that definition. */
+    static List<String> files(Seen master, Cluster cluster) {
+        return Stream.of(PATHS.stream(), paths(cluster).stream(), needed(master, cluster))
+                .flatMap(each -> each)
+                .filter(path -> path.startsWith("/"))
+                .distinct()
+                .toList();
+    }
+
+    /** The masters whose files tell what the cluster runs with. While encryption is turned on, only some name its file; they come first. */
+    static List<Host> masters(Fleet fleet) {
+        var cluster = fleet.cluster();
+        return fleet.answering(cluster.masters()).stream()
+                .filter(master ->
+                        Ownership.hasName(master, fleet) && new RunningSettings(fleet.seen(master), cluster).known())
+                .sorted(Comparator.comparing(master -> new RunningSettings(fleet.seen(master), cluster)
+                        .encryptionFile()
+                        .isEmpty()))
+                .toList();
+    }
+
+    /** The first master that has all files which a restore needs. */
+    public static Seen source(Fleet fleet) {
+        var cluster = fleet.cluster();
+        var masters = masters(fleet).stream().map(fleet::seen).toList();
+        if (masters.isEmpty()) {
+            throw new KhaException(
+                    "no backup was made, because no master of " + cluster.name()
+                            + " that answers has the keys and an apiserver's settings: check the masters, or apply a plan first");
+        }
+        var first = masters.get(0);
+        if (new RunningSettings(first, cluster).binaries() != cluster.binaries().isPresent()) {
+            throw new KhaException("no backup was made, because " + first.host()
+                    + (cluster.binaries().isPresent()
+                            ? " was made by kubeadm, but the definition has binaries"
+                            : " was made from binaries, but the definition has none")
+                    + ": use the cluster's current definition");
+        }
+        return masters.stream()
+                .filter(master -> usersEncryption(master, cluster).equals(usersEncryption(first, cluster))
+                        && lacking(master, cluster).isEmpty())
+                .findFirst()
+                .orElseThrow(
+                        () -> new KhaException(
+                                "no backup was made, because a restore would need "
+                                        + String.join(", ", lacking(first, cluster)) + ", which " + first.host()
+                                        + " does not have as a regular file, and no other master that answers has all keys: put the file there, and make the backup again"));
+    }
+
+    private static List<String> lacking(Seen master, Cluster cluster) {
+        return needed(master, cluster)
+                .filter(path ->
+                        !path.startsWith("/") || master.get(Read.secret(path)).secret() == null)
+                .toList();
+    }
+
+    /** All but the keys, as a master runs with it. Backups and kept snapshots both begin here. */
+    static BackupContents withoutKeys(Seen master, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var running = new RunningSettings(master, cluster);
+        var settings = new TreeMap<>(settings(cluster));
+        settings.putAll(Map.of(
+                "kubernetes",
+                running.version(),
+                "network",
+                running.network(),
+                "serviceSubnet",
+                running.serviceSubnet(),
+                "dnsDomain",
+                running.dnsDomain()));
+        var identity = ClusterIdentity.of(master.text(ClusterIdentity.FILE.path()), Stream.empty());
+        identity.id().ifPresent(id -> settings.put(IDENTITY, identity.text().strip()));
+        var encrypting = EncryptionFile.names(master, cluster);
+        if (!encrypting.isEmpty()) {
+            settings.put(ENCRYPTION, String.join(" ", encrypting));
+        }
+        return new BackupContents(
+                fleet.now(),
+                settings,
+                running.endpoint(),
+                Where.nodes(cluster).stream().map(Host::name).toList(),
+                Map.of());
+    }
+
+    /** Takes the settings and keys from a master that {@link #source} has chosen. */
+    public static BackupContents of(Seen master, Fleet fleet) {
+        var keys = new TreeMap<String, Secret>();
+        files(master, fleet.cluster()).forEach(path -> Optional.ofNullable(
+                        master.get(Read.secret(path)).secret())
+                .ifPresent(key -> keys.put(path, key)));
+        RotationNote.of(fleet)
+                .ifPresent(note -> note.keys().forEach(key -> CaFiles.of(key).ifPresent(ca -> keepSigner(ca, keys))));
+        var rest = withoutKeys(master, fleet);
+        return new BackupContents(rest.taken, rest.settings, rest.endpoint, rest.nodes, keys);
+    }
+
+    /** With the nodes that the snapshot has, in place of the definition's. Without any, the objects are not where etcdctl finds them. */
+    public BackupContents withNodes(List<String> found) {
+        if (found.isEmpty()) {
+            return this;
+        }
+        var more = new TreeMap<>(settings);
+        var others = found.stream().filter(name -> !nodes.contains(name)).toList();
+        if (!others.isEmpty()) {
+            more.put(OTHER_NODES, String.join(" ", others));
+        }
+        return new BackupContents(taken, more, endpoint, found, keys);
+    }
+
+    /** The nodes that the backup's definition did not name, such as those of a join command. */
+    List<String> otherNodes() {
+        return otherNodes(settings);
+    }
+
+    private static List<String> otherNodes(Map<String, String> settings) {
+        return settings.containsKey(OTHER_NODES)
+                ? List.of(settings.get(OTHER_NODES).split(" "))
+                : List.of();
+    }
+
+    /** All but the time and the keys, as {@code backup.json} has it. Earlier releases delete every lost node of "nodes", so the others are not there. */
+    public ObjectNode about() {
+        var about = JsonNodeFactory.instance.objectNode().put("format", 1).put("endpoint", endpoint);
+        definedNodes().forEach(about.putArray("nodes")::add);
+        new TreeMap<>(settings).forEach(about.putObject("settings")::put);
+        return about;
+    }
+
+    /** The reverse of {@link #about}. */
+    public static BackupContents from(JsonNode about, Instant taken, Map<String, Secret> keys) {
+        var settings = new TreeMap<String, String>();
+        about.path("settings")
+                .properties()
+                .forEach(each -> settings.put(each.getKey(), each.getValue().asText()));
+        var nodes = new ArrayList<String>();
+        about.path("nodes").forEach(name -> nodes.add(name.asText()));
+        nodes.addAll(otherNodes(settings));
+        return new BackupContents(taken, settings, about.path("endpoint").asText(), nodes, keys);
+    }
+
+    /** The nodes that the backup's definition named. */
+    public List<String> definedNodes() {
+        var others = otherNodes();
+        return nodes.stream().filter(name -> !others.contains(name)).toList();
+    }
+
+    /** The identity of the backup's cluster. Backups of earlier releases have only its authorities. */
+    public ClusterIdentity identity() {
+        return ClusterIdentity.of(
+                settings.getOrDefault(IDENTITY, ""),
+                ClusterIdentity.AUTHORITIES.stream()
+                        .flatMap(file -> Stream.ofNullable(keys.get(file.path())))
+                        .map(Secret::revealText));
+    }
+
+    /** A restored cluster is in no rotation, so it gets only the authority that signs. */
+    private static void keepSigner(CaFiles ca, Map<String, Secret> keys) {
+        var key = Objects.requireNonNull(keys.get(ca.key()));
+        keys.computeIfPresent(
+                ca.certificate(),
+                (path, both) -> Secret.of(
+                        CertificateAuthority.of(both.revealText(), key).certificate()));
+    }
+
+    /** The names of keys that may encrypt the backup's Secrets, and that a definition lacks. */
+    public List<String> missingKeys(Cluster cluster) {
+        return Stream.of(settings.getOrDefault(ENCRYPTION, EncryptionConfig.PLAIN)
+                        .split(" "))
+                .filter(name -> !EncryptionConfig.names(cluster).contains(name))
+                .toList();
+    }
+
+    private static Map<String, String> settings(Cluster cluster) {
+        return Map.of(
+                "name",
+                cluster.name(),
+                "kubernetes",
+                cluster.kubernetes().toString(),
+                "network",
+                cluster.network().toString(),
+                "serviceSubnet",
+                cluster.serviceSubnet(),
+                "dnsDomain",
+                cluster.dnsDomain(),
+                "binaries",
+                String.valueOf(cluster.binaries().isPresent()));
+    }
+
+    /** The settings in which a definition differs, in words. */
+    public List<String> differences(Cluster cluster) {
+        return new TreeMap<>(settings(cluster))
+                .entrySet().stream()
+                        .filter(now -> !now.getValue().equals(settings.get(now.getKey())))
+                        .map(now -> now.getKey() + " (" + settings.get(now.getKey()) + " -> " + now.getValue() + ")")
+                        .toList();
+    }
+}

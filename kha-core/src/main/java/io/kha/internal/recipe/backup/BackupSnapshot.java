@@ -1,0 +1,159 @@
+package io.kha.internal.recipe.backup;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.KhaException;
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.etcdmember.EtcdContainer;
+import io.kha.internal.recipe.etcdmember.EtcdData;
+import io.kha.internal.recipe.etcdmember.EtcdLog;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.etcdmember.EtcdProgram;
+import io.kha.internal.recipe.etcdmember.Etcdctl;
+import io.kha.internal.recipe.etcdmember.StackedEtcd;
+import io.kha.internal.recipe.etcdmember.SurvivingMembers;
+import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.state.RunningSettings;
+import io.kha.internal.render.EtcdUnit;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Inventory;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * A snapshot of etcd on a member's host, for as long as the controller reads it.
+ *
+ * @param prefix what the keys of Kubernetes' objects begin with
+ */
+public record BackupSnapshot(SnapshotFolder folder, String prefix, Work work) implements Step {
+    /** What is to be done. */
+    public enum Work {
+        /** Asks the running member. */
+        TAKE,
+        /** Replays a copy of the member's disk. */
+        REPLAY,
+        REMOVE
+    }
+
+    /** A snapshot under a new name, for the cluster of this master. */
+    public static BackupSnapshot of(long random, Seen master, Cluster cluster, Work work) {
+        return new BackupSnapshot(
+                new SnapshotFolder(Notes.SNAPSHOT_PREFIX + Long.toHexString(random)),
+                new RunningSettings(master, cluster).etcdPrefix(),
+                work);
+    }
+
+    public BackupSnapshot removed() {
+        return new BackupSnapshot(folder, prefix, Work.REMOVE);
+    }
+
+    @Override
+    public String id() {
+        return "backup/snapshot";
+    }
+
+    @Override
+    public String title() {
+        return "a snapshot is on the host while kha reads it";
+    }
+
+    /** The reads for {@link #source} and {@link BackupContents#source}. */
+    public static List<Read<?>> firstReads(Scope scope) {
+        var reads = new ArrayList<Read<?>>(BackupAllowed.reads(scope));
+        if (scope.cluster().masters().contains(scope.host())) {
+            reads.addAll(BackupContents.reads(scope.cluster()));
+        }
+        if (scope.cluster().etcdMembers().contains(scope.host())) {
+            reads.add(EtcdMember.of(scope).healthRead());
+            reads.add(EtcdData.member(scope.cluster()));
+        }
+        return reads;
+    }
+
+    /** Whether a member has just shown, with a quorum, that its data is current. */
+    public static boolean isCurrent(Host member, Fleet fleet, Inventory inventory) {
+        return Ownership.isOurs(member, fleet)
+                && new EtcdMember(fleet.cluster(), member, inventory).healthy(fleet.seen(member));
+    }
+
+    /** The first member whose data is current. */
+    public static Host source(Fleet fleet, Inventory inventory, Supplier<Optional<String>> knownCause) {
+        return fleet.cluster().etcdMembers().stream()
+                .filter(host -> isCurrent(host, fleet, inventory))
+                .findFirst()
+                .orElseThrow(() -> new KhaException(knownCause
+                        .get()
+                        .orElseGet(() -> "no member of etcd is healthy, so a backup could be out of date: "
+                                + SurvivingMembers.remedy(fleet))));
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return Stream.concat(EtcdMember.of(scope).reads().stream(), Stream.of(folder.count()))
+                .toList();
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        if (seen.get(folder.count()).exists() == (work != Work.REMOVE)) {
+            return Decision.satisfied();
+        }
+        var cluster = fleet.cluster();
+        var data = cluster.etcd().dataDir();
+        var script =
+                switch (work) {
+                    case TAKE ->
+                        SnapshotFolder.script("snapshot", "take", folder.path(), data, prefix)
+                                .with(new Etcdctl(cluster, List.of("etcdctl"))
+                                        .command(Etcdctl.url(seen.host().address(), cluster)))
+                                .defining("tool", Etcdctl.tools(seen, fleet));
+                    case REPLAY ->
+                        SnapshotFolder.script("snapshot-replay", folder.path(), data, prefix)
+                                .with(isolated(seen, fleet))
+                                .defining("log_end", EtcdLog.COMMAND);
+                    case REMOVE -> HostScript.of("snapshot", "remove", folder.path());
+                };
+        return Decision.change("a backup is made", script.attached(Duration.ofHours(1), Map.of()));
+    }
+
+    /** How the host runs a program of the member's etcd in the folder, without a network: a copy of a member must not reach the other members. */
+    private List<String> isolated(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var path = folder.path();
+        if (cluster.etcd().isStacked()) {
+            return StackedEtcd.imageTools(cluster).stream()
+                    .map(word -> word.equals(cluster.etcd().dataDir()) ? path : word)
+                    .toList();
+        }
+        if (cluster.etcd().containers(cluster.runtime())) {
+            return List.of(
+                    "docker",
+                    "run",
+                    "--rm",
+                    "--network=none",
+                    "--env=ETCDCTL_API=3",
+                    "--entrypoint=",
+                    "--volume=" + path + ":" + path,
+                    "--workdir=" + path,
+                    new EtcdContainer(cluster, seen.host(), fleet.inventory()).imageInUse(seen));
+        }
+        // A stale definition may not know that kha has sent etcd.
+        return List.of(
+                "unshare",
+                "--net",
+                "env",
+                "ETCDCTL_API=3",
+                "PATH=" + EtcdProgram.path("", seen.text(EtcdUnit.PATH).contains(EtcdProgram.path("etcd", true))));
+    }
+}

@@ -1,0 +1,287 @@
+package io.kha.internal.recipe.backup;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.recipe.base.CommandOutput;
+import io.kha.internal.recipe.base.Distribution;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.base.Safeguard;
+import io.kha.internal.recipe.base.Settled;
+import io.kha.internal.recipe.etcdmember.EtcdContainer;
+import io.kha.internal.recipe.etcdmember.EtcdData;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.etcdmember.EtcdProgram;
+import io.kha.internal.recipe.etcdmember.EtcdStatus;
+import io.kha.internal.recipe.etcdmember.Etcdctl;
+import io.kha.internal.recipe.etcdmember.SurvivingMembers;
+import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.pki.CaFiles;
+import io.kha.internal.recipe.pki.EncryptionFile;
+import io.kha.internal.recipe.state.RunningSettings;
+import io.kha.internal.render.EtcdArguments;
+import io.kha.internal.render.PkiFiles;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Placement;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.CommandAnswer;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Keeps a checked snapshot with the keys on one master, before an operation changes anything. */
+public record SnapshotBefore(SnapshotOccasion occasion) implements Safeguard {
+    /** How many snapshots a master keeps. */
+    private static final int KEPT = 3;
+
+    /** How long a snapshot serves an operation that has not changed anything yet. */
+    private static final Duration FRESH = Duration.ofHours(1);
+
+    /** What stays free, as in the scripts' function {@code room}: a full disk would stop etcd. */
+    private static final long SPARE_MIB = 512;
+
+    private static final Read.Command SPACE = Read.passing("df", "-Pk", "/var/lib/kha");
+    private static final Pattern FREE = Pattern.compile("\\s(-?\\d{1,18})\\s+\\S+%\\s");
+
+    /**
+     * The step, and one at which every host waits for it. No other step names them, so a recipe may leave them out.
+     * Masters decide in turn, because the free room changes while one of them works.
+     */
+    public static List<Placement> placements(SnapshotOccasion occasion, String... after) {
+        var step = new SnapshotBefore(occasion);
+        return List.of(
+                Placement.on(Cluster::masters, step).after(after).rolling(""),
+                Placement.on(Cluster::hosts, new Awaited(step.id())).after(step.id()));
+    }
+
+    /** Also announces what the masters' step reads of members. */
+    private record Awaited(String shownAs) implements Safeguard {
+        @Override
+        public String id() {
+            return shownAs + "-awaited";
+        }
+
+        @Override
+        public String title() {
+            return "the host has waited for the snapshot";
+        }
+
+        @Override
+        public List<Read<?>> reads(Scope scope) {
+            if (!scope.cluster().etcdMembers().contains(scope.host())) {
+                return List.of();
+            }
+            var member = EtcdMember.of(scope);
+            return Stream.of(member.reads(), EtcdData.reads(scope.cluster()), List.of(member.healthRead()))
+                    .<Read<?>>flatMap(List::stream)
+                    .toList();
+        }
+
+        @Override
+        public Decision decide(Seen seen, Fleet fleet) {
+            return Decision.satisfied();
+        }
+    }
+
+    @Override
+    public String id() {
+        return "snapshot/" + occasion.kind();
+    }
+
+    @Override
+    public String title() {
+        return "a master keeps a snapshot from before the " + occasion.kind();
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<>(RunningSettings.reads());
+        reads.addAll(Ownership.READS);
+        reads.addAll(List.of(EncryptionFile.READ, SnapshotName.LIST, SPACE));
+        Stream.concat(BackupContents.PATHS.stream(), BackupContents.paths(scope.cluster()).stream())
+                .map(Read::file)
+                .forEach(reads::add);
+        reads.addAll(occasion.reads());
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var operation = occasion.due(fleet).map(which -> occasion.kind() + "-" + which);
+        if (operation.isEmpty()) {
+            return Decision.satisfied();
+        }
+        var cluster = fleet.cluster();
+        var known = BackupContents.masters(fleet);
+        int most = known.stream()
+                .mapToInt(master -> keys(fleet.seen(master), cluster).size())
+                .reduce(1, Math::max);
+        var masters = known.stream()
+                .filter(master -> keys(fleet.seen(master), cluster).size() == most)
+                .toList();
+        if (masters.isEmpty() || known.stream().anyMatch(master -> has(operation.get(), fleet.seen(master), fleet))) {
+            return Decision.satisfied();
+        }
+        var sources = SurvivingMembers.of(fleet).stream()
+                .filter(host -> serves(host, fleet)
+                        && EtcdData.trouble(fleet.seen(host), fleet).isEmpty())
+                .toList();
+        // A stacked etcd's etcdctl is that of the master's own running member.
+        var able = masters.stream()
+                .filter(master -> cluster.etcd().isStacked() ? sources.contains(master) : !sources.isEmpty())
+                .toList();
+        if (able.isEmpty()) {
+            return occasion.withoutQuorum(fleet);
+        }
+        var source = member(sources.get(0), fleet);
+        long needed = (2
+                                * EtcdStatus.of(fleet.seen(source.host()).get(source.statusRead()))
+                                        .size()
+                        >> 20)
+                + SPARE_MIB;
+        var keeper = able.stream()
+                .filter(master -> free(fleet.seen(master)) >= needed)
+                .findFirst();
+        if (keeper.isEmpty()) {
+            return Decision.refused(
+                    "snapshot",
+                    "kha keeps a snapshot of etcd on a master before the " + occasion.kind() + ", which needs " + needed
+                            + " MiB in /var/lib/kha, but the disks are too full: "
+                            + able.stream()
+                                    .map(master -> master + " has " + free(fleet.seen(master)) + " MiB free")
+                                    .collect(Collectors.joining(", ")),
+                    "make room on one of these masters. Earlier snapshots are in " + Notes.SNAPSHOTS
+                            + "; kha.copy(cluster, snapshot, backup) saves one before you delete its folder");
+        }
+        return keeper.get().equals(seen.host())
+                ? Decision.change("the " + occasion.kind() + " is about to begin", keep(operation.get(), seen, fleet))
+                : Decision.satisfied();
+    }
+
+    /** Whether a master has a fresh snapshot for the operation, or gets one in this plan, or has just tried in vain. */
+    private boolean has(String operation, Seen master, Fleet fleet) {
+        Predicate<SnapshotName> fresh =
+                name -> Duration.between(name.taken(), fleet.now()).abs().compareTo(FRESH) < 0;
+        return Settled.unlessPending(
+                        () -> SnapshotName.on(master).stream().filter(fresh).anyMatch(name -> name.operation()
+                                        .equals(operation))
+                                || SnapshotName.failedOn(master).stream()
+                                        .filter(fresh)
+                                        .anyMatch(name -> isAttempt(name, operation)))
+                .orElse(true);
+    }
+
+    private boolean isAttempt(SnapshotName name, String operation) {
+        return occasion.attempted(name.operation()).equals(occasion.attempted(operation));
+    }
+
+    private static EtcdMember member(Host host, Fleet fleet) {
+        return new EtcdMember(fleet.cluster(), host, fleet.inventory());
+    }
+
+    /** A member that is about to become a unit, or to get another etcd, may not have the etcdctl that would tell. */
+    private boolean serves(Host host, Fleet fleet) {
+        var health = fleet.seen(host).get(member(host, fleet).healthRead());
+        return health.ok() || health.exit() == CommandAnswer.NO_PROGRAM && !occasion.mendsEtcd();
+    }
+
+    private static long free(Seen master) {
+        return FREE.matcher(CommandOutput.of(master, SPACE))
+                .results()
+                .findFirst()
+                .map(found -> Long.parseLong(found.group(1)) >> 10)
+                .orElseThrow(() -> CommandOutput.unknown(master, SPACE));
+    }
+
+    private static List<String> keys(Seen master, Cluster cluster) {
+        return BackupContents.files(master, cluster).stream()
+                .filter(path -> master.file(path).exists())
+                .toList();
+    }
+
+    private List<Op> keep(String operation, Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var keys = keys(seen, cluster);
+        var about = BackupContents.withoutKeys(seen, fleet).about();
+        keys.forEach(about.putArray("keys")::add);
+        var ops = new ArrayList<Op>();
+        var etcdctl = new ArrayList<>(etcdctl(seen, fleet, ops));
+        if (!EtcdArguments.isPlain(cluster)) { // the apiserver's certificate, which every master has
+            etcdctl.addAll(List.of(
+                    "--cacert=" + CaFiles.ETCD.certificate(),
+                    "--cert=" + PkiFiles.ETCD_CLIENT + PkiFiles.CERTIFICATE,
+                    "--key=" + PkiFiles.ETCD_CLIENT + PkiFiles.KEY));
+        }
+        // The script chooses the member, so that the plan holds if one of them restarts meanwhile.
+        var members = cluster.etcdMembers().stream()
+                .map(member -> Etcdctl.url(member.address(), cluster))
+                .collect(Collectors.joining(" "));
+        ops.add(SnapshotFolder.script(
+                        "snapshot-keep",
+                        Notes.SNAPSHOTS,
+                        operation,
+                        new RunningSettings(seen, cluster).etcdPrefix(),
+                        about.toString(),
+                        outdated(operation, seen).stream()
+                                .map(SnapshotName::toString)
+                                .collect(Collectors.joining(" ")),
+                        String.valueOf(occasion.mendsEtcd()),
+                        members)
+                .with(keys)
+                .defining("etcdctl", etcdctl)
+                .attached(Duration.ofHours(1), Map.of(SnapshotName.LIST, Op.Unsettled.UNSETTLED)));
+        return ops;
+    }
+
+    /** How the master runs etcdctl. Adds the operations that bring it to a master without a member. */
+    private static List<String> etcdctl(Seen seen, Fleet fleet, List<Op> ops) {
+        var cluster = fleet.cluster();
+        if (cluster.etcd().containers(cluster.runtime()) && !cluster.etcd().isStacked()) {
+            var source = fleet.answering(cluster.etcdMembers()).stream()
+                    .filter(host -> fleet.seen(host).get(EtcdContainer.READ).exists())
+                    .findFirst()
+                    .orElse(seen.host());
+            return List.of(
+                    "docker",
+                    "run",
+                    "--rm",
+                    "--network=host",
+                    "--env=ETCDCTL_API=3",
+                    "--volume=" + PkiFiles.FOLDER + ":" + PkiFiles.FOLDER + ":ro",
+                    "--volume=/var/lib/kha:/var/lib/kha",
+                    "--entrypoint=etcdctl",
+                    new EtcdContainer(cluster, source, fleet.inventory()).imageInUse(fleet.seen(source)));
+        }
+        if (!cluster.etcd().isStacked()) {
+            var sent = fleet.inventory().programs().get("etcdctl");
+            if (sent != null) {
+                ops.addAll(NeededOps.file(seen, EtcdProgram.path("etcdctl", true), "0755", sent));
+            } else if (!Distribution.of(seen).has(seen, "etcd-client")) {
+                ops.add(Distribution.of(seen).install(List.of("etcd-client")));
+            }
+        }
+        return Etcdctl.of(cluster, fleet.inventory()).program();
+    }
+
+    /** What goes once the new snapshot is whole. Further attempts at one operation replace each other, so they push out neither its first snapshot nor all others. */
+    private List<SnapshotName> outdated(String operation, Seen master) {
+        var all = SnapshotName.on(master);
+        var attempts = all.stream().filter(name -> isAttempt(name, operation)).toList();
+        var spared = Stream.concat(attempts.stream().limit(1), all.stream().filter(occasion::needs))
+                .toList();
+        return Stream.concat(attempts.stream(), all.stream())
+                .distinct()
+                .filter(name -> !spared.contains(name))
+                .limit(Math.max(0, all.size() + 1 - KEPT))
+                .toList();
+    }
+}

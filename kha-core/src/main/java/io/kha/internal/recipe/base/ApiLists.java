@@ -1,0 +1,76 @@
+package io.kha.internal.recipe.base;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Host;
+import io.kha.internal.adoption.Documents;
+import io.kha.step.Fleet;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/** Lists of the Kubernetes API, for steps that decide on them or change them from a host. */
+public final class ApiLists {
+    public static final Read.Api NODES = new Read.Api("/api/v1/nodes");
+
+    /** What a restart of nodes or pods changes. Steps on the API read these lists again afterwards. */
+    public static final Map<Read<?>, Object> DISTURBED = Map.of(
+            NODES,
+            Op.Unsettled.UNSETTLED,
+            new Read.Api("/api/v1/namespaces/kube-system/pods"),
+            Op.Unsettled.UNSETTLED,
+            new Read.Api("/api/v1/namespaces/kube-flannel/pods"),
+            Op.Unsettled.UNSETTLED);
+
+    /** What a restart of a static pod changes. The apply reads the API again and waits for the pod, but the plan needs no steps for nodes and add-ons. */
+    public static final Map<Read<?>, Object> LEASES =
+            Map.of(new Read.Api("/apis/coordination.k8s.io/v1/namespaces/kube-system/leases"), Op.Unsettled.UNSETTLED);
+
+    private ApiLists() {}
+
+    /** {@link #DISTURBED}, and further reads that only the apply will tell. */
+    public static Map<Read<?>, Object> disturbedAnd(Collection<? extends Read<?>> reads) {
+        var makes = new HashMap<>(DISTURBED);
+        reads.forEach(read -> makes.put(read, Op.Unsettled.UNSETTLED));
+        return makes;
+    }
+
+    /**
+     * The objects of a list.
+     *
+     * @throws UnknownRead if the answer is no list
+     */
+    public static List<JsonNode> items(Fleet fleet, Read.Api list) {
+        var found = object(fleet, list)
+                .orElseThrow(() -> new UnknownRead(Fleet.API, list, UnknownRead.Why.UNANSWERED, "HTTP 404"));
+        return StreamSupport.stream(found.path("items").spliterator(), false).toList();
+    }
+
+    /** An object; empty if it does not exist. */
+    public static Optional<JsonNode> object(Fleet fleet, Read.Api path) {
+        return Optional.of(Documents.object(fleet.seen(Fleet.API), path)).filter(found -> !found.isMissingNode());
+    }
+
+    public static String name(JsonNode object) {
+        return object.at("/metadata/name").asText();
+    }
+
+    public static List<String> addresses(JsonNode node) {
+        return node.at("/status/addresses").findValuesAsText("address");
+    }
+
+    public static boolean isMaster(JsonNode node) {
+        return Stream.of("control-plane", "master")
+                .anyMatch(role -> node.at("/metadata/labels").has("node-role.kubernetes.io/" + role));
+    }
+
+    public static Read.Api node(Host host) {
+        return new Read.Api(ApiLists.NODES.path() + "/" + host.name());
+    }
+}

@@ -1,0 +1,28 @@
+package io.kha.internal.recipe.base;
+
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Read;
+
+/** Reads the output of commands that work on every host. A command that failed or timed out makes the answer unknown. */
+public final class CommandOutput {
+    private CommandOutput() {}
+
+    /**
+     * The output of a command.
+     *
+     * @throws UnknownRead when the command failed
+     */
+    public static String of(Seen seen, Read.Command command) {
+        var answer = seen.get(command);
+        if (!answer.ok()) {
+            throw unknown(seen, command);
+        }
+        return answer.out();
+    }
+
+    /** The exception for a command without a usable answer. */
+    public static UnknownRead unknown(Seen seen, Read.Command command) {
+        return new UnknownRead(seen.host(), command, UnknownRead.Why.UNANSWERED);
+    }
+}

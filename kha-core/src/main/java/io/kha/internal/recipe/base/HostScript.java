@@ -1,0 +1,78 @@
+package io.kha.internal.recipe.base;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.model.Release;
+import io.kha.internal.render.Templates;
+import io.kha.internal.shell.Words;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A call of one of kha's scripts. The script is the input of bash, so no file stays on the host and a plan has its digest.
+ *
+ * @param functions shell functions that the script expects
+ */
+public record HostScript(String name, List<String> arguments, String functions) {
+    public static HostScript of(String name, String... arguments) {
+        return new HostScript(name, List.of(arguments), "");
+    }
+
+    public HostScript with(Collection<String> more) {
+        return new HostScript(
+                name, Stream.concat(arguments.stream(), more.stream()).toList(), functions);
+    }
+
+    /** Gives the script the functions that restart a static pod or the kubelet. */
+    public HostScript restarting(Host node, Cluster cluster) {
+        var variables = new TreeMap<>(Map.of(
+                "node",
+                node.name(),
+                "endpoint",
+                cluster.endpoint().hostPort(),
+                "apiserver",
+                Names.apiserver(node, cluster),
+                "readiness",
+                Release.of(cluster).readiness()));
+        var text = new StringBuilder(functions);
+        variables.forEach((variable, value) -> text.append(variable + "=" + Words.quote(List.of(value)) + "\n"));
+        return new HostScript(name, arguments, text + Templates.text("scripts/restarts.sh"));
+    }
+
+    /** Gives the script more functions. */
+    public HostScript using(String more) {
+        return new HostScript(name, arguments, functions + more);
+    }
+
+    /** Gives the script a command under a short name. */
+    public HostScript defining(String function, List<String> command) {
+        return new HostScript(name, arguments, functions + function + "() { " + Words.quote(command) + " \"$@\"; }\n");
+    }
+
+    /** Runs the script under the host's lock. */
+    public Op.Exec attached(Duration limit, Map<Read<?>, Object> makes) {
+        return exec(null, limit, makes);
+    }
+
+    /** Runs the script so that it survives the connection; a later run joins it. */
+    public Op.Exec detached(Duration limit, Map<Read<?>, Object> makes) {
+        return exec(name, limit, makes);
+    }
+
+    private Op.Exec exec(@Nullable String run, Duration limit, Map<Read<?>, Object> makes) {
+        // One function, so that bash has read all before a program could read the same input.
+        var text = Templates.text("scripts/common.sh") + functions + "main() {\n"
+                + Templates.text("scripts/" + name + ".sh") + "}\nmain \"${@:2}\" </dev/null\n";
+        var argv =
+                Stream.concat(Stream.of("bash", "-s", name), arguments.stream()).toList();
+        return new Op.Exec(argv, Content.of(text), run, limit, makes);
+    }
+}

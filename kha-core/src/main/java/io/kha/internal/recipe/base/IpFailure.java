@@ -1,0 +1,25 @@
+package io.kha.internal.recipe.base;
+
+import io.kha.Finding;
+import io.kha.Finding.Severity;
+import io.kha.Host;
+import io.kha.transport.CommandAnswer;
+import io.kha.transport.Read;
+
+/** The finding for a host on which ip(8) failed or timed out. Addresses and routes are then unknown, not missing. */
+public final class IpFailure {
+    private IpFailure() {}
+
+    public static Finding finding(String check, Host host, String what, Read.Command asked, CommandAnswer answer) {
+        var said = answer.err().strip().lines().findFirst().map(line -> " (" + line + ")");
+        return new Finding(
+                Severity.ERROR,
+                check,
+                host.name(),
+                what + ", because `" + String.join(" ", asked.argv()) + "` failed with exit status " + answer.exit()
+                        + said.orElse(""),
+                answer.exit() == CommandAnswer.NO_PROGRAM
+                        ? "install iproute2 on the host, then verify again"
+                        : "run this command on the host to see why it fails, then verify again");
+    }
+}

@@ -1,0 +1,41 @@
+package io.kha.internal.recipe.base;
+
+import io.kha.Cluster;
+import io.kha.Plan;
+import io.kha.PlannedStep;
+import io.kha.step.Placement;
+import io.kha.step.Recipe;
+import io.kha.step.Step;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * A step that few applies need. An apply leaves such a step out unless the plan shows it on some host, so that hosts do
+ * not wait for each other in vain. What a step left out waits for is not waited for: name every step that has to come before.
+ */
+public interface MaintenanceStep extends Step {
+    /** For a rolling step: how many of its first hosts are changed alone, one at least. */
+    default int alone(Cluster cluster) {
+        return 1;
+    }
+
+    /** For a rolling step: how many of the other hosts are changed at once. */
+    default int atOnce(Cluster cluster) {
+        return 1;
+    }
+
+    /** The id of the step that a plan must show, or this one is left out. */
+    default String shownAs() {
+        return id();
+    }
+
+    /** Returns a recipe in which maintenance steps that a plan does not show have no hosts. */
+    static Recipe onlyPlanned(Recipe recipe, Plan plan) {
+        var shown = plan.steps().stream().map(PlannedStep::id).collect(Collectors.toSet());
+        return Recipe.of(recipe.placements().stream()
+                .map(p -> p.step() instanceof MaintenanceStep step && !shown.contains(step.shownAs())
+                        ? Placement.on(cluster -> List.of(), p.step())
+                        : p)
+                .toList());
+    }
+}

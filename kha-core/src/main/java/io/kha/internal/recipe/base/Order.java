@@ -1,0 +1,21 @@
+package io.kha.internal.recipe.base;
+
+import io.kha.step.Placement;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Orders the steps of a recipe. */
+public final class Order {
+    private Order() {}
+
+    /** Makes each step wait for the given ones, and for those before it in the list. */
+    public static List<Placement> inTurn(List<String> first, List<Placement> placements) {
+        var before = new ArrayList<>(first);
+        var all = new ArrayList<Placement>();
+        for (var placement : placements) {
+            all.add(placement.after(before.toArray(String[]::new)));
+            before.add(placement.step().id());
+        }
+        return all;
+    }
+}

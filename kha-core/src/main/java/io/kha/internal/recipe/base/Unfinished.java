@@ -1,0 +1,33 @@
+package io.kha.internal.recipe.base;
+
+import io.kha.step.Seen;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** A marker file for work whose first operations hide that the last are still due, such as an upgrade before its uncordon. */
+public record Unfinished(String work) {
+    public Read.File read() {
+        return Read.file(Notes.UNFINISHED_PREFIX + work);
+    }
+
+    /** The reason for the work: the given one, else that an earlier run did not finish it; empty if nothing is due. */
+    public Optional<String> or(Seen seen, Optional<String> reason) {
+        return reason.or(
+                () -> seen.get(read()).exists() ? Optional.of("an earlier run did not finish") : Optional.empty());
+    }
+
+    public Op begin() {
+        return new Op.WriteFile(read().path(), "0644", NeededOps.ROOT, Content.of(""));
+    }
+
+    public List<Op> around(List<Op> ops) {
+        var all = new ArrayList<>(ops);
+        all.add(0, begin());
+        all.add(new Op.Remove(read().path()));
+        return all;
+    }
+}

@@ -1,0 +1,52 @@
+package io.kha.internal.recipe.base;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Selects the hosts on which a step runs. */
+public final class Where {
+    private Where() {}
+
+    /** The masters, then the workers. */
+    public static List<Host> nodes(Cluster cluster) {
+        var nodes = new ArrayList<>(cluster.masters());
+        nodes.addAll(cluster.workers());
+        return nodes;
+    }
+
+    /** The hosts of a cluster and those that leave it. */
+    public static List<Host> withLeaving(Cluster cluster) {
+        return Stream.concat(cluster.hosts().stream(), cluster.leaving().stream())
+                .toList();
+    }
+
+    public static Function<Cluster, List<Host>> when(
+            Predicate<Cluster> condition, Function<Cluster, List<Host>> hosts) {
+        return cluster -> condition.test(cluster) ? hosts.apply(cluster) : List.of();
+    }
+
+    /** Selects hosts only in a cluster of kubeadm. */
+    public static Function<Cluster, List<Host>> kubeadm(Function<Cluster, List<Host>> hosts) {
+        return Where.when(cluster -> cluster.binaries().isEmpty(), hosts);
+    }
+
+    /** Selects hosts only if etcd is stacked. */
+    public static Function<Cluster, List<Host>> stacked(Function<Cluster, List<Host>> hosts) {
+        return Where.when(cluster -> cluster.etcd().isStacked(), hosts);
+    }
+
+    /** Selects hosts unless etcd is stacked. */
+    public static Function<Cluster, List<Host>> unlessStacked(Function<Cluster, List<Host>> hosts) {
+        return Where.when(cluster -> !cluster.etcd().isStacked(), hosts);
+    }
+
+    /** Selects hosts only while some host leaves. */
+    public static Function<Cluster, List<Host>> whileLeaving(Function<Cluster, List<Host>> hosts) {
+        return cluster -> cluster.leaving().isEmpty() ? List.of() : hosts.apply(cluster);
+    }
+}

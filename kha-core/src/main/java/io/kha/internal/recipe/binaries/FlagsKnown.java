@@ -1,0 +1,117 @@
+package io.kha.internal.recipe.binaries;
+
+import io.kha.Programs;
+import io.kha.internal.recipe.base.CommandOutput;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.render.NodeFlags;
+import io.kha.internal.render.UnitFiles;
+import io.kha.internal.render.UnitProgram;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.CommandAnswer;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Asks a program on its host whether it has the definition's version and takes its new flags. The plan tells if the program is there
+ * already. Otherwise the apply does, when it has sent the programs and before it changes settings.
+ */
+public record FlagsKnown(UnitProgram program) implements Step {
+    /** The shell's status for a file that cannot be run. */
+    private static final int NO_START = 126;
+
+    /** A program that lacks a library ends with the status of a missing program. */
+    private static final String ASK = "[ -e \"$1\" ] || exit 127; \"$@\" 2>&1 || exit $(($? == 127 ? 126 : $?))";
+
+    private static final Pattern COMPLAINT =
+            Pattern.compile("(?im)(unknown flag|flag provided but|invalid (argument|value)|unrecognized).*");
+
+    @Override
+    public String id() {
+        return "binaries/flags-" + program.stem();
+    }
+
+    @Override
+    public String title() {
+        return program + " takes its flags";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<Read<?>>(
+                List.of(Read.text(program.unitPath()), Read.text(UnitFiles.flagFile(program, scope.cluster()))));
+        if (scope.cluster().programs() instanceof Programs.Present) {
+            reads.add(read(ProgramsPlaced.path(program, scope.cluster(), scope.inventory()), List.of()));
+        }
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var path = ProgramsPlaced.path(program, cluster, fleet.inventory());
+        var flags = program.flags(cluster, seen.host(), NodeFlags.Found.NOTHING).entrySet().stream()
+                .filter(flag ->
+                        !Set.of("cgroup-driver", "resolv-conf").contains(flag.getKey())) // these come from the host
+                .map(flag -> "--" + flag)
+                .toList();
+        var written = seen.text(UnitFiles.flagFile(program, cluster));
+        var taken = seen.text(program.unitPath()).contains(path)
+                && Pending.unitVersion(program, seen, cluster).isEmpty()
+                && flags.stream().allMatch(flag -> UnitFiles.has(written, flag, cluster));
+        if (taken && !(cluster.programs() instanceof Programs.Present)) { // somebody may have replaced the hosts' own
+            return Decision.satisfied();
+        }
+        var question = read(path, taken ? List.of() : flags);
+        var answer = seen.get(question);
+        if (answer.exit() == CommandAnswer.NO_PROGRAM) {
+            return Decision.satisfied(); // not sent yet
+        }
+        if (answer.exit() == CommandAnswer.NO_TIME) {
+            throw CommandOutput.unknown(seen, question);
+        }
+        var said = (answer.err() + answer.out()).strip();
+        var last = said.substring(said.lastIndexOf('\n') + 1);
+        var version = program.version(cluster);
+        if (answer.exit() == NO_START) {
+            return Decision.refused(
+                    program.toString(),
+                    "the program does not start: " + last,
+                    "give programs for the host's processor, and install the libraries that they need");
+        }
+        if (!answer.ok()) {
+            return Decision.refused(
+                    program.toString(),
+                    "version " + version + " does not take its flags: "
+                            + COMPLAINT
+                                    .matcher(said)
+                                    .results()
+                                    .map(MatchResult::group)
+                                    .findFirst()
+                                    .orElse(last),
+                    "correct the definition's extraArgs; `" + path + " --help` on a host lists the flags");
+        }
+        return last.matches("(.* )?v?" + Pattern.quote(version) + "([+-].*)?")
+                ? Decision.satisfied()
+                : Decision.refused(
+                        program.toString(),
+                        "the program's version is " + last + ", but the definition has " + version,
+                        "give programs of the definition's version");
+    }
+
+    /** Old releases print their long usage after the complaint, and only the end of the error output would arrive. */
+    private static Read.Command read(String path, List<String> flags) {
+        return Read.passing(
+                Stream.concat(Stream.of("bash", "-c", ASK, "flags"), NeededOps.flagQuestion(path, flags).stream())
+                        .toArray(String[]::new));
+    }
+}

@@ -1,0 +1,137 @@
+package io.kha.internal.recipe.binaries;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.recipe.base.Service;
+import io.kha.internal.recipe.base.Settled;
+import io.kha.internal.recipe.runtime.RuntimeReady;
+import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.render.DigestDropIn;
+import io.kha.internal.render.Flanneld;
+import io.kha.internal.render.NodeFlags;
+import io.kha.internal.render.UnitFiles;
+import io.kha.internal.render.UnitProgram;
+import io.kha.step.Fleet;
+import io.kha.step.Inventory;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A program of a cluster from binaries on one host: its reads, its state, and the operations that give it its settings. */
+public record HostUnit(UnitProgram program, Host host, Cluster cluster, Inventory inventory) {
+    private static final Read.Unit RESOLVED = new Read.Unit("systemd-resolved.service");
+    private static final Pattern SENT = Pattern.compile("(?m)^ExecStart=(" + ProgramsPlaced.FOLDER + "\\S+)");
+
+    public static List<UnitProgram> programs(Host host, Cluster cluster) {
+        return Stream.of(UnitProgram.values())
+                .filter(program -> program.hosts(cluster).contains(host))
+                .toList();
+    }
+
+    public static List<HostUnit> of(List<UnitProgram> programs, Host host, Fleet fleet) {
+        return programs.stream()
+                .map(program -> new HostUnit(
+                        program,
+                        host,
+                        program == UnitProgram.CONTROLLER_MANAGER
+                                ? RotationNote.withSigner(fleet.seen(host), fleet.cluster())
+                                : fleet.cluster(),
+                        fleet.inventory()))
+                .toList();
+    }
+
+    public static List<Read<?>> reads(List<UnitProgram> programs, Scope scope) {
+        return programs.stream()
+                .flatMap(program ->
+                        new HostUnit(program, scope.host(), scope.cluster(), scope.inventory()).reads().stream())
+                .toList();
+    }
+
+    /** The operations that give programs their settings; {@code known} is false for a plan that cannot ask the runtime yet. */
+    public static List<Op> ops(List<HostUnit> units, Seen seen, boolean known) {
+        return units.stream()
+                .flatMap(unit -> unit.ops(seen, known).stream())
+                .distinct() // they share a file
+                .toList();
+    }
+
+    private String path() {
+        return ProgramsPlaced.path(program, cluster, inventory);
+    }
+
+    private Stream<Read.File> certificates() {
+        return UnitCertificates.of(program, host, cluster).stream().map(leaf -> Read.file(leaf.certificate()));
+    }
+
+    private Service service(NodeFlags.Found found, List<String> uses) {
+        return new Service(program.unit(), UnitFiles.of(program, path(), cluster, host, found), List.of(), uses);
+    }
+
+    private List<Read<?>> reads() {
+        var reads = new ArrayList<>(service(NodeFlags.Found.NOTHING, List.of()).reads());
+        certificates().forEach(reads::add);
+        reads.add(health().read());
+        if (program == UnitProgram.KUBELET) {
+            reads.addAll(List.of(RESOLVED, RuntimeReady.driver(cluster)));
+        }
+        if (program == UnitProgram.FLANNELD) {
+            reads.add(Read.text(Flanneld.SUBNET));
+        }
+        return reads;
+    }
+
+    public UnitHealth health() {
+        return new UnitHealth(program, host, cluster);
+    }
+
+    /** Whether the unit is missing or was stopped. A program that ends again and again is not off. */
+    boolean isOff(Seen seen) {
+        return List.of("inactive", "failed").contains(seen.unit(program.unit()).active());
+    }
+
+    private List<Op> ops(Seen seen, boolean known) {
+        if (Settled.get(seen, Read.text(DigestDropIn.path(program.unit()))).isEmpty()) {
+            return List.of(); // an earlier step of the plan starts the program
+        }
+        var uses = new ArrayList<>(
+                certificates().map(file -> seen.get(file).sha256()).toList());
+        var found = NodeFlags.Found.NOTHING;
+        if (program == UnitProgram.KUBELET) {
+            found = new NodeFlags.Found(
+                    known ? RuntimeReady.cgroupDriver(seen, cluster) : found.cgroupDriver(),
+                    seen.get(RESOLVED).isActive());
+            uses.add(known ? found.cgroupDriver() : "");
+        }
+        var service = service(found, uses);
+        var ops = new ArrayList<>(service.ops(seen));
+        ops.replaceAll(op -> known ? op : withoutDriver(op));
+        var restart = new Op.Unit(program.unit(), Op.Unit.Action.RESTART);
+        if (!isOff(seen) && seen.unit(program.unit()).digest().equals(service.digest())) {
+            ops.remove(restart); // systemd starts a leader again that has lost its lease
+        }
+        if (ops.contains(restart)) {
+            SENT.matcher(seen.text(program.unitPath()))
+                    .results()
+                    .map(old -> old.group(1))
+                    .filter(old -> !old.equals(path()))
+                    .forEach(old -> ops.add(new Op.Remove(old)));
+            ops.add(health().await());
+        }
+        return ops;
+    }
+
+    private static Op withoutDriver(Op op) {
+        return op instanceof Op.WriteFile file
+                        && file.content() instanceof Content.Text text
+                        && text.text().contains(NodeFlags.Found.NOTHING.cgroupDriver())
+                ? new Op.WriteFile(
+                        file.path(), file.mode(), file.owner(), new Content.Later("the runtime's cgroup driver"))
+                : op;
+    }
+}

@@ -1,0 +1,104 @@
+package io.kha.internal.recipe.binaries;
+
+import io.kha.Cluster;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.EtcdArguments;
+import io.kha.internal.render.Flanneld;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Notes in a node's marker file the settings that a running cluster cannot change, and refuses others. kubeadm's nodes have an empty marker. */
+public final class SettingsKept implements Step {
+    @Override
+    public String id() {
+        return "binaries/settings";
+    }
+
+    @Override
+    public String title() {
+        return "the host has noted its lasting settings";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return Stream.concat(Roles.reads().stream(), Stream.of(Read.text(Notes.MASTER), Read.text(Notes.WORKER)))
+                .toList();
+    }
+
+    private static Map<String, Object> settings(boolean master, Cluster cluster) {
+        var network = cluster.network();
+        return new TreeMap<>(Map.of(
+                "role",
+                master ? "master" : "worker",
+                "endpoint",
+                cluster.endpoint().hostPort(),
+                "bindPort",
+                cluster.kubeadm().bindPort(),
+                "network",
+                network.kind().name().toLowerCase(Locale.ROOT) + " " + network.podSubnet() + " /" + network.nodePrefix()
+                        + (Flanneld.isUsed(cluster)
+                                ? " flanneld " + network.backend() + (Flanneld.readsV2(cluster) ? " v2" : " v3")
+                                : ""),
+                "serviceSubnet",
+                cluster.serviceSubnet(),
+                "dnsDomain",
+                cluster.dnsDomain(),
+                "runtime",
+                cluster.runtime(),
+                "plainHttp",
+                EtcdArguments.isPlain(cluster)));
+    }
+
+    /** Refuses a node that was made in the other way than the definition says. */
+    public static Decision otherWay(Seen seen, Cluster cluster) {
+        return Decision.refused(
+                seen.host().name(),
+                cluster.binaries().isPresent()
+                        ? "kubeadm has made the node, but the definition has binaries"
+                        : "the node was made from binaries, but the definition has none",
+                "keep the way in which the cluster was made; kha does not convert clusters");
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var master = fleet.cluster().masters().contains(seen.host());
+        var settings = settings(master, fleet.cluster());
+        var noted = seen.text(Notes.MASTER) + seen.text(Notes.WORKER);
+        if (noted.isEmpty()) {
+            return Roles.isNode(seen)
+                    ? otherWay(seen, fleet.cluster())
+                    : Decision.of(
+                            "the host is not a node yet",
+                            NeededOps.text(
+                                    seen,
+                                    master ? Notes.MASTER : Notes.WORKER,
+                                    settings.entrySet().stream()
+                                            .map(setting -> setting + "\n")
+                                            .collect(Collectors.joining())));
+        }
+        var changed = noted.lines()
+                .map(line -> line.split("=", 2))
+                .filter(was -> was.length == 2
+                        && !was[1].equals(settings.getOrDefault(was[0], was[1]).toString()))
+                .map(was -> was[0] + " (" + was[1] + " -> " + settings.get(was[0]) + ")")
+                .toList();
+        return changed.isEmpty()
+                ? Decision.satisfied()
+                : Decision.refused(
+                        seen.host().name(),
+                        "the definition changes lasting settings of the node: " + String.join(", ", changed),
+                        "keep these settings; or reset first, by resetHosts for another role and by resetCluster for the rest");
+    }
+}

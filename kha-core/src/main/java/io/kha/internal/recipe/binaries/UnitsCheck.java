@@ -1,0 +1,59 @@
+package io.kha.internal.recipe.binaries;
+
+import io.kha.Cluster;
+import io.kha.Finding;
+import io.kha.Finding.Severity;
+import io.kha.Host;
+import io.kha.internal.render.UnitProgram;
+import io.kha.step.Check;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Checks that every program of a cluster from binaries runs, says that it is well, and starts at boot. */
+public final class UnitsCheck implements Check {
+    @Override
+    public String id() {
+        return "binaries/units";
+    }
+
+    @Override
+    public List<Host> hosts(Cluster cluster) {
+        return UnitProgram.KUBELET.hosts(cluster);
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return HostUnit.programs(scope.host(), scope.cluster()).stream()
+                .<Read<?>>flatMap(program -> Stream.of(
+                        new Read.Unit(program.unit()), new UnitHealth(program, scope.host(), scope.cluster()).read()))
+                .toList();
+    }
+
+    @Override
+    public List<Finding> findings(Fleet fleet) {
+        var findings = new ArrayList<Finding>();
+        for (var host : fleet.answering(hosts(fleet.cluster()))) {
+            for (var program : HostUnit.programs(host, fleet.cluster())) {
+                var unit = fleet.seen(host).unit(program.unit());
+                var health = fleet.seen(host).get(new UnitHealth(program, host, fleet.cluster()).read());
+                if (!unit.isActive() || !health.ok()) {
+                    var state = unit.isActive() ? "not healthy: " + health.err().strip() : unit.active();
+                    findings.add(new Finding(
+                            Severity.ERROR,
+                            id(),
+                            host.name(),
+                            program + " is " + state,
+                            "read `journalctl -u " + program + "` on the host; an apply starts a stopped unit"));
+                } else if (!unit.enabled().equals("enabled")) {
+                    findings.add(new Finding(
+                            Severity.WARNING, id(), host.name(), program + " would not start at boot", "apply a plan"));
+                }
+            }
+        }
+        return findings;
+    }
+}

@@ -1,0 +1,111 @@
+package io.kha.internal.recipe.binaries;
+
+import io.kha.internal.recipe.base.BatchedStep;
+import io.kha.internal.recipe.base.Unfinished;
+import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.render.UnitProgram;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Restarts the programs whose version, settings or certificates have changed, host by host. The step is done on a host only when the
+ * programs are well, so a setting with which they do not start stays on one host, also after an interruption.
+ */
+public record UnitsRestarted(String id, String title, List<UnitProgram> programs) implements BatchedStep {
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return Stream.concat(
+                        HostUnit.reads(programs, scope).stream(),
+                        Stream.of(unfinished().read()))
+                .toList();
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        return decide(seen, fleet, true);
+    }
+
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        return decide(seen, fleet, false);
+    }
+
+    private Unfinished unfinished() {
+        return new Unfinished("restart-" + programs.get(0).stem());
+    }
+
+    private Decision decide(Seen seen, Fleet fleet, boolean known) {
+        var units = HostUnit.of(programs, seen.host(), fleet);
+        var changes = HostUnit.ops(units, seen, known);
+        var healthy = units.stream()
+                .map(unit -> unit.health().await())
+                .filter(wait -> !changes.contains(wait))
+                .toList();
+        if (changes.isEmpty() && !seen.get(unfinished().read()).exists()) {
+            return units.stream().allMatch(unit -> unit.health().isWell(seen))
+                    ? Decision.satisfied()
+                    : Decision.change("a program is not healthy", healthy);
+        }
+        var restarted = programs.stream()
+                .filter(program -> changes.contains(new Op.Unit(program.unit(), Op.Unit.Action.RESTART)))
+                .toList();
+        var ops = new ArrayList<Op>();
+        if (restarted.contains(UnitProgram.APISERVER)) {
+            if (!ControlPlane.allAnswer(fleet) && Pending.upgrade(fleet)) {
+                return ControlPlane.UPGRADE_NEEDS_ALL;
+            }
+            var masters = fleet.answering(fleet.cluster().masters());
+            var well = masters.stream()
+                    .map(master -> new UnitHealth(UnitProgram.APISERVER, master, fleet.cluster()))
+                    .filter(apiserver -> apiserver.isWell(fleet.seen(apiserver.host())))
+                    .toList();
+            if (masters.size() > 1
+                    && well.stream().map(UnitHealth::host).toList().equals(List.of(seen.host()))) {
+                return Decision.refused(
+                        seen.host().name(),
+                        "the only apiserver that is ready would restart",
+                        "run `systemctl stop kube-apiserver` on the other masters; an apply starts stopped units first, with the definition's settings");
+            }
+            well.stream().filter(other -> !other.host().equals(seen.host())).forEach(other -> ops.add(other.await()));
+        }
+        ops.addAll(unfinished()
+                .around(Stream.of(changes, healthy, atWork(units, seen, changes.isEmpty()))
+                        .flatMap(List::stream)
+                        .toList()));
+        return Decision.change(
+                changes.isEmpty()
+                        ? "an earlier run did not finish"
+                        : restarted.isEmpty()
+                                ? "files differ"
+                                : "a restart is due: "
+                                        + restarted.stream()
+                                                .map(UnitProgram::toString)
+                                                .collect(Collectors.joining(", ")),
+                ops);
+    }
+
+    /** What healthy programs have to show beyond that. A node that was not Ready before may be waiting for its network. */
+    private static List<Op> atWork(List<HostUnit> units, Seen seen, boolean interrupted) {
+        var first = units.get(0);
+        return switch (first.program()) {
+            case APISERVER ->
+                units.stream().skip(1).map(unit -> unit.health().awaitLeader()).toList();
+            case KUBELET ->
+                interrupted || seen.get(first.health().nodeReady(0)).ok()
+                        ? List.of(first.health().awaitNode())
+                        : List.of();
+            default -> List.of();
+        };
+    }
+}

@@ -1,0 +1,209 @@
+package io.kha.internal.recipe.certificates;
+
+import io.kha.Cluster;
+import io.kha.Finding;
+import io.kha.Finding.Severity;
+import io.kha.Host;
+import io.kha.internal.model.Release;
+import io.kha.internal.pki.BadPemException;
+import io.kha.internal.pki.Lifetimes;
+import io.kha.internal.pki.Lifetimes.Lifetime;
+import io.kha.internal.recipe.binaries.UnitCertificates;
+import io.kha.internal.recipe.kubeadm.KubeadmRun;
+import io.kha.internal.recipe.pki.CaFiles;
+import io.kha.internal.recipe.pki.OutsideAuthority;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.PkiFiles;
+import io.kha.step.Check;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Checks that no certificate of masters, etcd members and kubelets has expired or will expire soon. */
+public final class CertificatesCheck implements Check {
+    static final String ID = "pki/ends";
+
+    /** The time before the end of a certificate at which a warning begins. */
+    static final Duration SOON = Duration.ofDays(30);
+
+    /** For certificates that are valid for less than 300 days, the warning begins with the last tenth of that time. */
+    static final int PART = 10;
+
+    private static final String KUBERNETES = "/etc/kubernetes/";
+    private static final String ETCD_CLIENT = PkiFiles.ETCD_CLIENT + PkiFiles.CERTIFICATE;
+    private static final String KUBELET = "/var/lib/kubelet/pki/kubelet-client-current.pem";
+    private static final String KUBELET_CONF = Roles.KUBELET.path();
+    private static final Set<String> AUTHORITIES =
+            Set.of(CaFiles.CLUSTER.certificate(), CaFiles.FRONT_PROXY.certificate(), CaFiles.ETCD.certificate());
+    private static final List<String> MEMBER = List.of(
+            CaFiles.ETCD.certificate(),
+            PkiFiles.ETCD_SERVER + PkiFiles.CERTIFICATE,
+            PkiFiles.ETCD_PEER + PkiFiles.CERTIFICATE);
+    private static final List<String> MASTER = List.of(
+            CaFiles.CLUSTER.certificate(),
+            CaFiles.FRONT_PROXY.certificate(),
+            CaFiles.ETCD.certificate(),
+            ETCD_CLIENT,
+            PkiFiles.FOLDER + "apiserver.crt",
+            PkiFiles.FOLDER + "apiserver-kubelet-client.crt",
+            PkiFiles.FOLDER + "front-proxy-client.crt",
+            Roles.ADMIN.path(),
+            KUBERNETES + "controller-manager.conf",
+            KUBERNETES + "scheduler.conf");
+
+    @Override
+    public String id() {
+        return ID;
+    }
+
+    @Override
+    public Collection<Host> hosts(Cluster cluster) {
+        return cluster.hosts();
+    }
+
+    /** The paths of the files with certificates on a host. */
+    public static Set<String> paths(Host host, Cluster cluster) {
+        var paths = new LinkedHashSet<String>();
+        if (cluster.binaries().isPresent()) {
+            UnitCertificates.authorities(host, cluster).forEach(ca -> paths.add(ca.certificate()));
+            UnitCertificates.all(host, cluster).forEach(leaf -> paths.add(leaf.certificate()));
+            return paths;
+        }
+        boolean master = cluster.masters().contains(host);
+        if (master) {
+            paths.addAll(MASTER);
+        }
+        if (cluster.etcdMembers().contains(host)) {
+            paths.addAll(MEMBER);
+        }
+        if (master || cluster.workers().contains(host)) {
+            paths.add(KUBELET_CONF);
+            paths.add(KUBELET);
+        }
+        return paths;
+    }
+
+    public static List<Read<?>> readsOf(Scope scope) {
+        return paths(scope.host(), scope.cluster()).stream()
+                .<Read<?>>map(Read.Certificates::new)
+                .toList();
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return readsOf(scope);
+    }
+
+    @Override
+    public List<Finding> findings(Fleet fleet) {
+        var findings = new ArrayList<Finding>();
+        for (var host : fleet.answering(fleet.cluster().hosts())) {
+            for (var path : paths(host, fleet.cluster())) {
+                var pem = fleet.seen(host).get(new Read.Certificates(path));
+                if (!pem.isEmpty()) {
+                    find(host, path, pem, fleet).ifPresent(findings::add);
+                }
+            }
+        }
+        return findings;
+    }
+
+    private Optional<Finding> find(Host host, String path, String pem, Fleet fleet) {
+        Lifetime life;
+        try {
+            life = Lifetimes.first(pem);
+        } catch (BadPemException e) {
+            return Optional.of(new Finding(
+                    Severity.WARNING,
+                    id(),
+                    host.name(),
+                    "the certificate in " + path + " cannot be read: " + e.getMessage(),
+                    "check the file on the host"));
+        }
+        var ended = !life.end().isAfter(fleet.now());
+        if (!ended && life.end().isAfter(fleet.now().plus(soon(life)))) {
+            return Optional.empty();
+        }
+        return Optional.of(new Finding(
+                ended ? Severity.ERROR : Severity.WARNING,
+                id(),
+                host.name(),
+                "the certificate in " + path + (ended ? " expired at " : " expires at ") + life.end(),
+                ended && isRenewedByApply(path, fleet.cluster())
+                        ? ExpiredCertificates.REMEDY
+                        : remedy(host, path, fleet.cluster())));
+    }
+
+    private static Duration soon(Lifetime life) {
+        var part = life.length().dividedBy(PART);
+        return part.compareTo(SOON) < 0 ? part : SOON;
+    }
+
+    /** Whether an apply replaces the certificate after it has expired. */
+    private static boolean isRenewedByApply(String path, Cluster cluster) {
+        return !AUTHORITIES.contains(path)
+                && !OutsideAuthority.outside(cluster)
+                && (cluster.binaries().isPresent()
+                        || isEtcds(path)
+                        || Release.of(cluster).isMaintained());
+    }
+
+    private static boolean isEtcds(String path) {
+        return path.startsWith(PkiFiles.ETCD_FOLDER + "/") || path.equals(ETCD_CLIENT);
+    }
+
+    private static String remedy(Host host, String path, Cluster cluster) {
+        if (AUTHORITIES.contains(path)) {
+            return "replace this CA before that day, by the three stages of kha.rotate; every certificate that the CA signed ends with it";
+        }
+        if (OutsideAuthority.outside(cluster)) {
+            return OutsideAuthority.REMEDY + "; then apply a plan";
+        }
+        if (cluster.binaries().isPresent()
+                || isEtcds(path)
+                || MASTER.contains(path) && Release.of(cluster).isMaintained()) {
+            return "apply a plan; kha renews the certificate when less than "
+                    + cluster.pki().renewBefore().toDays() + " days are left";
+        }
+        var file = path.substring(path.lastIndexOf('/') + 1);
+        var renew = Release.of(cluster).renewCertificate();
+        if (renew.isEmpty()) {
+            return cluster.masters().contains(host)
+                    ? "on the host remove this file" + (file.endsWith(".crt") ? " and its key" : "") + ", run `"
+                            + String.join(" ", KubeadmRun.INIT.again(cluster)) + "`, which makes a new one"
+                            + restart(file) + ". Then apply a plan"
+                    : "remove this file on the host and apply a plan: the host joins with a new certificate";
+        }
+        if (path.equals(KUBELET) || path.equals(KUBELET_CONF)) {
+            return "read in `journalctl -u kubelet` on the host why the kubelet does not renew it. If the certificate has expired, "
+                    + (Release.of(cluster).isMaintained()
+                            ? "apply a plan; kha gives the kubelet a new one"
+                            : "make a new " + KUBELET_CONF
+                                    + " on a master with `kubeadm alpha kubeconfig user --org system:nodes --client-name system:node:"
+                                    + host.name() + "`, copy it to the host and restart the kubelet");
+        }
+        return "run `" + renew + " " + file.replaceAll("\\.crt$", "") + "` on the host" + restart(file);
+    }
+
+    /** The restart that makes a component read its new certificate. */
+    private static String restart(String file) {
+        var pod =
+                switch (file) {
+                    case "controller-manager.conf" -> "kube-controller-manager";
+                    case "scheduler.conf" -> "kube-scheduler";
+                    case "admin.conf" -> "";
+                    default -> "kube-apiserver";
+                };
+        return pod.isEmpty()
+                ? ""
+                : ", then restart the static pod: move /etc/kubernetes/manifests/" + pod
+                        + ".yaml away for 20 seconds and back";
+    }
+}

@@ -1,0 +1,41 @@
+package io.kha.internal.recipe.certificates;
+
+import io.kha.Cluster;
+import io.kha.ClusterStatus;
+import io.kha.Host;
+import io.kha.internal.pki.BadPemException;
+import io.kha.internal.pki.CertificateText;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.StatusPart;
+import io.kha.transport.Read;
+import java.util.Collection;
+import java.util.List;
+
+/** Reads the certificates that {@link CertificatesCheck} checks. */
+public final class CertificatesPart implements StatusPart {
+
+    @Override
+    public Collection<Host> hosts(Cluster cluster) {
+        return cluster.hosts();
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return CertificatesCheck.readsOf(scope);
+    }
+
+    @Override
+    public void add(Seen seen, Fleet fleet, ClusterStatus.Builder status) {
+        var host = seen.host().name();
+        for (var path : CertificatesCheck.paths(seen.host(), fleet.cluster())) {
+            try {
+                CertificateText.read(seen.get(new Read.Certificates(path)))
+                        .forEach(certificate -> status.certificate(host, path, certificate));
+            } catch (BadPemException e) {
+                status.unknown(host + ": the certificate in " + path + " cannot be read: " + e.getMessage());
+            }
+        }
+    }
+}

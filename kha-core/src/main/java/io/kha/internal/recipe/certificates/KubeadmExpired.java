@@ -1,0 +1,68 @@
+package io.kha.internal.recipe.certificates;
+
+import io.kha.Cluster;
+import io.kha.internal.model.Release;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Expiry;
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.recipe.base.Unfinished;
+import io.kha.internal.recipe.etcdmember.StackedEtcd;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.PkiFiles;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Renews kubeadm's certificates on masters whose apiserver or stacked etcd cannot serve because they have expired. Unlike {@link
+ * KubeadmRenewed}, this needs no kubelet and no API, and works on all such masters at once: they serve nobody, and need each other.
+ */
+public final class KubeadmExpired implements MaintenanceStep {
+    private static final Unfinished UNFINISHED = new Unfinished("expired-control-plane");
+    private static final Read.Certificates APISERVER = new Read.Certificates(PkiFiles.FOLDER + "apiserver.crt");
+
+    @Override
+    public String id() {
+        return "kubeadm/expired";
+    }
+
+    @Override
+    public String title() {
+        return "the control plane's certificates have not expired";
+    }
+
+    private static Stream<Read.Certificates> needed(Cluster cluster) {
+        return Stream.concat(Stream.of(APISERVER), StackedEtcd.certificates(cluster));
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<>(Roles.reads());
+        needed(scope.cluster()).forEach(reads::add);
+        reads.add(UNFINISHED.read());
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var reason =
+                UNFINISHED.or(seen, Expiry.passed(needed(cluster), seen, fleet).map(Expiry::reason));
+        if (reason.isEmpty() || !Roles.isMaster(seen)) {
+            return Decision.satisfied();
+        }
+        var changed = new ArrayList<>(KubeadmRenewed.CHANGED);
+        StackedEtcd.certificates(cluster).forEach(changed::add);
+        var renew = HostScript.of("renew-expired")
+                .with(List.of(Release.of(cluster).renewCertificate().split(" ")))
+                .detached(Duration.ofMinutes(15), ApiLists.disturbedAnd(changed));
+        return Decision.change(reason.get(), UNFINISHED.around(List.of(NodeBack.AWAITED.begin(), renew)));
+    }
+}

@@ -1,0 +1,118 @@
+package io.kha.internal.recipe.certificates;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.model.Release;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Expiry;
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Unfinished;
+import io.kha.internal.recipe.etcdmember.StackedEtcd;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Renews kubeadm's certificates before their end, one master at a time, and restarts the programs that use them. */
+public final class KubeadmRenewed implements MaintenanceStep {
+    private static final Unfinished UNFINISHED = new Unfinished("renewal");
+    private static final List<Read.Certificates> CERTIFICATES = Stream.of(
+                    "pki/apiserver.crt",
+                    "pki/apiserver-kubelet-client.crt",
+                    "pki/front-proxy-client.crt",
+                    "admin.conf",
+                    "controller-manager.conf",
+                    "scheduler.conf")
+            .map(name -> new Read.Certificates("/etc/kubernetes/" + name))
+            .toList();
+
+    /** The reads that a renewal changes. */
+    public static final List<Read<?>> CHANGED = Stream.<Read<?>>concat(CERTIFICATES.stream(), Stream.of(Roles.ADMIN))
+            .toList();
+
+    /** kubeadm's certificates live for a year, whatever the definition says of kha's. A new one must not be due again. */
+    private static final Duration EARLIEST = Duration.ofDays(180);
+
+    public static List<Host> masters(Cluster cluster) {
+        return Release.of(cluster).isMaintained() && cluster.binaries().isEmpty() ? cluster.masters() : List.of();
+    }
+
+    @Override
+    public String id() {
+        return "kubeadm/renewed";
+    }
+
+    @Override
+    public String title() {
+        return "kubeadm's certificates do not expire soon";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<>(Roles.reads());
+        reads.addAll(CERTIFICATES);
+        StackedEtcd.certificates(scope.cluster()).forEach(reads::add);
+        reads.add(UNFINISHED.read());
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        if (!Roles.isMaster(seen)) {
+            return Decision.satisfied();
+        }
+        var cluster = fleet.cluster();
+        var due = fleet.now().plus(Collections.min(List.of(cluster.pki().renewBefore(), EARLIEST)));
+        var end = end(seen, cluster).filter(due::isAfter);
+        var reason = UNFINISHED.or(
+                seen, end.map(time -> "a certificate ends on " + LocalDate.ofInstant(time, ZoneOffset.UTC)));
+        if (reason.isEmpty()) {
+            return Decision.satisfied();
+        }
+        Op renew = HostScript.of("renew", Names.apiserver(seen.host(), cluster))
+                .with(List.of(Release.of(cluster).renewCertificate().split(" ")))
+                .detached(Duration.ofMinutes(25), ApiLists.disturbedAnd(CHANGED));
+        // A master with ended certificates neither asks nor answers before its own turn.
+        var ended = Apiservers.existing(fleet).stream()
+                .dropWhile(m -> !m.equals(seen.host()))
+                .anyMatch(m -> Expiry.passed(certificates(cluster), fleet.seen(m), fleet)
+                        .isPresent());
+        var before = ended ? List.<Op>of() : Apiservers.awaitOthers(seen.host(), fleet);
+        return Decision.change(reason.get(), Apiservers.restart(seen, fleet, UNFINISHED, before, renew));
+    }
+
+    private static Stream<Read.Certificates> certificates(Cluster cluster) {
+        return Stream.concat(CERTIFICATES.stream(), StackedEtcd.certificates(cluster));
+    }
+
+    private static Optional<Instant> end(Seen master, Cluster cluster) {
+        return certificates(cluster)
+                .flatMap(file -> Expiry.of(master.get(file)).stream())
+                .min(Comparator.naturalOrder());
+    }
+
+    /** An upgrade or {@link KubeadmExpired} in the same plan renews the certificates. */
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        return unknown.why() == UnknownRead.Why.UNSETTLED
+                ? Decision.satisfied()
+                : MaintenanceStep.super.bound(seen, fleet, unknown);
+    }
+}

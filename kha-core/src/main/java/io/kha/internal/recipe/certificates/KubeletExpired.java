@@ -1,0 +1,137 @@
+package io.kha.internal.recipe.certificates;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.Secret;
+import io.kha.internal.pki.CertificateText;
+import io.kha.internal.pki.Leaf;
+import io.kha.internal.pki.LeafRequest;
+import io.kha.internal.pki.Profile;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Expiry;
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Unfinished;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.pki.CaFiles;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.step.Cells;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Gives a new certificate to a kubelet whose own has expired, as after a year without power. Such a kubelet does not start, and cannot ask
+ * for another. kha signs the certificate itself, so no API is needed and the CA's key does not come to the node. The kubelet rotates it.
+ */
+public final class KubeletExpired implements MaintenanceStep {
+    private static final String PKI = "/var/lib/kubelet/pki/";
+    private static final Unfinished UNFINISHED = new Unfinished("expired-kubelet");
+    private static final List<Read.Certificates> CLIENT = List.of(
+            new Read.Certificates(PKI + "kubelet-client-current.pem"), new Read.Certificates(Roles.KUBELET.path()));
+    private static final Read.Certificates SERVER = new Read.Certificates(PKI + "kubelet-server-current.pem");
+    private static final Read.Certificates SELF_SIGNED = new Read.Certificates(PKI + "kubelet.crt");
+
+    /** The reads for {@link #hasExpired}. */
+    public static final List<Read<?>> READS = List.copyOf(CLIENT);
+
+    public static List<Host> nodes(Cluster cluster) {
+        return KubeadmRenewed.masters(cluster).isEmpty() ? List.of() : Where.nodes(cluster);
+    }
+
+    /** Whether the API no longer accepts the kubelet's certificate. Also for nodes from binaries. */
+    public static boolean hasExpired(Seen seen, Fleet fleet) {
+        return Expiry.passed(CLIENT.stream(), seen, fleet).isPresent();
+    }
+
+    @Override
+    public String id() {
+        return "kubelet/expired";
+    }
+
+    @Override
+    public String title() {
+        return "the kubelet's certificate has not expired";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<>(Roles.reads());
+        reads.addAll(READS);
+        reads.add(UNFINISHED.read());
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var reason =
+                UNFINISHED.or(seen, Expiry.passed(CLIENT.stream(), seen, fleet).map(Expiry::reason));
+        if (reason.isEmpty() || !Roles.isNode(seen)) {
+            return Decision.satisfied();
+        }
+        var refusal = CaFiles.CLUSTER.silentOwner(fleet);
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        var ops = new ArrayList<>(List.of(NodeBack.AWAITED.begin(), client(seen.host(), fleet)));
+        var script = HostScript.of("renew-kubelet", "client");
+        if (Expiry.passed(Stream.of(SERVER), seen, fleet).isPresent()) {
+            ops.add(server(seen.host(), fleet));
+            script = script.with(List.of("server"));
+        }
+        if (Expiry.passed(Stream.of(SELF_SIGNED), seen, fleet).isPresent() && isKubeletsOwn(seen.get(SELF_SIGNED))) {
+            // The kubelet makes a new pair when it starts. The certificate goes last, so the next run finishes a cut
+            // removal.
+            ops.add(new Op.Remove(PKI + "kubelet.key"));
+            ops.add(new Op.Remove(SELF_SIGNED.path()));
+        }
+        ops.add(script.restarting(seen.host(), fleet.cluster())
+                .attached(Duration.ofMinutes(3), ApiLists.disturbedAnd(CLIENT)));
+        return Decision.change(reason.get(), UNFINISHED.around(ops));
+    }
+
+    /** A kubelet signs its serving certificate with a CA that it names HOST-ca@TIME. */
+    private static boolean isKubeletsOwn(String pem) {
+        return CertificateText.read(pem)
+                .get(0)
+                .getIssuerX500Principal()
+                .getName()
+                .contains("-ca@");
+    }
+
+    /** Writes a new client certificate beside the one in use. */
+    public static Op client(Host node, Fleet fleet) {
+        return issue("client", LeafRequest.client("system:node:" + node.name(), "system:nodes"), node, fleet);
+    }
+
+    /** Writes a new serving certificate beside the one in use. */
+    public static Op server(Host node, Fleet fleet) {
+        var request =
+                LeafRequest.host(Profile.SERVER, "system:node:" + node.name(), List.of(node.address(), node.name()));
+        return issue("server", request.in("system:nodes"), node, fleet);
+    }
+
+    private static Op issue(String use, LeafRequest request, Host node, Fleet fleet) {
+        var cell = new Cells.Cell<Leaf>(
+                "kubelet-" + use + "@" + node, "a new certificate", making -> CaFiles.issuer(making, fleet.cluster())
+                        .leaf(making.value(CaFiles.CLUSTER.cell(fleet)), request, making.now()));
+        return new Op.WriteFile(
+                PKI + "kubelet-" + use + "-kha.pem",
+                "0600",
+                NeededOps.ROOT,
+                fleet.cells()
+                        .content(
+                                cell,
+                                leaf -> Content.of(Secret.of(
+                                        leaf.certificate() + leaf.key().revealText()))));
+    }
+}

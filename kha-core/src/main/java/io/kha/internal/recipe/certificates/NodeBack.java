@@ -1,0 +1,76 @@
+package io.kha.internal.recipe.certificates;
+
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.recipe.base.Unfinished;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Waits until a node whose certificates had expired works again. Its Node object proves nothing: after all hosts were off, it still says
+ * Ready.
+ */
+public final class NodeBack implements MaintenanceStep {
+    public static final String ID = "kubelet/reports";
+
+    /** Begun by the steps that replace expired certificates, which cannot wait themselves because the API comes back later. */
+    static final Unfinished AWAITED = new Unfinished("node-back");
+
+    /** A kubelet renews its lease every ten seconds. */
+    private static final String RENEWED =
+            "was=$(\"$@\") || exit; for turn in 1 2 3 4 5 6; do sleep 2; now=$(\"$@\") || exit; [ \"$was\" = \"$now\" ] || exit 0; done; exit 1";
+
+    @Override
+    public String id() {
+        return ID;
+    }
+
+    @Override
+    public String title() {
+        return "the node works with its new certificates";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return Stream.concat(Roles.reads().stream(), Stream.of(AWAITED.read())).toList();
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        if (!seen.get(AWAITED.read()).exists() || !Roles.isNode(seen)) {
+            return Decision.satisfied();
+        }
+        var host = seen.host();
+        var ops = new ArrayList<Op>();
+        if (Roles.isMaster(seen)) {
+            ops.add(Apiservers.awaitReady(host, fleet.cluster()));
+        }
+        // At the server of the kubelet's kubeconfig: a new endpoint of the definition comes later.
+        var reports = List.of(
+                "bash",
+                "-c",
+                RENEWED,
+                "reports",
+                "kubectl",
+                "--kubeconfig=" + Roles.KUBELET.path(),
+                "--request-timeout=5s",
+                "get",
+                "--raw=/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/" + host.name());
+        ops.add(new Op.Await(
+                "the kubelet of " + host + " reports to the API (journalctl -u kubelet)",
+                reports,
+                Duration.ofMinutes(8),
+                Duration.ofSeconds(1)));
+        ops.add(new Op.Remove(AWAITED.read().path()));
+        return Decision.change("certificates of the node had expired", ops);
+    }
+}

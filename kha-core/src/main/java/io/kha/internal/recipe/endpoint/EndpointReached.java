@@ -1,0 +1,100 @@
+package io.kha.internal.recipe.endpoint;
+
+import io.kha.Cluster;
+import io.kha.Finding;
+import io.kha.Finding.Severity;
+import io.kha.Host;
+import io.kha.internal.recipe.base.Where;
+import io.kha.step.Check;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.transport.CommandAnswer;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+
+/**
+ * Checks that every node reaches the API's endpoint, since some networks pass a VIP only to some hosts. If no node reaches the
+ * endpoint, the API is down, which other checks report.
+ */
+public final class EndpointReached implements Check {
+    private static final String CONNECT = "exec 3<>\"/dev/tcp/$0/$1\"";
+    private static final String OR_SAY =
+            "timeout 5 bash -c '" + CONNECT + "' \"$0\" \"$1\" || { echo \"$2\"; exit 1; }";
+
+    @Override
+    public String id() {
+        return "endpoint/reached";
+    }
+
+    @Override
+    public Collection<Host> hosts(Cluster cluster) {
+        return Where.nodes(cluster);
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of(connecting(scope.cluster()));
+    }
+
+    private static Read.Command connecting(Cluster cluster) {
+        var endpoint = cluster.endpoint();
+        return new Read.Command(
+                List.of("bash", "-c", CONNECT, endpoint.address(), String.valueOf(endpoint.port())),
+                Duration.ofSeconds(5),
+                true);
+    }
+
+    /** The wait before a host joins. Without it kubeadm would retry for minutes and not say what is wrong. */
+    public static Op.Await await(Cluster cluster) {
+        var endpoint = cluster.endpoint();
+        var words = "This host cannot reach the API at " + endpoint.hostPort() + ": " + remedy(cluster) + ".";
+        return new Op.Await(
+                "the host reaches the API at " + endpoint.hostPort(),
+                List.of("bash", "-c", OR_SAY, endpoint.address(), String.valueOf(endpoint.port()), words),
+                Duration.ofSeconds(30),
+                Duration.ofSeconds(1));
+    }
+
+    private static String remedy(Cluster cluster) {
+        var port = cluster.endpoint().port();
+        return cluster.endpoint().vip().isPresent()
+                ? "allow traffic and ARP for the VIP " + cluster.endpoint().address() + " to and from every master"
+                        + " (in a cloud: allowed address pairs), and open TCP port " + port + " in firewalls"
+                : "check the load balancer, and open TCP port " + port + " in firewalls";
+    }
+
+    @Override
+    public List<Finding> findings(Fleet fleet) {
+        var cluster = fleet.cluster();
+        var answers = new LinkedHashMap<Host, CommandAnswer>();
+        fleet.answering(Where.nodes(cluster))
+                .forEach(node -> answers.put(node, fleet.seen(node).get(connecting(cluster))));
+        if (answers.values().stream().noneMatch(CommandAnswer::ok)) {
+            return List.of();
+        }
+        return answers.entrySet().stream()
+                .filter(told -> !told.getValue().ok())
+                .map(told -> new Finding(
+                        Severity.ERROR,
+                        id(),
+                        told.getKey().name(),
+                        "the host cannot reach the API at " + cluster.endpoint().hostPort() + ": "
+                                + why(told.getValue()),
+                        remedy(cluster)))
+                .toList();
+    }
+
+    private static String why(CommandAnswer answer) {
+        return answer.exit() == CommandAnswer.NO_TIME
+                ? "no answer"
+                : answer.err()
+                        .lines()
+                        .findFirst()
+                        .map(line -> line.replaceFirst(".*: ", ""))
+                        .orElse("no connection");
+    }
+}

@@ -1,0 +1,215 @@
+package io.kha.internal.recipe.endpoint;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.Vip;
+import io.kha.internal.recipe.base.HostAddresses;
+import io.kha.internal.recipe.base.PackageUnit;
+import io.kha.internal.recipe.base.Service;
+import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.render.Keepalived;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Runs keepalived on every master, so that the VIP is on a master whose load balancer answers. After a restart, waits until this master
+ * can take the VIP again before the next one restarts. Otherwise no master could have the VIP for some seconds.
+ *
+ * @param keepsPeers whether hosts that are no longer masters may still run keepalived; in a restore they are switched off
+ */
+public record KeepalivedRuns(boolean keepsPeers) implements Step {
+    private static final String UNIT = Keepalived.UNIT;
+    private static final PackageUnit PACKAGES = new PackageUnit("keepalived.service");
+
+    /** Enough time for two successful checks, the advertisement of the master with the VIP, and a reserve. */
+    private static final Op.Await CAN_TAKE_VIP = new Op.Await(
+            "keepalived can take the VIP again: its check passes for five seconds",
+            List.of("bash", "-c", "for turn in 1 2 3 4 5; do " + Keepalived.CHECK + " || exit; sleep 1; done"),
+            Duration.ofMinutes(1),
+            Duration.ofSeconds(1));
+
+    @Override
+    public String id() {
+        return "endpoint/keepalived";
+    }
+
+    @Override
+    public String title() {
+        return "keepalived runs";
+    }
+
+    private static Service service(
+            Cluster cluster, Host host, String device, String present, Map<Integer, String> former) {
+        return new Service(
+                UNIT,
+                Map.of(
+                        Keepalived.CONFIG,
+                        Keepalived.config(cluster, host, device, present, former),
+                        Keepalived.CHECK,
+                        Keepalived.check(cluster),
+                        Keepalived.UNIT_PATH,
+                        Keepalived.unit()),
+                List.of(Keepalived.CHECK));
+    }
+
+    /** The reads for {@link #runs} and {@link #config}. */
+    static List<Read<?>> states() {
+        var reads = new ArrayList<>(PACKAGES.reads());
+        reads.addAll(List.of(new Read.Unit(UNIT), Read.text(Keepalived.CONFIG), Read.text(Keepalived.PACKAGES_CONFIG)));
+        return reads;
+    }
+
+    /** Whether kha's keepalived runs on a host. */
+    static boolean runs(Seen seen) {
+        return seen.unit(UNIT).isActive() || PACKAGES.runs(seen);
+    }
+
+    /** The path of kha's configuration on a host, or its future path if there is none. */
+    public static String config(Seen seen) {
+        return seen.text(Keepalived.CONFIG).isEmpty() && Keepalived.ours(seen.text(Keepalived.PACKAGES_CONFIG))
+                ? Keepalived.PACKAGES_CONFIG
+                : Keepalived.CONFIG;
+    }
+
+    private static String present(Seen seen) {
+        return seen.text(config(seen));
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var vip = scope.cluster().endpoint().vip();
+        if (vip.isEmpty()) {
+            return List.of();
+        }
+        var reads = new ArrayList<>(states());
+        reads.addAll(service(scope.cluster(), scope.host(), "", "", Map.of()).reads());
+        reads.add(Read.text(Keepalived.PACKAGES_CHECK));
+        if (vip.get().interfaceName().isEmpty()) {
+            reads.add(HostAddresses.READ);
+        }
+        return reads;
+    }
+
+    /** The interface for the VIP: the one in the definition, else the one with the host's address; empty if unknown. */
+    private static Optional<String> device(Seen seen, Vip vip) {
+        return vip.interfaceName().isEmpty()
+                ? HostAddresses.of(seen.get(HostAddresses.READ)).device(seen.host(), vip)
+                : Optional.of(vip.interfaceName());
+    }
+
+    /**
+     * Refuses a new master while keepalived runs with peers that are no longer masters. A new master does not hear them, so both could have
+     * the VIP.
+     */
+    private Optional<Decision> retiredPeers(Seen seen, Fleet fleet) {
+        if (!keepsPeers || Keepalived.ours(present(seen))) {
+            return Optional.empty();
+        }
+        for (var master : fleet.answering(fleet.cluster().masters())) {
+            var retired = Keepalived.retired(present(fleet.seen(master)), fleet.cluster());
+            if (!retired.isEmpty()) {
+                return Optional.of(Decision.refused(
+                        seen.host().name(),
+                        "keepalived on " + master + " still lists " + String.join(", ", retired)
+                                + ", which is no longer a master; the VIP could end up on two hosts",
+                        "name that host in .leaving(..), and plan again"));
+            }
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        return decide(seen, fleet, former(seen, fleet));
+    }
+
+    /** The VIPs that a master has from before a move of the endpoint. */
+    static Map<Integer, String> former(Seen seen, Fleet fleet) {
+        return fleet.cluster()
+                .endpoint()
+                .vip()
+                .map(vip -> Keepalived.former(present(seen), vip))
+                .filter(former ->
+                        !former.isEmpty() && ControlPlane.existing(fleet).isPresent())
+                .orElse(Map.of());
+    }
+
+    Decision decide(Seen seen, Fleet fleet, Map<Integer, String> former) {
+        var vip = fleet.cluster().endpoint().vip();
+        if (vip.isEmpty()) {
+            return Decision.satisfied();
+        }
+        if (former.containsKey(vip.get().routerId())) {
+            return Decision.refused(
+                    "endpoint",
+                    "the new VIP has the router id " + vip.get().routerId()
+                            + " of the former VIP, and both have to run during the move",
+                    "give the new VIP another routerId");
+        }
+        var device = device(seen, vip.get());
+        if (device.isEmpty() && seen.get(HostAddresses.READ).ok()) {
+            return Decision.satisfied(); // host/address refuses a host without its address
+        }
+        if (device.isEmpty()) {
+            return Decision.refused(
+                    seen.host().name(),
+                    "the host does not report which network interface has its address, and the VIP needs that interface",
+                    "install iproute2 on the host, or set the interface: Endpoint.vip(address).on(name)");
+        }
+        var retiredPeers = retiredPeers(seen, fleet);
+        if (retiredPeers.isPresent()) {
+            return retiredPeers.get();
+        }
+        if (foreign(seen)
+                && seen.unit(PACKAGES.unit()).isActive()
+                && Keepalived.has(
+                        seen.text(Keepalived.PACKAGES_CONFIG), vip.get().address())) {
+            return Decision.refused(
+                    seen.host().name(),
+                    "the host's own keepalived also has the VIP " + vip.get().address() + ", in "
+                            + Keepalived.PACKAGES_CONFIG,
+                    "remove the address from that file and restart keepalived; or, if the file has nothing else, run"
+                            + " `systemctl disable --now keepalived` and remove the file");
+        }
+        var ops = withPackages(
+                seen,
+                service(fleet.cluster(), seen.host(), device.get(), keepsPeers ? present(seen) : "", former)
+                        .ops(seen));
+        if (runs(seen) && ops.contains(new Op.Unit(UNIT, Op.Unit.Action.RESTART))) {
+            ops.add(CAN_TAKE_VIP);
+        }
+        return Decision.of("keepalived is missing or runs with another configuration", ops);
+    }
+
+    /** Whether the package's unit has a configuration that kha did not write. */
+    private static boolean foreign(Seen seen) {
+        var theirs = seen.text(Keepalived.PACKAGES_CONFIG);
+        return !theirs.isBlank() && !Keepalived.ours(theirs);
+    }
+
+    /** The operations for kha's own unit, and those that give the package's unit back to the host. */
+    private static List<Op> withPackages(Seen seen, List<Op> own) {
+        if (!PACKAGES.usedByKha(seen)) {
+            return new ArrayList<>(own);
+        }
+        if (!foreign(seen)) {
+            return PACKAGES.retire(seen, own, List.of(Keepalived.PACKAGES_CONFIG, Keepalived.PACKAGES_CHECK));
+        }
+        var ops = new ArrayList<>(PACKAGES.removeDropIn());
+        if (seen.unit(PACKAGES.unit()).isActive()) { // perhaps still with kha's configuration
+            ops.add(new Op.Unit(PACKAGES.unit(), Op.Unit.Action.RESTART));
+        }
+        ops.addAll(own);
+        return ops;
+    }
+}

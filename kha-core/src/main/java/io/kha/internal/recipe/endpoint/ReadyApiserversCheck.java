@@ -1,0 +1,47 @@
+package io.kha.internal.recipe.endpoint;
+
+import io.kha.Cluster;
+import io.kha.Finding;
+import io.kha.Finding.Severity;
+import io.kha.Host;
+import io.kha.step.Check;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.transport.Read;
+import java.util.Collection;
+import java.util.List;
+
+/** Checks that kha-apiservers runs on every master, which removes apiservers that are not ready from the load balancer's list. */
+public final class ReadyApiserversCheck implements Check {
+    @Override
+    public String id() {
+        return "endpoint/apiservers";
+    }
+
+    @Override
+    public Collection<Host> hosts(Cluster cluster) {
+        return cluster.endpoint().vip().isPresent() ? cluster.masters() : List.of();
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of(ReadyApiserversListed.UNIT);
+    }
+
+    /** The findings are warnings, because the endpoint works while no master is down. */
+    @Override
+    public List<Finding> findings(Fleet fleet) {
+        var masters = fleet.answering(List.copyOf(hosts(fleet.cluster())));
+        return masters.stream()
+                .filter(master ->
+                        !fleet.seen(master).get(ReadyApiserversListed.UNIT).isActive())
+                .map(master -> new Finding(
+                        Severity.WARNING,
+                        id(),
+                        master.name(),
+                        ReadyApiserversListed.UNIT.name() + " does not run, so requests through this"
+                                + " load balancer become slow or fail when a master is down",
+                        "apply a plan, or run `systemctl start " + ReadyApiserversListed.UNIT.name() + "` on the host"))
+                .toList();
+    }
+}

@@ -1,0 +1,104 @@
+package io.kha.internal.recipe.endpoint;
+
+import io.kha.Cluster;
+import io.kha.Finding;
+import io.kha.Finding.Severity;
+import io.kha.Host;
+import io.kha.internal.recipe.base.HostAddresses;
+import io.kha.internal.recipe.base.IpFailure;
+import io.kha.step.Check;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/** Checks that the VIP is on exactly one host, and that keepalived and the load balancer run on every master. */
+public final class VipCheck implements Check {
+    private static final Read.Command ADDRESSES = HostAddresses.READ;
+
+    @Override
+    public String id() {
+        return "endpoint/vip";
+    }
+
+    @Override
+    public Collection<Host> hosts(Cluster cluster) {
+        return cluster.endpoint().vip().isPresent() ? cluster.masters() : List.of();
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var vip = scope.cluster().endpoint().vip().orElseThrow();
+        var reads = new ArrayList<>(NginxRuns.states(scope.cluster(), vip));
+        reads.addAll(KeepalivedRuns.states());
+        reads.add(ADDRESSES);
+        return reads;
+    }
+
+    /** Whether the output of {@link HostAddresses#READ} contains an address. */
+    static boolean has(String addresses, String address) {
+        return addresses.contains(" " + address + "/");
+    }
+
+    @Override
+    public List<Finding> findings(Fleet fleet) {
+        var findings = new ArrayList<Finding>();
+        var vip = fleet.cluster().endpoint().vip();
+        if (vip.isEmpty()) {
+            return findings;
+        }
+        var address = vip.get().address();
+        var holders = new ArrayList<Host>();
+        var untold = new ArrayList<Host>();
+        for (var host : fleet.answering(fleet.cluster().masters())) {
+            var seen = fleet.seen(host);
+            var addresses = seen.get(ADDRESSES);
+            if (!addresses.ok()) {
+                untold.add(host);
+                findings.add(IpFailure.finding(id(), host, "the host's addresses are unknown", ADDRESSES, addresses));
+            } else if (has(addresses.out(), address)) {
+                holders.add(host);
+            }
+            if (!KeepalivedRuns.runs(seen)) {
+                findings.add(new Finding(
+                        Severity.ERROR,
+                        id(),
+                        host.name(),
+                        "keepalived does not run",
+                        "apply a plan, or read the log on the host: `journalctl -u kha-keepalived`"));
+            }
+            if (!NginxRuns.runs(seen, fleet.cluster(), vip.get())) {
+                findings.add(new Finding(
+                        Severity.ERROR,
+                        id(),
+                        host.name(),
+                        "the load balancer does not run",
+                        "apply a plan, or read nginx's log on the host"));
+            }
+        }
+        var silent = new ArrayList<>(fleet.cluster().masters());
+        silent.removeAll(fleet.answering(fleet.cluster().masters()));
+        silent.addAll(untold);
+        if (holders.isEmpty() && !silent.isEmpty()) {
+            findings.add(new Finding(
+                    Severity.WARNING,
+                    id(),
+                    "",
+                    "the VIP " + address + " is on no master whose addresses are known",
+                    "check these masters, because one of them may have the VIP: " + silent));
+        } else if (holders.size() != 1) {
+            findings.add(
+                    new Finding(
+                            Severity.ERROR,
+                            id(),
+                            "",
+                            "the VIP " + address + " is on " + (holders.isEmpty() ? "no host" : holders.toString()),
+                            holders.isEmpty()
+                                    ? "read keepalived's log on the masters, because the load balancer's check fails on every master"
+                                    : "check the network between the masters, because they do not receive each other's VRRP packets"));
+        }
+        return findings;
+    }
+}

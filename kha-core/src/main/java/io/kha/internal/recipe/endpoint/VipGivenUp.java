@@ -1,0 +1,49 @@
+package io.kha.internal.recipe.endpoint;
+
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.base.PackageUnit;
+import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.render.Keepalived;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Stops keepalived on a leaving master before the others forget it. A keepalived that hears nobody takes the VIP. */
+public final class VipGivenUp implements MaintenanceStep {
+    private static final PackageUnit PACKAGES = new PackageUnit("keepalived.service");
+
+    @Override
+    public String id() {
+        return "leaving/vip";
+    }
+
+    @Override
+    public String title() {
+        return "the leaving host cannot get the VIP";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<>(KeepalivedRuns.states());
+        reads.add(Read.text(Notes.CLUSTER));
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        if (!Ownership.isOurs(seen.host(), fleet)) {
+            return Decision.satisfied();
+        }
+        var ops = new ArrayList<>(NeededOps.off(seen, Keepalived.UNIT));
+        if (PACKAGES.usedByKha(seen)) {
+            ops.addAll(NeededOps.off(seen, PACKAGES.unit()));
+        }
+        return Decision.of("keepalived runs", ops);
+    }
+}

@@ -1,0 +1,39 @@
+package io.kha.internal.recipe.endpoint;
+
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.recipe.base.Where;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.Map;
+
+/** Takes a former VIP out of keepalived, after all nodes and kube-proxy have moved to the new VIP. */
+public final class VipReleased implements MaintenanceStep {
+    @Override
+    public String id() {
+        return "settings/former-vip";
+    }
+
+    @Override
+    public String title() {
+        return "the former VIP is released";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return new KeepalivedRuns(true).reads(scope);
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var former = KeepalivedRuns.former(seen, fleet);
+        return !former.isEmpty()
+                        && Where.nodes(fleet.cluster()).stream().allMatch(fleet::answers)
+                        && new KeepalivedRuns(true).decide(seen, fleet, Map.of()) instanceof Decision.Change change
+                ? Decision.change("keepalived has " + String.join(", ", former.values()), change.ops())
+                : Decision.satisfied();
+    }
+}

@@ -1,0 +1,46 @@
+package io.kha.internal.recipe.etcd;
+
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Lifts the alarm NOSPACE once the members have room, also that of a member which no longer exists. The first member does it for all. */
+public final class EtcdAlarmLifted implements MaintenanceStep {
+    public static final String LIFT = "lift the alarm NOSPACE";
+
+    @Override
+    public String id() {
+        return "etcd/writable";
+    }
+
+    @Override
+    public String title() {
+        return "etcd accepts writes";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return FullEtcd.reads(scope);
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var host = seen.host();
+        if (FullEtcd.members(fleet).indexOf(host) != 0 || !FullEtcd.isAlarmed(host, fleet)) {
+            return Decision.satisfied();
+        }
+        var ops = new ArrayList<>(
+                List.of(FullEtcd.member(host, fleet).awaitHealthy(), FullEtcd.script(host, fleet, LIFT)));
+        if (fleet.cluster().etcd().isStacked()) {
+            ops.add(Apiservers.awaitReady(
+                    host, fleet.cluster())); // it has only this member, which may just have restarted
+        }
+        return Decision.change("etcd has the alarm NOSPACE", ops);
+    }
+}

@@ -1,0 +1,137 @@
+package io.kha.internal.recipe.etcd;
+
+import io.kha.Cluster;
+import io.kha.Finding;
+import io.kha.Finding.Severity;
+import io.kha.Host;
+import io.kha.internal.recipe.etcdmember.EtcdData;
+import io.kha.internal.recipe.etcdmember.EtcdHealth;
+import io.kha.internal.recipe.etcdmember.EtcdInstructions;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.etcdmember.EtcdStatus;
+import io.kha.internal.recipe.etcdmember.SurvivingMembers;
+import io.kha.internal.recipe.identity.IdentityCheck;
+import io.kha.step.Check;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Checks that every member is healthy, that all have the same leader, and that etcd has no other members and no alarms. Reports how
+ * close etcd is to losing its quorum.
+ */
+public final class EtcdCheck implements Check {
+    private static final String ID = "etcd/health";
+
+    @Override
+    public String id() {
+        return ID;
+    }
+
+    @Override
+    public Collection<Host> hosts(Cluster cluster) {
+        return cluster.etcdMembers();
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var member = EtcdMember.of(scope);
+        return Stream.concat(EtcdUndivided.readsOf(member).stream(), EtcdData.reads(scope.cluster()).stream())
+                .toList();
+    }
+
+    @Override
+    public List<Finding> findings(Fleet fleet) {
+        var divided = EtcdUndivided.refusal(fleet);
+        if (divided.isPresent()) { // what they say of leaders and of each other would only mislead
+            return List.of(IdentityCheck.finding(ID, divided.get(), fleet.cluster()));
+        }
+        var findings = new ArrayList<Finding>();
+        boolean dataless = false;
+        Set<String> leaders = new HashSet<>();
+        int healthy = 0;
+        var strangers = new TreeMap<String, String>();
+        var alarms = new EtcdAlarms();
+        for (var host : fleet.answering(fleet.cluster().etcdMembers())) {
+            var seen = fleet.seen(host);
+            var member = new EtcdMember(fleet.cluster(), host, fleet.inventory());
+            var trouble = EtcdData.trouble(seen, fleet);
+            if (trouble.isPresent()) {
+                findings.add(IdentityCheck.finding(ID, trouble.get(), fleet.cluster()));
+                dataless = true;
+                continue;
+            }
+            var unknown = new TreeMap<>(member.membership(seen).strangers());
+            unknown.keySet().removeAll(strangers.keySet());
+            if (!unknown.isEmpty()) {
+                strangers.putAll(unknown);
+                findings.add(new Finding(
+                        Severity.ERROR,
+                        id(),
+                        host.name(),
+                        "etcd has members that are not in the definition but count for the quorum: " + unknown.values(),
+                        EtcdInstructions.STRANGERS));
+            }
+            var health = seen.get(member.healthRead());
+            var status = EtcdStatus.of(seen.get(member.statusRead()));
+            alarms.add(member, status);
+            if (!health.ok() && !EtcdHealth.corrupt(health)) {
+                findings.add(new Finding(
+                        Severity.ERROR,
+                        id(),
+                        host.name(),
+                        "the member is not healthy: " + EtcdHealth.cause(health),
+                        "apply a plan to start the member, or read its log on the host"));
+                continue;
+            }
+            healthy++;
+            if (status.leader().isEmpty()) {
+                findings.add(new Finding(
+                        Severity.ERROR,
+                        id(),
+                        host.name(),
+                        "the member reports no leader",
+                        "verify again; if the error stays, read the member's log on the host"));
+            } else {
+                leaders.add(status.leader());
+            }
+        }
+        if (leaders.size() > 1) {
+            findings.add(new Finding(
+                    Severity.ERROR,
+                    id(),
+                    "",
+                    "the members do not agree on a leader: " + leaders,
+                    "verify again; if the error stays, check the network between the members"));
+        }
+        findings.addAll(alarms.findings(ID));
+        if (healthy > 0 || !dataless) { // no advice to restore where a mount may do
+            margin(healthy, fleet.cluster().etcdMembers().size() + strangers.size(), SurvivingMembers.remedy(fleet))
+                    .ifPresent(findings::add);
+        }
+        return findings;
+    }
+
+    /** The finding if etcd has lost its quorum, or would with one more failure. A member that is healthy proves a quorum. */
+    static Optional<Finding> margin(int healthy, int members, String withoutQuorum) {
+        int quorum = members / 2 + 1;
+        if (healthy == members || healthy > quorum) {
+            return Optional.empty();
+        }
+        var seen = healthy + " of " + members + " members are known to be healthy, and etcd needs " + quorum;
+        return Optional.of(new Finding(
+                Severity.ERROR,
+                ID,
+                "",
+                healthy == quorum ? seen + "; if the others are down, one more failure stops etcd and the API" : seen,
+                healthy > 0 ? "repair the other members first" : withoutQuorum));
+    }
+}

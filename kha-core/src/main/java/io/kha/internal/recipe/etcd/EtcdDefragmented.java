@@ -1,0 +1,61 @@
+package io.kha.internal.recipe.etcd;
+
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.recipe.etcdmember.Etcdctl;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.List;
+
+/**
+ * Under the alarm NOSPACE, drops etcd's history and shrinks the database of each member that has no room, one at a time. The size of the
+ * database says what is left to do, so an interrupted run leaves no marker.
+ */
+public final class EtcdDefragmented implements MaintenanceStep {
+    @Override
+    public String id() {
+        return "etcd/defragmented";
+    }
+
+    @Override
+    public String title() {
+        return "the member's database has room within its quota";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return FullEtcd.reads(scope);
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var host = seen.host();
+        if (!FullEtcd.isAlarmed(host, fleet)) {
+            return Decision.satisfied();
+        }
+        var cluster = fleet.cluster();
+        var quota = FullEtcd.quota(seen, cluster);
+        var most = quota - quota / 10; // with less room, the alarm would be back at once
+        var status = FullEtcd.status(host, fleet);
+        if (!status.member().isEmpty() && status.size() <= most) {
+            return Decision.satisfied();
+        }
+        var healthy = Etcdctl.of(cluster, fleet.inventory()).awaitHealthy(FullEtcd.members(fleet));
+        var setting = "Etcd." + (cluster.etcd().isStacked() ? "stacked" : "external") + "().extraArgs(Map.of(\""
+                + FullEtcd.QUOTA + "\", \"BYTES\"))";
+        return Decision.change(
+                "etcd has reached its quota (alarm NOSPACE), and accepts no writes",
+                healthy,
+                FullEtcd.script(
+                        host,
+                        fleet,
+                        "drop the earlier revisions of all keys, and defragment the database",
+                        cluster.etcd().dataDir(),
+                        String.valueOf(quota),
+                        String.valueOf(most),
+                        setting),
+                healthy);
+    }
+}

@@ -1,0 +1,103 @@
+package io.kha.internal.recipe.etcd;
+
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.etcdmember.EtcdData;
+import io.kha.internal.recipe.etcdmember.EtcdImage;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Starts every member that does not run. All members of a new etcd start at once, without waiting for each other. A member with data
+ * rejoins. A member without data is not started if etcd already exists, because it would be an empty member under a known name. New
+ * members of an existing etcd are left to {@link EtcdJoined}.
+ */
+public final class EtcdFormed implements Step {
+
+    @Override
+    public String id() {
+        return "etcd/formed";
+    }
+
+    @Override
+    public String title() {
+        return "etcd's members run";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<Read<?>>(EtcdMember.of(scope).reads());
+        reads.add(Read.file(Notes.ETCD_FORMED));
+        reads.addAll(EtcdImage.reads(scope.cluster()));
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var member = new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory());
+        var refusal = member.modeChange(seen)
+                .or(() -> member.imageRefusal(seen))
+                .or(() -> EtcdImage.arm64Refusal(seen, fleet.cluster()));
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        if (EtcdJoined.isNew(seen, fleet)
+                || EtcdJoined.isBegun(seen, fleet) && !EtcdData.exists(seen, fleet.cluster())) {
+            return Decision.satisfied();
+        }
+        var gone = seen.file(Notes.ETCD_FORMED).exists() && !EtcdData.exists(seen, fleet.cluster());
+        var data = EtcdData.exists(seen, fleet.cluster());
+        var otherSettings =
+                member.runs(seen) && (member.startedWithOtherMembers(seen) || !data && !member.configured(seen));
+        if (member.runs(seen) && !gone && (data || !otherSettings)) {
+            return otherSettings ? waitsForOldAddresses(seen, fleet, member) : Decision.satisfied();
+        }
+        var members = fleet.cluster().etcdMembers();
+        var answering = fleet.answering(members);
+        var formed = answering.stream()
+                .filter(m -> fleet.seen(m).file(Notes.ETCD_FORMED).exists())
+                .toList();
+        if (data) {
+            return Decision.change("the member does not run", member.start(seen));
+        }
+        if (!formed.isEmpty() && (seen.file(Notes.ETCD_FORMED).exists() || !member.added(seen))) {
+            return EtcdData.missing(seen, fleet);
+        }
+        if (answering.size() < members.size() && formed.isEmpty()) {
+            return Decision.refused(
+                    seen.host().name(),
+                    "some etcd members do not answer, and they may hold an existing etcd",
+                    "make these members reachable, or remove them from the definition");
+        }
+        return Decision.change(
+                otherSettings
+                        ? "the member was started with other settings, and etcd has no quorum yet"
+                        : "the member does not run",
+                member.start(seen));
+    }
+
+    /**
+     * Refuses a member that waits for members at old addresses. The addresses are stored in its data, so without a quorum it waits for
+     * ever.
+     */
+    private static Decision waitsForOldAddresses(Seen seen, Fleet fleet, EtcdMember member) {
+        var members = fleet.cluster().etcdMembers();
+        if (fleet.answering(members).size() < members.size()
+                || ControlPlane.existingEtcd(fleet).isPresent()
+                || member.mayServe(seen)) {
+            return Decision.satisfied();
+        }
+        return Decision.refused(
+                seen.host().name(),
+                "etcd was first started with other members or addresses, still waits for these, and has no quorum",
+                "restore these addresses; or, if this etcd never had a quorum and so holds no data, run `"
+                        + member.stopping() + "; rm -rf " + member.data() + "` on every member, then plan again");
+    }
+}

@@ -1,0 +1,143 @@
+package io.kha.internal.recipe.etcd;
+
+import io.kha.Host;
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.etcdmember.EtcdMembership;
+import io.kha.internal.recipe.etcdmember.Etcdctl;
+import io.kha.internal.recipe.etcdmember.SurvivingMembers;
+import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.render.EtcdArguments;
+import io.kha.internal.render.EtcdUnit;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Adds members to an existing etcd, one at a time: as a learner, which has no vote until it has all data. Dead members go first, because etcd
+ * adds none beside them: leaving hosts that do not answer, and the former selves of hosts that were installed anew.
+ */
+public final class EtcdJoined implements MaintenanceStep {
+    @Override
+    public String id() {
+        return "etcd/joined";
+    }
+
+    @Override
+    public String title() {
+        return "the host is a member of etcd";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var member = EtcdMember.of(scope);
+        var reads = new ArrayList<>(member.reads());
+        reads.addAll(List.of(Read.file(Notes.ETCD_FORMED), member.healthRead(), member.membersRead()));
+        return reads;
+    }
+
+    /** Whether etcd exists, and nothing was done yet to make this host a member. */
+    static boolean isNew(Seen seen, Fleet fleet) {
+        var member = member(seen.host(), fleet);
+        return !seen.file(Notes.ETCD_FORMED).exists()
+                && !member.added(seen)
+                && !seen.file(member.data()).exists()
+                && !member.runs(seen)
+                && ControlPlane.existingEtcd(fleet).isPresent();
+    }
+
+    /** Whether kha has begun to make this host a member. An operator's own file is what etcdctl printed, and that member is just started. */
+    static boolean isBegun(Seen seen, Fleet fleet) {
+        return member(seen.host(), fleet).added(seen)
+                && !seen.file(Notes.ETCD_FORMED).exists()
+                && seen.text(EtcdUnit.ENVIRONMENT).startsWith("# Written by kha");
+    }
+
+    private static EtcdMember member(Host host, Fleet fleet) {
+        return new EtcdMember(fleet.cluster(), host, fleet.inventory());
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var host = seen.host();
+        var member = member(host, fleet);
+        var begun = isBegun(seen, fleet) && !member.healthy(seen);
+        if (!begun && !isNew(seen, fleet)) {
+            return Decision.satisfied();
+        }
+        var cluster = fleet.cluster();
+        if (fleet.answering(cluster.etcdMembers()).size()
+                < cluster.etcdMembers().size()) {
+            return Decision.refused(
+                    "etcd",
+                    "a member is to be added while others do not answer",
+                    "make these members reachable, or name dead ones in .leaving(..)");
+        }
+        var waiting = cluster.etcdMembers().stream()
+                .filter(m -> isNew(fleet.seen(m), fleet))
+                .toList();
+        var voters = cluster.etcdMembers().stream()
+                .filter(m -> !m.equals(host) && !waiting.contains(m))
+                .toList();
+        var list = membership(voters, fleet);
+        if (!list.forgotten(cluster).isEmpty()) {
+            return Decision.refused(
+                    "etcd",
+                    "a member is to be added, but etcd has members that are not in the definition: "
+                            + String.join(", ", list.forgotten(cluster)),
+                    "add them to the definition, or name them in .leaving(..)");
+        }
+        var live = cluster.leaving().stream()
+                .filter(m -> EtcdMember.isLive(m, fleet) && list.mayHave(m, cluster))
+                .toList();
+        var dead = Stream.concat(waiting.stream(), cluster.leaving().stream())
+                .filter(m -> !live.contains(m) && list.mayHave(m, cluster))
+                .toList();
+        if (dead.size() >= voters.size() + live.size()
+                && voters.stream().noneMatch(m -> member(m, fleet).mayServe(fleet.seen(m)))) {
+            return Decision.refused(
+                    "etcd", "a member is to be added, but etcd has no quorum", SurvivingMembers.remedy(fleet));
+        }
+        var etcdctl = Etcdctl.apart(seen, fleet);
+        var ops = new ArrayList<>(List.of(etcdctl.awaitHealthy(voters)));
+        dead.forEach(gone -> ops.add(etcdctl.change("remove", gone, voters)));
+        var entering = EtcdArguments.of(
+                cluster,
+                host,
+                Stream.of(voters, live, List.of(host)).flatMap(List::stream).toList(),
+                true);
+        var environment = NeededOps.text(seen, EtcdUnit.ENVIRONMENT, EtcdUnit.environment(entering));
+        ops.addAll(environment);
+        ops.add(etcdctl.change("add", host, voters));
+        if (!environment.isEmpty() || !member.runs(seen)) { // a running one may have its vote by now
+            ops.addAll(member.start(seen, entering));
+        }
+        ops.add(etcdctl.change("promote", host, voters));
+        ops.add(member.awaitHealthy());
+        return Decision.change(
+                begun
+                        ? "an earlier run did not finish"
+                        : dead.contains(host)
+                                ? "the member at this address has no data any more"
+                                : "the host is not a member yet",
+                ops);
+    }
+
+    /** etcd's member list, from the first of these members that has told it. */
+    public static EtcdMembership membership(List<Host> members, Fleet fleet) {
+        return members.stream()
+                .map(m -> member(m, fleet).membership(fleet.seen(m)))
+                .filter(EtcdMembership::known)
+                .findFirst()
+                .orElseGet(() -> new EtcdMembership(false, Map.of(), Map.of(), Map.of(), Set.of(), Map.of()));
+    }
+}

@@ -1,0 +1,46 @@
+package io.kha.internal.recipe.etcd;
+
+import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Waits for etcd's member list if a member needs a restart and the list is unknown. Without the list kha does not know whether etcd has
+ * members that are not in the definition. From etcd 3.5 on the list needs a quorum; before, a member returns its own copy. Stopped
+ * members are started before this step. A cluster of one member that does not serve is not waited for, because a restart may repair it.
+ */
+public final class EtcdMembersKnown implements Step {
+
+    @Override
+    public String id() {
+        return "etcd/tells";
+    }
+
+    @Override
+    public String title() {
+        return "etcd's member list is known";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var member = EtcdMember.of(scope);
+        var reads = new ArrayList<Read<?>>(member.reads());
+        reads.add(member.membersRead());
+        reads.add(member.healthRead());
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var member = new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory());
+        return member.configured(seen) || member.membership(seen).known() || member.alone() && !member.mayServe(seen)
+                ? Decision.satisfied()
+                : Decision.change("a member needs a restart, but etcd's member list is unknown", member.awaitMembers());
+    }
+}

@@ -1,0 +1,50 @@
+package io.kha.internal.recipe.etcd;
+
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.etcdmember.EtcdContainer;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.etcdmember.EtcdProgram;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Turns members that are Docker containers into units with the same data, one at a time. */
+public final class EtcdMovedToUnit implements MaintenanceStep {
+    @Override
+    public String id() {
+        return "etcd/unit";
+    }
+
+    @Override
+    public String title() {
+        return "the member is a systemd unit";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return EtcdMember.of(scope).reads();
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        if (!EtcdContainer.isToBecomeUnit(seen, cluster, fleet.inventory())) {
+            return Decision.satisfied();
+        }
+        var member = new EtcdMember(cluster, seen.host(), fleet.inventory());
+        var ops = new ArrayList<>(List.of(EtcdProgram.check(
+                EtcdProgram.path("etcd", fleet.inventory().programs().containsKey("etcd")), cluster)));
+        if (seen.get(EtcdContainer.READ).running()) {
+            ops.addAll(member.awaitOthers(seen));
+        }
+        ops.addAll(NeededOps.containerRemoved(EtcdContainer.NAME));
+        ops.addAll(member.start(seen));
+        ops.add(member.awaitHealthy());
+        return member.strangers(seen).orElse(Decision.change("the member is a Docker container", ops));
+    }
+}

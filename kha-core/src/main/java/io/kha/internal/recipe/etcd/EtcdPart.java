@@ -1,0 +1,92 @@
+package io.kha.internal.recipe.etcd;
+
+import io.kha.Cluster;
+import io.kha.ClusterStatus;
+import io.kha.Host;
+import io.kha.Leader;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.etcdmember.EtcdMembership;
+import io.kha.internal.recipe.etcdmember.EtcdStatus;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.StatusPart;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/** Reads the status of etcd: its members and their leader. */
+public final class EtcdPart implements StatusPart {
+
+    @Override
+    public Collection<Host> hosts(Cluster cluster) {
+        return cluster.etcdMembers();
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var member = EtcdMember.of(scope);
+        var reads = new ArrayList<>(member.reads());
+        reads.addAll(List.of(member.membersRead(), member.healthRead(), member.statusRead()));
+        return reads;
+    }
+
+    @Override
+    public boolean findsLeaders() {
+        return true;
+    }
+
+    @Override
+    public void add(Seen seen, Fleet fleet, ClusterStatus.Builder status) {
+        var member = new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory());
+        var all = member.membership(seen);
+        all.members().forEach((id, name) -> status.member(name)
+                .learner(all.learners().contains(id)));
+        var answer = status(seen.host(), fleet);
+        answer.full().forEach(id -> status.member(name(id, all, fleet)).alarm("NOSPACE"));
+        answer.corrupt().forEach(id -> status.member(name(id, all, fleet)).alarm("CORRUPT"));
+        var own = status.member(seen.host().name());
+        if (!answer.member().isEmpty()) {
+            own.version(answer.version())
+                    .size(answer.size())
+                    .leader(answer.leader().equals(answer.member()));
+            if (answer.leader().isEmpty()) {
+                status.nobodyLeads(Leader.ETCD, "the members that answer have no quorum");
+            } else {
+                var leader = name(answer.leader(), all, fleet);
+                status.leads(Leader.ETCD, leader, null).member(leader).leader(true);
+            }
+        }
+        if (noneRuns(fleet)) {
+            status.nobodyLeads(Leader.ETCD, "no member runs");
+        }
+        if (member.healthy(seen) || !member.mayServe(seen)) {
+            own.healthy(member.healthy(seen));
+        }
+    }
+
+    /** The member's name from the member list, or else the host whose member says that it has this ID. */
+    private static String name(String id, EtcdMembership all, Fleet fleet) {
+        var listed = all.members().get(id);
+        return listed != null
+                ? listed
+                : fleet.cluster().etcdMembers().stream()
+                        .filter(fleet::answers)
+                        .filter(host -> status(host, fleet).member().equals(id))
+                        .map(Host::name)
+                        .findFirst()
+                        .orElse("member " + id);
+    }
+
+    private static EtcdStatus status(Host host, Fleet fleet) {
+        var member = new EtcdMember(fleet.cluster(), host, fleet.inventory());
+        return EtcdStatus.of(fleet.seen(host).get(member.statusRead()));
+    }
+
+    private static boolean noneRuns(Fleet fleet) {
+        return fleet.cluster().etcdMembers().stream()
+                .allMatch(host -> fleet.answers(host)
+                        && !new EtcdMember(fleet.cluster(), host, fleet.inventory()).mayServe(fleet.seen(host)));
+    }
+}

@@ -1,0 +1,103 @@
+package io.kha.internal.recipe.etcd;
+
+import io.kha.Host;
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.etcdmember.EtcdData;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.etcdmember.EtcdMembership;
+import io.kha.internal.recipe.etcdmember.Etcdctl;
+import io.kha.internal.recipe.etcdmember.StackedEtcd;
+import io.kha.internal.recipe.etcdmember.SurvivingMembers;
+import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.state.RunningSettings;
+import io.kha.internal.render.EtcdUnit;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Refuses a plan that would wait in vain for a quorum, because half of etcd's members or more are lost. It comes before the steps that start members. */
+public final class EtcdQuorum implements MaintenanceStep {
+    public static final String ID = "etcd/quorum";
+
+    @Override
+    public String id() {
+        return ID;
+    }
+
+    @Override
+    public String title() {
+        return "enough members are left for a quorum";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var member = EtcdMember.of(scope);
+        return List.of(
+                EtcdData.member(scope.cluster()),
+                Read.file(Notes.ETCD_FORMED),
+                member.healthRead(),
+                member.membersRead());
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var silent = cluster.etcdMembers().stream()
+                .filter(host -> !fleet.answers(host))
+                .toList();
+        if (silent.isEmpty() && cluster.leaving().isEmpty()) {
+            return Decision.satisfied();
+        }
+        var survivors = SurvivingMembers.of(fleet);
+        if (survivors.indexOf(seen.host()) != 0
+                || !seen.file(Notes.ETCD_FORMED).exists()
+                || survivors.stream().anyMatch(host -> member(host, fleet).mayServe(fleet.seen(host)))) {
+            return Decision.satisfied();
+        }
+        var leaving = cluster.leaving().stream()
+                .filter(host -> isMember(host, seen, fleet))
+                .toList();
+        var whole = leaving.stream()
+                .filter(host -> Ownership.isOurs(host, fleet) && EtcdData.exists(fleet.seen(host), cluster))
+                .toList();
+        var lost = Stream.concat(silent.stream(), leaving.stream().filter(host -> !whole.contains(host)))
+                .toList();
+        return lost.size() < survivors.size() + whole.size()
+                ? Decision.satisfied()
+                : Decision.refused(
+                        "etcd",
+                        "etcd has no quorum without the members " + lost
+                                + ", which do not answer or have no data. Without a quorum, no member can be removed or added",
+                        SurvivingMembers.remedy(fleet));
+    }
+
+    private static EtcdMember member(Host host, Fleet fleet) {
+        return new EtcdMember(fleet.cluster(), host, fleet.inventory());
+    }
+
+    /** From 3.5 on, etcd tells its members only with a quorum. Then the files of those who use them tell. */
+    private static boolean isMember(Host leaving, Seen survivor, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var member = member(survivor.host(), fleet);
+        var list = member.membership(survivor);
+        if (list.known()) {
+            return list.mayHave(leaving, cluster);
+        }
+        var peer = EtcdMembership.peer(leaving, cluster);
+        if (cluster.etcd().isStacked()) {
+            return survivor.text(StackedEtcd.MANIFEST.path()).contains(peer);
+        }
+        // The first members may have left long ago, so they only count as the reason why a member that runs has no
+        // quorum.
+        return member.runs(survivor) && survivor.text(EtcdUnit.ENVIRONMENT).contains(peer)
+                || fleet.answering(cluster.masters()).stream()
+                        .anyMatch(master -> new RunningSettings(fleet.seen(master), cluster)
+                                .apiserver()
+                                .contains(Etcdctl.url(leaving.address(), cluster)));
+    }
+}

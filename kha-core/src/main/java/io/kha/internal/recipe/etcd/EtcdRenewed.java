@@ -1,0 +1,94 @@
+package io.kha.internal.recipe.etcd;
+
+import io.kha.Host;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.pki.CaFiles;
+import io.kha.internal.recipe.pki.LeafFiles;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Renews certificates of healthy members that expire soon or lack a name, one member at a time, while all others are healthy. etcd
+ * needs no restart, because it reads its certificates for every new connection. The health check after the change uses a new
+ * connection, and so the new server certificate: a bad one stays on a single member. The peer certificate has the same CA and names,
+ * and is used when members reconnect.
+ */
+public final class EtcdRenewed implements Step {
+    /** While a member does not answer, the certificates of others are renewed only this late. */
+    private static final Duration URGENT = Duration.ofDays(7);
+
+    @Override
+    public String id() {
+        return "etcd/renewed";
+    }
+
+    @Override
+    public String title() {
+        return "etcd's certificates do not expire soon";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<Read<?>>();
+        reads.add(EtcdMember.of(scope).healthRead());
+        reads.add(EtcdMember.of(scope).membersRead());
+        reads.addAll(EtcdMember.of(scope).reads());
+        reads.addAll(EtcdCertificates.reads(scope.host()));
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var member = new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory());
+        var ops = new ArrayList<Op>();
+        var absent = fleet.cluster().etcdMembers().stream()
+                .filter(m -> !fleet.answers(m))
+                .toList();
+        var due = fleet.cluster().pki().renewBefore();
+        var before = absent.isEmpty() || due.compareTo(URGENT) < 0 ? due : URGENT;
+        var reason = LeafFiles.renewal(EtcdCertificates.leaves(seen.host()), seen, fleet, before, ops);
+        if (ops.isEmpty() || !member.serves(seen)) {
+            return Decision.satisfied(); // for a member that is not healthy, pki/etcd-members renews them
+        }
+        var refusal = CaFiles.ETCD
+                .silentOwner(fleet)
+                .or(() -> member.membership(seen).forgotten(fleet.cluster()).isEmpty()
+                        ? Optional.empty()
+                        : member.strangers(seen))
+                .or(() ->
+                        absent.isEmpty() ? Optional.empty() : Optional.of(absentRefusal(seen.host(), reason, absent)));
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        var all = new ArrayList<>(member.awaitOthers(seen)); // so that this change never costs etcd its quorum
+        all.addAll(ops);
+        all.add(member.awaitHealthy());
+        return Decision.change(reason, all);
+    }
+
+    private static Decision absentRefusal(Host host, String reason, List<Host> absent) {
+        return Decision.refused(
+                host.name(),
+                "etcd's certificates on this host need renewal (" + reason
+                        + "), which waits until all other members are healthy, but these do not answer: " + absent,
+                "make these members reachable or replace them, then plan again");
+    }
+
+    /** Certificates that this plan makes are new and need no renewal. */
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        return unknown.why() == UnknownRead.Why.UNSETTLED
+                ? Decision.satisfied()
+                : Step.super.bound(seen, fleet, unknown);
+    }
+}

@@ -1,0 +1,65 @@
+package io.kha.internal.recipe.etcd;
+
+import io.kha.Cluster;
+import io.kha.Finding;
+import io.kha.Finding.Severity;
+import io.kha.Host;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.render.KubeadmDocuments;
+import io.kha.step.Check;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Checks that every apiserver knows all etcd members. kubeadm writes the list when it makes the master, so later members are missing. */
+public final class EtcdServersCheck implements Check {
+    private static final Pattern SERVERS = Pattern.compile("(?m)^\\s*- --etcd-servers=(\\S+)\\s*$");
+
+    @Override
+    public String id() {
+        return "etcd/servers";
+    }
+
+    @Override
+    public List<Host> hosts(Cluster cluster) {
+        return cluster.etcd().isStacked() ? List.of() : cluster.masters(); // there an apiserver uses its own member
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of(Apiservers.MANIFEST);
+    }
+
+    @Override
+    public List<Finding> findings(Fleet fleet) {
+        var findings = new ArrayList<Finding>();
+        for (var master : fleet.answering(hosts(fleet.cluster()))) {
+            var servers = servers(fleet.seen(master));
+            if (servers.isEmpty()) {
+                continue; // no control plane, which other checks report
+            }
+            var missing = new ArrayList<>(KubeadmDocuments.etcdEndpoints(fleet.cluster()));
+            missing.removeAll(servers);
+            if (!missing.isEmpty()) {
+                findings.add(new Finding(
+                        Severity.ERROR,
+                        id(),
+                        master.name(),
+                        "the apiserver does not know the etcd members at " + String.join(", ", missing)
+                                + ", so it fails if the other members fail",
+                        "apply a plan, which tells one apiserver after the other"));
+            }
+        }
+        return findings;
+    }
+
+    /** The members that a master's apiserver uses; none if the master has no apiserver. */
+    public static List<String> servers(Seen seen) {
+        var servers = SERVERS.matcher(seen.text(Apiservers.MANIFEST.path()));
+        return servers.find() ? List.of(servers.group(1).split(",")) : List.of();
+    }
+}

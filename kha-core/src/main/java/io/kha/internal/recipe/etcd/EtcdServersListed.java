@@ -1,0 +1,66 @@
+package io.kha.internal.recipe.etcd;
+
+import io.kha.Kubeadm;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.recipe.base.Unfinished;
+import io.kha.internal.recipe.etcdmember.Etcdctl;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.KubeadmDocuments;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Tells apiservers of etcd members that have come or are leaving, one master at a time. */
+public final class EtcdServersListed implements MaintenanceStep {
+    private static final Unfinished UNFINISHED = new Unfinished("etcd-servers");
+
+    @Override
+    public String id() {
+        return "kubeadm/etcd-servers";
+    }
+
+    @Override
+    public String title() {
+        return "the apiserver knows etcd's members";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<>(Roles.reads());
+        reads.addAll(List.of(Apiservers.MANIFEST, UNFINISHED.read()));
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var has = EtcdServersCheck.servers(seen);
+        if (has.isEmpty()
+                || !Roles.isMaster(seen)
+                || cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER).containsKey("etcd-servers")) {
+            return Decision.satisfied();
+        }
+        var wanted = KubeadmDocuments.etcdEndpoints(cluster);
+        var outdated = !has.containsAll(wanted)
+                || cluster.leaving().stream().anyMatch(host -> has.contains(Etcdctl.url(host.address(), cluster)));
+        var reason = UNFINISHED.or(
+                seen, outdated ? Optional.of("the apiserver uses " + String.join(",", has)) : Optional.empty());
+        if (reason.isEmpty()) {
+            return Decision.satisfied();
+        }
+        var change = HostScript.of("etcd-servers", String.join(",", wanted))
+                .detached(Duration.ofMinutes(10), ApiLists.DISTURBED);
+        return Decision.change(
+                reason.get(),
+                Apiservers.restart(seen, fleet, UNFINISHED, Apiservers.awaitOthers(seen.host(), fleet), change));
+    }
+}

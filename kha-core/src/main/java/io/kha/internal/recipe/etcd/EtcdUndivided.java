@@ -1,0 +1,90 @@
+package io.kha.internal.recipe.etcd;
+
+import io.kha.Host;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.etcdmember.EtcdStatus;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Refuses members of different etcds, as after a restore that left some out, before an apiserver is told of both. */
+public final class EtcdUndivided implements Step {
+    public static final String ID = "etcd/undivided";
+
+    @Override
+    public String id() {
+        return ID;
+    }
+
+    @Override
+    public String title() {
+        return "all members belong to one etcd";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of(); // etcd/healthy has them read again after it has waited for a member
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        return otherIds(fleet).map(Decision.class::cast).orElseGet(Decision::satisfied);
+    }
+
+    /** What {@link #refusal} needs of a member. */
+    static List<Read<?>> readsOf(EtcdMember member) {
+        return List.of(member.statusRead(), member.healthRead(), member.membersRead());
+    }
+
+    /** Compares the members that run: their cluster IDs, and the lists of members, which alone differ after a forced new cluster. */
+    public static Optional<Decision.Refused> refusal(Fleet fleet) {
+        var cluster = fleet.cluster();
+        var members = fleet.answering(cluster.etcdMembers()).stream()
+                .map(host -> new EtcdMember(cluster, host, fleet.inventory()))
+                .toList();
+        var lists = members.stream()
+                .map(member -> member.membership(fleet.seen(member.host())))
+                .toList();
+        var unlisted = members.stream()
+                .filter(member -> member.healthy(fleet.seen(member.host())))
+                .map(EtcdMember::host)
+                .filter(host -> lists.stream()
+                        .anyMatch(list -> list.known() && !list.members().containsValue(host.name())))
+                .toList();
+        return otherIds(fleet)
+                .or(() -> unlisted.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(refused("other members do not count " + unlisted + " as theirs")));
+    }
+
+    /** Compares only the cluster IDs, which also holds while members come and go. */
+    private static Optional<Decision.Refused> otherIds(Fleet fleet) {
+        var byId = new LinkedHashMap<String, List<Host>>();
+        for (var host : fleet.answering(fleet.cluster().etcdMembers())) {
+            var status = new EtcdMember(fleet.cluster(), host, fleet.inventory()).statusRead();
+            byId.computeIfAbsent(EtcdStatus.of(fleet.seen(host).get(status)).cluster(), id -> new ArrayList<>())
+                    .add(host);
+        }
+        byId.remove("");
+        return byId.size() < 2
+                ? Optional.empty()
+                : Optional.of(
+                        refused(byId.values().stream().map(Object::toString).collect(Collectors.joining(" and "))
+                                + " have different cluster IDs"));
+    }
+
+    private static Decision.Refused refused(String how) {
+        return new Decision.Refused(
+                "etcd",
+                "the members belong to different etcds, each with data of its own: " + how,
+                "find out which data you want to keep; after a restore, that of the hosts which the restore named. Save the other data if you may need it: kha.backup takes the name of a member as its last argument. Then name the other hosts in .leaving(..), apply that, and add them again");
+    }
+}

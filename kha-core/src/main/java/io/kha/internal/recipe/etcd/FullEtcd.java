@@ -1,0 +1,100 @@
+package io.kha.internal.recipe.etcd;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.adoption.StaticPod;
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.etcdmember.EtcdStatus;
+import io.kha.internal.recipe.etcdmember.StackedEtcd;
+import io.kha.internal.render.PkiFiles;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What is known of an etcd that has reached its quota. */
+public final class FullEtcd {
+    static final String QUOTA = "quota-backend-bytes";
+
+    private static final long DEFAULT_QUOTA = 2L << 30;
+
+    private FullEtcd() {}
+
+    static List<Read<?>> reads(Scope scope) {
+        var status = EtcdMember.of(scope).statusRead();
+        return scope.cluster().etcd().isStacked()
+                ? List.of(status, StackedEtcd.MANIFEST, new Read.Unit(Names.KUBELET))
+                : List.of(status);
+    }
+
+    static EtcdMember member(Host host, Fleet fleet) {
+        return new EtcdMember(fleet.cluster(), host, fleet.inventory());
+    }
+
+    static EtcdStatus status(Host host, Fleet fleet) {
+        return EtcdStatus.of(fleet.seen(host).get(member(host, fleet).statusRead()));
+    }
+
+    /** Whether a master has a stacked member, and a kubelet that runs it. A restore has stopped the kubelet at this point. */
+    static boolean hasStaticPod(Seen seen) {
+        return seen.get(StackedEtcd.MANIFEST).exists()
+                && seen.unit(Names.KUBELET).isActive();
+    }
+
+    /** The members that can be worked on. Earlier steps have started the external ones. */
+    static List<Host> members(Fleet fleet) {
+        return fleet.answering(fleet.cluster().etcdMembers()).stream()
+                .filter(host -> !fleet.cluster().etcd().isStacked() || hasStaticPod(fleet.seen(host)))
+                .toList();
+    }
+
+    /** Whether the host's member has the alarm NOSPACE. For a member that did not run when it was asked, the others tell. */
+    static boolean isAlarmed(Host host, Fleet fleet) {
+        var members = members(fleet);
+        return members.contains(host)
+                && (status(host, fleet).member().isEmpty() ? members : List.of(host))
+                        .stream().anyMatch(asked -> !status(asked, fleet).full().isEmpty());
+    }
+
+    /** The quota in bytes that the member runs with after the earlier steps. */
+    static long quota(Seen seen, Cluster cluster) {
+        var flag = Optional.ofNullable(cluster.etcd().extraArgs().get(QUOTA))
+                .orElseGet(() -> cluster.etcd().isStacked()
+                        ? StaticPod.of(seen, "etcd").flags().getOrDefault(QUOTA, "0")
+                        : "0");
+        var bytes = isQuota(flag) ? Long.parseLong(flag) : 0;
+        return bytes == 0 ? DEFAULT_QUOTA : bytes < 0 ? Long.MAX_VALUE : bytes; // as etcd reads the flag
+    }
+
+    static boolean isQuota(String flag) {
+        return flag.matches("-?[0-9]{1,18}");
+    }
+
+    static Op script(Host host, Fleet fleet, String... arguments) {
+        return HostScript.of("etcd-space", arguments)
+                .defining("etcdctl", member(host, fleet).local())
+                .attached(Duration.ofHours(1), Map.of());
+    }
+
+    /** Refuses an adoption, whose first write to the API comes before this chapter. */
+    public static Optional<Decision> adoptionRefusal(Fleet fleet) {
+        return members(fleet).stream()
+                .filter(host -> !status(host, fleet).full().isEmpty())
+                .findFirst()
+                .map(host -> Decision.refused(
+                        "etcd",
+                        "etcd's database has reached its quota (alarm NOSPACE), and the adoption has to write to the API",
+                        "on " + host + ", run `etcdctl compact "
+                                + status(host, fleet).revision()
+                                + "`, `etcdctl defrag --cluster --command-timeout=5m` and `etcdctl alarm disarm` in etcd's container, with the"
+                                + " certificates in " + PkiFiles.ETCD_FOLDER + "; then plan again"));
+    }
+}

@@ -1,0 +1,70 @@
+package io.kha.internal.recipe.etcd;
+
+import io.kha.Host;
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.etcdmember.Etcdctl;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Removes leaving hosts from etcd, dead ones first, each while all members that stay are healthy. The first member that answers does it. */
+public final class LeavingMembersRemoved implements MaintenanceStep {
+    @Override
+    public String id() {
+        return "leaving/etcd";
+    }
+
+    @Override
+    public String title() {
+        return "leaving hosts are no members of etcd";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of(EtcdMember.of(scope).membersRead(), EtcdMember.of(scope).healthRead());
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var staying = fleet.answering(cluster.etcdMembers());
+        if (!staying.get(0).equals(seen.host())) {
+            return Decision.satisfied();
+        }
+        var list = EtcdJoined.membership(staying, fleet);
+        var leaving = cluster.leaving().stream()
+                .filter(host -> list.mayHave(host, cluster))
+                .sorted(Comparator.comparing(host ->
+                        EtcdMember.isLive(host, fleet) && etcd(host, fleet).equals(etcd(seen.host(), fleet))))
+                .toList();
+        if (leaving.isEmpty()) {
+            return Decision.satisfied();
+        }
+        if (staying.size() < cluster.etcdMembers().size()) {
+            return Decision.refused(
+                    "etcd",
+                    "a member is to be removed while members that stay do not answer",
+                    "make these members reachable, or name dead ones in .leaving(..)");
+        }
+        var etcdctl = Etcdctl.of(cluster, fleet.inventory());
+        var ops = new ArrayList<Op>();
+        for (var host : leaving) {
+            ops.add(etcdctl.awaitHealthy(staying));
+            ops.add(etcdctl.change("remove", host, staying));
+        }
+        ops.add(etcdctl.awaitHealthy(staying));
+        return Decision.change(list.known() ? "etcd has the members " + leaving : "etcd's member list is unknown", ops);
+    }
+
+    /** A host that serves another etcd, as after a restore, is dead for this one. */
+    private static String etcd(Host member, Fleet fleet) {
+        return FullEtcd.status(member, fleet).cluster();
+    }
+}

@@ -1,0 +1,34 @@
+package io.kha.internal.recipe.etcd;
+
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.List;
+
+/** {@link EtcdHealthy} for a stacked member, which exists only once its master has joined. */
+public final class StackedEtcdHealthy implements MaintenanceStep {
+    private final EtcdHealthy healthy = new EtcdHealthy();
+
+    @Override
+    public String id() {
+        return "stacked/healthy";
+    }
+
+    @Override
+    public String title() {
+        return "etcd has a quorum";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return healthy.reads(scope);
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        return healthy.decide(seen, fleet);
+    }
+}

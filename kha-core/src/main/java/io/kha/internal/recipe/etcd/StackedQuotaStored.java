@@ -1,0 +1,75 @@
+package io.kha.internal.recipe.etcd;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.kha.internal.adoption.Documents;
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.render.KubeadmSettings;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.ApiAnswer;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Writes the quota of a stacked etcd into the ConfigMap from which kubeadm makes the manifests at a join or an upgrade. */
+public final class StackedQuotaStored implements MaintenanceStep {
+    private static final String KEY = "ClusterConfiguration";
+    private static final Read.Api CONFIG = new Read.Api("/api/v1/namespaces/kube-system/configmaps/kubeadm-config");
+
+    @Override
+    public String id() {
+        return "stacked/quota-stored";
+    }
+
+    @Override
+    public String title() {
+        return "kubeadm-config has etcd's quota";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of(CONFIG);
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var wanted = fleet.cluster().etcd().extraArgs().get(FullEtcd.QUOTA);
+        if (wanted == null
+                || !fleet.answers(Fleet.API)
+                || FullEtcd.members(fleet).isEmpty()) {
+            return Decision.satisfied();
+        }
+        var stored = Documents.object(seen, CONFIG);
+        var changed = KubeadmSettings.withEtcdFlag(stored.path("data").path(KEY).asText(), FullEtcd.QUOTA, wanted);
+        if (changed.isEmpty()) {
+            return Decision.satisfied();
+        }
+        var patch = JsonNodeFactory.instance.objectNode();
+        JsonNode after = stored.deepCopy();
+        Stream.of(patch, after).forEach(object -> object.withObject("/data").put(KEY, changed.get()));
+        return Decision.change(
+                "the ConfigMap has another quota",
+                new Op.Api(
+                        "set " + FullEtcd.QUOTA + " in the ConfigMap kubeadm-config",
+                        "PATCH",
+                        CONFIG.path(),
+                        "application/merge-patch+json",
+                        Content.of(patch.toString()),
+                        Map.of(CONFIG, new ApiAnswer(200, after.toString()))));
+    }
+
+    /** The same plan may bring the API back; the next plan then compares. */
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        return unknown.host().equals(Fleet.API)
+                ? Decision.satisfied()
+                : MaintenanceStep.super.bound(seen, fleet, unknown);
+    }
+}

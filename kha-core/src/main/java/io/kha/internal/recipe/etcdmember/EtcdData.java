@@ -1,0 +1,132 @@
+package io.kha.internal.recipe.etcdmember;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.identity.ClusterIdentity;
+import io.kha.internal.shell.Words;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Whether a member that has had data still has it, and whether that data is this cluster's. */
+public final class EtcdData {
+    /** The text of {@link Notes#ETCD_FORMED} once the data carries the identity. Who replaces the data on purpose empties that file. */
+    public static final String MARKED = "The data has the cluster's identity.\n";
+
+    private EtcdData() {}
+
+    /** Inside etcd's own folder, so the file goes wherever the data goes. */
+    public static Read.File identity(Cluster cluster) {
+        return Read.text(member(cluster).path() + "/kha-identity");
+    }
+
+    public static Read.File member(Cluster cluster) {
+        return Read.file(cluster.etcd().dataDir() + "/member");
+    }
+
+    public static List<Read<?>> reads(Cluster cluster) {
+        var reads = new ArrayList<Read<?>>(List.of(
+                member(cluster),
+                identity(cluster),
+                ClusterIdentity.FILE,
+                Read.text(Notes.ETCD_FORMED),
+                Read.file(Notes.ETCD_FORMED),
+                SurvivingMembers.CERTIFICATE));
+        if (cluster.etcd().isStacked()) {
+            reads.add(StackedEtcd.MANIFEST);
+        }
+        return reads;
+    }
+
+    /** Whether the host has a member's data. A regular file in its place is that of {@code EtcdGuarded}. */
+    public static boolean exists(Seen seen, Cluster cluster) {
+        var member = seen.get(member(cluster));
+        return member.exists() && !member.isFile();
+    }
+
+    /** What is wrong with a member's data; empty if nothing is. */
+    public static Optional<Decision.Refused> trouble(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        if (!seen.file(Notes.ETCD_FORMED).exists()
+                || cluster.etcd().isStacked() && !seen.get(StackedEtcd.MANIFEST).exists()) {
+            return Optional.empty();
+        }
+        var folder = cluster.etcd().dataDir();
+        if (!exists(seen, cluster)) {
+            return Optional.of(missing(seen, fleet));
+        }
+        if (lacksIdentity(seen, cluster)) {
+            return Optional.of(new Decision.Refused(
+                    seen.host().name(),
+                    "the etcd data in " + folder
+                            + " lacks the cluster's identity, so it is not the data that the member had, and may be empty",
+                    "if a disk belongs there, mount it and restart the host. If you put this data there yourself, run `cp "
+                            + ClusterIdentity.FILE.path() + " "
+                            + Words.quote(List.of(identity(cluster).path())) + "`. If the data is lost, "
+                            + afterLoss(seen, fleet)));
+        }
+        return foreign(seen, cluster);
+    }
+
+    public static Decision.Refused missing(Seen seen, Fleet fleet) {
+        var folder = fleet.cluster().etcd().dataDir();
+        return new Decision.Refused(
+                seen.host().name(),
+                "the host has no etcd data in " + folder + ", although it has had some, so its member does not start",
+                "if a disk belongs there, mount it; the member then starts by itself. Check too that the definition has the right dataDir. If the data is lost, "
+                        + afterLoss(seen, fleet));
+    }
+
+    /** Refuses the data of another cluster, as on a disk that was attached to the wrong host. */
+    public static Optional<Decision.Refused> foreign(Seen seen, Cluster cluster) {
+        var data = ClusterIdentity.of(seen.text(identity(cluster).path()), Stream.empty());
+        return seen.text(Notes.ETCD_FORMED).equals(MARKED)
+                        && data.differsFrom(ClusterIdentity.of(seen.text(ClusterIdentity.FILE.path()), Stream.empty()))
+                ? Optional.of(
+                        new Decision.Refused(
+                                seen.host().name(),
+                                "the etcd data in " + cluster.etcd().dataDir() + " belongs to another cluster (" + data
+                                        + ")",
+                                "unmount that disk; mount this cluster's own disk in its place if there is one, and restart the host"))
+                : Optional.empty();
+    }
+
+    /** Advises to delete anything only where enough other members have shown that they have the data. */
+    private static String afterLoss(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var others = cluster.etcdMembers().stream()
+                .filter(host ->
+                        !host.equals(seen.host()) && (!fleet.answers(host) || isWhole(fleet.seen(host), cluster)))
+                .toList();
+        if (others.isEmpty()) {
+            return "restore a backup by kha.restore(cluster, backup); kha.snapshots(cluster) lists what the masters have kept. Without any, only a new cluster is left, after kha.resetCluster(cluster)";
+        }
+        long healthy = fleet.answering(others).stream()
+                .filter(host -> member(host, fleet).healthy(fleet.seen(host)))
+                .count();
+        return healthy > cluster.etcdMembers().size() / 2
+                ? "the other members have it: " + new EtcdInstructions(member(seen.host(), fleet)).replacement()
+                : "etcd has no quorum: " + SurvivingMembers.remedy(fleet);
+    }
+
+    private static EtcdMember member(Host host, Fleet fleet) {
+        return new EtcdMember(fleet.cluster(), host, fleet.inventory());
+    }
+
+    private static boolean isWhole(Seen seen, Cluster cluster) {
+        return exists(seen, cluster)
+                && !lacksIdentity(seen, cluster)
+                && foreign(seen, cluster).isEmpty();
+    }
+
+    private static boolean lacksIdentity(Seen seen, Cluster cluster) {
+        return seen.text(Notes.ETCD_FORMED).equals(MARKED)
+                && !seen.get(identity(cluster)).exists();
+    }
+}

@@ -1,0 +1,70 @@
+package io.kha.internal.recipe.etcdmember;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kha.transport.CommandAnswer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * Runs {@code etcdctl endpoint health} and reads its answer. From 3.5 on the command fails on every alarm, even if the member takes
+ * part in a quorum. kha accepts the alarm NOSPACE (database full), because a restart with a larger quota repairs that, but not CORRUPT
+ * (members with different data).
+ */
+public final class EtcdHealth {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String DESCRIPTION = "desc = ";
+    private static final Pattern CORRUPT = Pattern.compile(" is unhealthy: .*Active Alarm\\(s\\):.* CORRUPT");
+
+    /**
+     * Runs its arguments, and also succeeds if they report only the alarm NOSPACE. Removes the warning of 3.6 about ETCDCTL_API, a
+     * variable that etcdctl up to 3.3 needs.
+     */
+    private static final String TOLERANT = "said=$(\"$@\" 2>&1); status=$?; "
+            + "printf '%s\\n' \"$said\" | grep -v 'unrecognized environment variable' >&2; "
+            + "bad=$(printf '%s\\n' \"$said\" | grep ' is unhealthy: ') || exit $status; "
+            + "printf '%s\\n' \"$bad\" | grep -Eqv 'Active Alarm\\(s\\):( NOSPACE)+ *$' && exit $status; exit 0";
+
+    private EtcdHealth() {}
+
+    /** A command that succeeds if every asked member takes part in a quorum, even if the database is full. */
+    public static List<String> of(List<String> health) {
+        var argv = new ArrayList<>(List.of("sh", "-c", TOLERANT, "etcd-health"));
+        argv.addAll(health);
+        return argv;
+    }
+
+    /** Whether etcd reports members with different data. */
+    public static boolean corrupt(CommandAnswer health) {
+        return CORRUPT.matcher(health.err()).find();
+    }
+
+    /**
+     * The cause of an unhealthy member: the error in etcdctl's log without gRPC's wrapping, else the first line that is not a log entry.
+     */
+    public static String cause(CommandAnswer health) {
+        var lines = (health.err() + "\n" + health.out())
+                .lines()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty())
+                .toList();
+        return lines.stream()
+                .map(EtcdHealth::error)
+                .filter(error -> !error.isEmpty())
+                .findFirst()
+                .or(() -> lines.stream().filter(line -> !line.startsWith("{")).findFirst())
+                .or(() -> lines.stream().findFirst())
+                .orElse("no answer");
+    }
+
+    private static String error(String line) {
+        try {
+            var error = line.startsWith("{") ? JSON.readTree(line).path("error").asText() : "";
+            var at = error.lastIndexOf(DESCRIPTION);
+            return at < 0 ? error : error.substring(at + DESCRIPTION.length()).replace("\"", "");
+        } catch (JsonProcessingException e) {
+            return "";
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package io.kha.internal.recipe.etcdmember;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.step.Decision;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/**
+ * Decides whether a new etcd image can use a member's data: the minor version must be the same or the next (etcd.io, "Upgrading etcd
+ * clusters"), and some upgrades need a minimum patch release. The version comes from the image's tag.
+ */
+public final class EtcdImage {
+    private static final Read.Command MACHINE = Read.command("uname", "-m");
+    private static final String EXAMPLE = ".etcd(Etcd.external(e -> e.image(\"quay.io/coreos/etcd:v3.5.36\")))";
+
+    /** Images that do not start on arm64. Kubernetes' own etcd images of these versions do. */
+    private static final Pattern OLD = Pattern.compile("quay\\.io/coreos/etcd:v3\\.[0-4]\\..*");
+
+    private static final Pattern TAG =
+            Pattern.compile("[^@]*:v?(\\d{1,4})\\.(\\d{1,4})(?:\\.(\\d{1,4}))?(?![^@]*/)[^@]*(@.*)?");
+
+    /**
+     * The minimum patch release before an upgrade to the next minor version. With older ones, removed members could come back, or the
+     * new version did not start (etcd.io, "Upgrade etcd from v3.5 to v3.6", which first asked for 3.5.26, and "from v3.6 to v3.7").
+     */
+    static final Map<String, Integer> MINIMUM_PATCHES = Map.of("3.5", 32, "3.6", 11);
+
+    /** The same limits for messages. */
+    static final String PATCH_RULES = "3.6 follows 3.5.32 or later, 3.7 follows 3.6.11 or later";
+
+    private EtcdImage() {}
+
+    /** The reads for {@link #arm64Refusal}. */
+    public static List<Read<?>> reads(Cluster cluster) {
+        return old(cluster) ? List.of(MACHINE) : List.of();
+    }
+
+    private static boolean old(Cluster cluster) {
+        return cluster.etcd().containers(cluster.runtime())
+                && OLD.matcher(cluster.etcd().image(cluster.kubernetes())).matches();
+    }
+
+    /** Refuses an etcd before 3.5 on arm64, where it exits at once unless a variable allows the experiment. */
+    public static Optional<Decision> arm64Refusal(Seen seen, Cluster cluster) {
+        return old(cluster) && seen.get(MACHINE).out().strip().equals("aarch64")
+                ? Optional.of(Decision.refused(
+                        seen.host().name(),
+                        "etcd up to 3.4 (" + cluster.etcd().image(cluster.kubernetes())
+                                + ") does not start on arm64, the architecture of this host",
+                        "use an image of etcd 3.5 for all members: " + EXAMPLE))
+                : Optional.empty();
+    }
+
+    /** Whether two images are the same except for the patch release. */
+    public static boolean differOnlyInPatch(String one, String other) {
+        return one.replaceFirst("\\.\\d+$", "").equals(other.replaceFirst("\\.\\d+$", ""));
+    }
+
+    /** Refuses to replace an image by one that cannot use its data. */
+    static Optional<Decision> refusal(Host host, String was, String is) {
+        if (was.equals(is)) {
+            return Optional.empty();
+        }
+        var then = minor(was);
+        var now = minor(is);
+        if (then.isPresent()
+                && now.isPresent()
+                && now.get().group(1).equals(then.get().group(1))
+                && follows(then.get().group(2), now.get().group(2))) {
+            return then.get().group(2).equals(now.get().group(2))
+                    ? Optional.empty()
+                    : patchRefusal(host, then.get(), was, is);
+        }
+        return Optional.of(Decision.refused(
+                host.name(),
+                "etcd runs with the image " + was + ", but the definition asks for " + is
+                        + "; the new tag must show the same or the next minor version, because others cannot use the data",
+                "keep the current image, or use one whose tag has the same or the next minor version: " + EXAMPLE));
+    }
+
+    private static Optional<Decision> patchRefusal(Host host, MatchResult then, String was, String is) {
+        var minor = then.group(1) + "." + then.group(2);
+        var patch = MINIMUM_PATCHES.getOrDefault(minor, 0);
+        return patch == 0 || then.group(3) != null && Integer.parseInt(then.group(3)) >= patch
+                ? Optional.empty()
+                : Optional.of(Decision.refused(
+                        host.name(),
+                        "etcd runs with the image " + was + ", but the definition asks for " + is
+                                + ", which needs data of " + minor + "." + patch + " or later",
+                        "first apply an image whose tag says " + minor + "." + patch + " or later, then this one"));
+    }
+
+    private static boolean follows(String then, String now) {
+        var step = Integer.parseInt(now) - Integer.parseInt(then);
+        return step == 0 || step == 1;
+    }
+
+    private static Optional<MatchResult> minor(String image) {
+        var tag = TAG.matcher(image);
+        return tag.matches() ? Optional.of(tag.toMatchResult()) : Optional.empty();
+    }
+}

@@ -1,0 +1,31 @@
+package io.kha.internal.recipe.etcdmember;
+
+import io.kha.internal.model.Release;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.render.EtcdUnit;
+import io.kha.internal.shell.Words;
+import java.util.List;
+
+/** Instructions for operators: the commands for repairs that kha does not do. */
+public record EtcdInstructions(EtcdMember member) {
+
+    /** What to do about members that the definition does not have. */
+    public static final String STRANGERS =
+            "add them to the definition; or name them in .leaving(..), and apply that before other changes of etcd";
+
+    /** What to do about a database that has reached its quota. */
+    public static final String FULL =
+            "apply a plan: it compacts etcd, defragments one member after the other, and lifts the alarm;"
+                    + " if the data is too large for that, the apply names a larger quota";
+
+    /** Has kha replace this member by an empty one, which gets its data from the others. */
+    public String replacement() {
+        if (member.cluster().etcd().isStacked()) {
+            return "on " + member.host() + " run `"
+                    + Release.of(member.cluster()).reset() + "; rm -rf " + Words.quote(List.of(member.data())) + " "
+                    + Notes.ETCD_FORMED + "`, and apply a plan: the master joins anew";
+        }
+        return "on " + member.host() + " run `" + member.stopping() + "; rm -rf " + member.data() + " "
+                + EtcdUnit.ENVIRONMENT + " " + Notes.ETCD_FORMED + "`, and apply a plan: the member joins anew";
+    }
+}

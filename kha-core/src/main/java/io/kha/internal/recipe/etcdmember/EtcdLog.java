@@ -1,0 +1,43 @@
+package io.kha.internal.recipe.etcdmember;
+
+import io.kha.Cluster;
+import io.kha.internal.recipe.base.CommandOutput;
+import io.kha.internal.render.Templates;
+import io.kha.step.Seen;
+import io.kha.transport.CommandAnswer;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Where a member's write-ahead log ends. By Raft's rule, the log with the higher term is newer, and within a term the longer one. */
+public record EtcdLog(long term, long index) {
+    static final Comparator<EtcdLog> NEWER =
+            Comparator.comparingLong(EtcdLog::term).thenComparingLong(EtcdLog::index);
+
+    /** The command that tells; a member's folder follows. */
+    public static final List<String> COMMAND = List.of("sh", "-c", Templates.text("etcd-log"), "etcd-log");
+
+    private static final Pattern END = Pattern.compile("^(\\d{1,18}) (\\d{1,18}) ");
+
+    static Read.Command read(Cluster cluster) {
+        var argv = new ArrayList<>(COMMAND);
+        argv.add(cluster.etcd().dataDir() + "/member");
+        return new Read.Command(argv, Duration.ofMinutes(3), true);
+    }
+
+    /** Empty if the host has no log with an entry. */
+    static Optional<EtcdLog> of(Seen member, Cluster cluster) {
+        var answer = member.get(read(cluster));
+        if (answer.exit() == CommandAnswer.NO_TIME) {
+            throw CommandOutput.unknown(member, read(cluster));
+        }
+        return END.matcher(answer.out())
+                .results()
+                .findFirst()
+                .map(end -> new EtcdLog(Long.parseLong(end.group(1)), Long.parseLong(end.group(2))));
+    }
+}

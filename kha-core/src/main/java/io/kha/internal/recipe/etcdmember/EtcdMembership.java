@@ -1,0 +1,146 @@
+package io.kha.internal.recipe.etcdmember;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.render.EtcdArguments;
+import io.kha.transport.CommandAnswer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.StreamSupport;
+
+/**
+ * etcd's member list, compared with the definition.
+ *
+ * @param known whether etcd returned the list. From 3.5 on this needs a quorum; before, a member returns its own copy
+ * @param strangers voting members that are not in the definition: the ID for etcdctl, to the name or address
+ * @param otherUrls members of the definition that etcd expects at other URLs: the name, to these URLs
+ * @param members all members: the ID as in {@link EtcdStatus}, to the host's name, or to etcd's name for a stranger
+ * @param learners the IDs of members without a vote
+ * @param peers the peer URLs of all members, to the ID for etcdctl
+ */
+public record EtcdMembership(
+        boolean known,
+        Map<String, String> strangers,
+        Map<String, String> otherUrls,
+        Map<String, String> members,
+        Set<String> learners,
+        Map<String, String> peers) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    public EtcdMembership {
+        strangers = Collections.unmodifiableMap(new TreeMap<>(strangers));
+        otherUrls = Collections.unmodifiableMap(new TreeMap<>(otherUrls));
+        members = Collections.unmodifiableMap(new LinkedHashMap<>(members));
+        learners = Set.copyOf(learners);
+        peers = Map.copyOf(peers);
+    }
+
+    /** Reads the output of {@code etcdctl member list -w json}. */
+    static EtcdMembership of(CommandAnswer list, Cluster cluster) {
+        JsonNode members;
+        try {
+            members = list.ok() ? JSON.readTree(list.out()).path("members") : JSON.missingNode();
+        } catch (JsonProcessingException e) {
+            members = JSON.missingNode();
+        }
+        var ours = ours(members, cluster);
+        var ids = ours.values().stream().map(EtcdMembership::id).toList();
+        var strangers = new TreeMap<String, String>();
+        for (var member : members) {
+            if (!member.path("isLearner").asBoolean() && !ids.contains(id(member))) {
+                strangers.put(id(member), called(member, cluster));
+            }
+        }
+        var otherUrls = new TreeMap<String, String>();
+        ours.forEach((host, member) -> {
+            if (!urls(member).contains(peer(host, cluster))) {
+                otherUrls.put(host.name(), String.join(",", urls(member)));
+            }
+        });
+        var all = new LinkedHashMap<String, String>();
+        var peers = new HashMap<String, String>();
+        var learners = new TreeSet<String>();
+        for (var member : members) {
+            urls(member).forEach(url -> peers.put(url, id(member)));
+            all.put(member.path("ID").asText(), called(member, cluster));
+            if (member.path("isLearner").asBoolean()) {
+                learners.add(member.path("ID").asText());
+            }
+        }
+        ours.forEach((host, member) -> all.put(member.path("ID").asText(), host.name()));
+        return new EtcdMembership(!members.isEmpty(), strangers, otherUrls, all, learners, peers);
+    }
+
+    /** Whether etcd has a member at a host's address, or may have one because the list is unknown. */
+    public boolean mayHave(Host host, Cluster cluster) {
+        return !known || peers.containsKey(peer(host, cluster));
+    }
+
+    /** The strangers that are not leaving. */
+    public Collection<String> forgotten(Cluster cluster) {
+        var left = new TreeMap<>(strangers);
+        cluster.leaving().forEach(host -> left.remove(peers.getOrDefault(peer(host, cluster), "")));
+        return left.values();
+    }
+
+    /** The peer URL of a member according to the definition. */
+    public static String peer(Host host, Cluster cluster) {
+        return EtcdArguments.url(cluster, host.address(), cluster.etcd().peerPort());
+    }
+
+    /**
+     * Finds etcd's member for each host of the definition: by address, else by name. A host that was replaced under the same name has
+     * left a second member, which votes too.
+     */
+    private static Map<Host, JsonNode> ours(JsonNode members, Cluster cluster) {
+        var ours = new HashMap<Host, JsonNode>();
+        for (var host : cluster.etcdMembers()) {
+            find(members, m -> urls(m).contains(peer(host, cluster))).ifPresent(m -> ours.put(host, m));
+        }
+        for (var host : cluster.etcdMembers()) {
+            if (!ours.containsKey(host)) {
+                find(members, m -> name(m).equals(host.name()) && !ours.containsValue(m))
+                        .ifPresent(m -> ours.put(host, m));
+            }
+        }
+        return ours;
+    }
+
+    private static Optional<JsonNode> find(JsonNode members, Predicate<JsonNode> which) {
+        return StreamSupport.stream(members.spliterator(), false).filter(which).findFirst();
+    }
+
+    private static String id(JsonNode member) {
+        return member.path("ID").bigIntegerValue().toString(16);
+    }
+
+    private static String name(JsonNode member) {
+        return member.path("name").asText();
+    }
+
+    private static List<String> urls(JsonNode member) {
+        var urls = new ArrayList<String>();
+        member.path("peerURLs").forEach(url -> urls.add(url.asText()));
+        return urls;
+    }
+
+    private static String called(JsonNode member, Cluster cluster) {
+        var name = name(member);
+        var urls = String.join(",", urls(member));
+        var shared = cluster.etcdMembers().stream().anyMatch(m -> m.name().equals(name));
+        return name.isEmpty() ? urls : shared ? name + " at " + urls : name;
+    }
+}

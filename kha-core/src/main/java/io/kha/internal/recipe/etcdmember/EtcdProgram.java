@@ -1,0 +1,227 @@
+package io.kha.internal.recipe.etcdmember;
+
+import io.kha.Cluster;
+import io.kha.internal.recipe.base.Distribution;
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.OsRelease;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.render.Flanneld;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Inventory;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.semver4j.Semver;
+
+/**
+ * Installs etcd and etcdctl for members that run as units, from the controller if it has them, else from the distribution. A new etcd
+ * is compared with the old one before it takes its place: only the same or the next minor version can use the data.
+ */
+public final class EtcdProgram implements Step {
+    private static final List<String> PROGRAMS = List.of("etcd", "etcdctl");
+    /** The package's own unit. The package enables it, so it would start at the next boot and take a member's ports. */
+    private static final Read.Unit PACKAGE_UNIT = new Read.Unit("etcd.service");
+
+    private static final Read.Command APT_POLICY = Read.command("apt-cache", "policy", "etcd-server");
+    private static final Pattern CANDIDATE = Pattern.compile("(?m)^ *Candidate: (?:\\d+:)?(\\d\\S*)");
+
+    @Override
+    public String id() {
+        return "etcd/program";
+    }
+
+    @Override
+    public String title() {
+        return "etcd's programs are installed";
+    }
+
+    /** The path of a program, which depends on whether kha sends it. */
+    public static String path(String program, boolean sent) {
+        return (sent ? "/usr/local/bin/" : "/usr/bin/") + program;
+    }
+
+    private static String packaged(String program) {
+        return program.equals("etcd") ? "etcd-server" : "etcd-client";
+    }
+
+    private static boolean sent(Inventory inventory, String program) {
+        return inventory.programs().containsKey(program);
+    }
+
+    private static boolean units(Cluster cluster) {
+        return !cluster.etcd().containers(cluster.runtime());
+    }
+
+    /** The oldest version that kubeadm accepts, if this version is older. */
+    private static Optional<String> newer(String version, Cluster cluster) {
+        return OldestEtcd.of(cluster.kubernetes())
+                .filter(oldest -> version.startsWith("3.")
+                        && new Semver(version.replaceAll("[^0-9.].*", "")).isLowerThan(oldest));
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<Read<?>>();
+        if (units(scope.cluster())) {
+            reads.addAll(EtcdMember.of(scope).reads());
+            if (!sent(scope.inventory(), "etcd")) {
+                reads.add(PACKAGE_UNIT);
+                if (OldestEtcd.of(scope.cluster().kubernetes()).isPresent()) {
+                    reads.add(APT_POLICY);
+                }
+            }
+            reads.addAll(OsRelease.READS);
+            for (var program : PROGRAMS) {
+                if (sent(scope.inventory(), program)) {
+                    reads.add(Read.file(path(program, true)));
+                } else {
+                    Distribution.reads(Stream.of(packaged(program))).forEach(reads::add);
+                }
+            }
+        }
+        return reads;
+    }
+
+    /** The version that is installed, or that apt would install; empty if unknown. A sent etcd is asked only before an upgrade. */
+    private static String version(Seen seen, Fleet fleet) {
+        if (sent(fleet.inventory(), "etcd")) {
+            var member = new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory());
+            return member.configured(seen) && Pending.upgrade(fleet)
+                    ? EtcdStatus.of(seen.get(member.statusRead())).version()
+                    : "";
+        }
+        var installed = seen.get(new Read.Package(Distribution.of(seen).named(packaged("etcd"))));
+        if (installed.installed() || OldestEtcd.of(fleet.cluster().kubernetes()).isEmpty()) {
+            return installed.version();
+        }
+        var candidate = CANDIDATE.matcher(seen.get(APT_POLICY).out());
+        return candidate.find() ? candidate.group(1) : "";
+    }
+
+    /** Whether etcd itself will be installed, not only etcdctl. */
+    private static boolean installsEtcd(Seen seen, Fleet fleet) {
+        var ours = fleet.inventory().programs().get("etcd");
+        return ours == null
+                ? !Distribution.of(seen).has(seen, packaged("etcd"))
+                : !seen.file(path("etcd", true)).sha256().equals(ours.sha256());
+    }
+
+    /** Whether another etcd is about to get the data of a member that is a unit. */
+    private static boolean replacesEtcd(Seen seen, Fleet fleet) {
+        var member = new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory());
+        return installsEtcd(seen, fleet)
+                && seen.file(member.data()).exists()
+                && !member.hasWantedUnit(seen)
+                && !EtcdContainer.isToBecomeUnit(seen, fleet.cluster(), fleet.inventory());
+    }
+
+    /** Fails unless the etcd at a path can use the member's data, and is new enough for the cluster. */
+    public static Op check(String program, Cluster cluster) {
+        return HostScript.of(
+                        "check-etcd",
+                        program,
+                        OldestEtcd.of(cluster.kubernetes()).orElse("3.0.0"))
+                .with(EtcdImage.MINIMUM_PATCHES.entrySet().stream()
+                        .map(least -> least.getKey() + "." + least.getValue())
+                        .sorted()
+                        .toList())
+                .attached(Duration.ofMinutes(1), Map.of());
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        if (!units(fleet.cluster())) {
+            return Decision.satisfied();
+        }
+        var ops = new ArrayList<Op>();
+        var distribution = Distribution.of(seen);
+        var packages = new ArrayList<String>();
+        for (var program : PROGRAMS) {
+            var ours = fleet.inventory().programs().get(program);
+            if (ours != null) {
+                ops.addAll(NeededOps.file(seen, path(program, true), "0755", ours));
+            } else if (!distribution.has(seen, packaged(program))) {
+                packages.add(packaged(program));
+            }
+        }
+        if (!packages.isEmpty() && distribution.isRedHat()) {
+            return Decision.refused(
+                    seen.host().name(),
+                    "the host has no etcd, and the repositories of "
+                            + distribution.ids().get(0) + " have none",
+                    "send etcd: .etcd(Etcd.external(e -> e.programs(folder))), or, with Docker, run etcd from an image:"
+                            + " .etcd(Etcd.external(e -> e.container()))");
+        }
+        var version = version(seen, fleet);
+        var newer = newer(version, fleet.cluster());
+        if (newer.isPresent()) {
+            return Decision.refused(
+                    seen.host().name(),
+                    "etcd " + version + (packages.contains("etcd-server") ? " from the host's distribution" : "")
+                            + " is too old for Kubernetes " + fleet.cluster().kubernetes()
+                            + ", which needs " + newer.get() + " or later",
+                    "send a newer etcd: .etcd(Etcd.external(e -> e.programs(folder))), or, with Docker, run etcd from an"
+                            + " image: .etcd(Etcd.external(e -> e.container()))");
+        }
+        if (replacesEtcd(seen, fleet)) {
+            var ours = fleet.inventory().programs().get("etcd");
+            if (ours == null) {
+                return Decision.refused(
+                        seen.host().name(),
+                        "the host has etcd data, and kha would install the distribution's etcd for it; only the same or the next minor version can use the data",
+                        "send the etcd that the members have, or a newer one (" + EtcdImage.PATCH_RULES
+                                + "): .etcd(Etcd.external(e -> e.programs(folder)))");
+            }
+            var aside = path("etcd", true) + ".new";
+            ops.addAll(
+                    0,
+                    List.of(
+                            new Op.WriteFile(aside, "0755", NeededOps.ROOT, ours),
+                            check(aside, fleet.cluster()),
+                            new Op.Remove(aside)));
+        }
+        var reason = ops.isEmpty() && packages.isEmpty()
+                ? "the package's own etcd unit would start too"
+                : "etcd is missing or has another version";
+        if (!sent(fleet.inventory(), "etcd")) {
+            var unit = seen.get(PACKAGE_UNIT);
+            if (unit.isActive()) {
+                return Decision.refused(
+                        seen.host().name(),
+                        "another etcd runs on this host (" + PACKAGE_UNIT.name() + ") and uses the ports of a member",
+                        "if nobody needs that etcd, run `systemctl disable --now " + PACKAGE_UNIT.name()
+                                + "`; otherwise let kha send its own etcd, with other ports: .etcd(Etcd.external(e ->"
+                                + " e.programs(folder)))");
+            }
+            if (!unit.enabled().equals("masked")) {
+                ops.add(new Op.Unit(PACKAGE_UNIT.name(), Op.Unit.Action.MASK));
+            }
+        }
+        if (!packages.isEmpty()) {
+            ops.add(distribution.install(packages));
+        }
+        return Decision.of(reason, ops);
+    }
+
+    /** Fails before a member of a cluster from binaries gets flags that its etcd does not take. As variables, etcd would ignore them. */
+    static List<Op> flagCheck(String path, Cluster cluster) {
+        var flags = new ArrayList<>(Flanneld.readsV2(cluster) ? List.of("--enable-v2=true") : List.<String>of());
+        new TreeMap<>(cluster.etcd().extraArgs()).entrySet().forEach(flag -> flags.add("--" + flag));
+        return flags.isEmpty() || cluster.binaries().isEmpty()
+                ? List.of()
+                : List.of(
+                        new Op.Exec(NeededOps.flagQuestion(path, flags), null, null, Duration.ofMinutes(1), Map.of()));
+    }
+}

@@ -1,0 +1,70 @@
+package io.kha.internal.recipe.etcdmember;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kha.transport.CommandAnswer;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/**
+ * A member's status, from {@code etcdctl endpoint status -w json}.
+ *
+ * @param cluster the ID of its etcd; empty if unknown
+ * @param member the member's ID
+ * @param leader the leader's ID; empty if there is none or it is unknown
+ * @param version of etcd, such as {@code 3.5.30}
+ * @param size of the database in bytes; 0 if unknown
+ * @param revision the newest revision of the data; empty if unknown
+ * @param full IDs of members whose database has reached its quota
+ * @param corrupt IDs of members whose data differ from the other members
+ */
+public record EtcdStatus(
+        String cluster,
+        String member,
+        String leader,
+        String version,
+        long size,
+        String revision,
+        Set<String> full,
+        Set<String> corrupt) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Pattern ALARM = Pattern.compile("memberID:(\\d+) alarm:(\\w+)");
+
+    public EtcdStatus {
+        full = Set.copyOf(full);
+        corrupt = Set.copyOf(corrupt);
+    }
+
+    public static EtcdStatus of(CommandAnswer answer) {
+        JsonNode status;
+        try {
+            status = JSON.readTree(answer.out()).path(0).path("Status");
+        } catch (JsonProcessingException e) {
+            status = JSON.missingNode();
+        }
+        var leader = status.path("leader").asText();
+        return new EtcdStatus(
+                status.at("/header/cluster_id").asText(),
+                status.at("/header/member_id").asText(),
+                leader.equals("0") ? "" : leader,
+                status.path("version").asText(),
+                status.path("dbSize").asLong(),
+                status.at("/header/revision").asText(),
+                alarmed(status, "NOSPACE"),
+                alarmed(status, "CORRUPT"));
+    }
+
+    private static Set<String> alarmed(JsonNode status, String kind) {
+        var members = new TreeSet<String>();
+        for (var error : status.path("errors").isArray() ? status.path("errors") : List.<JsonNode>of()) {
+            ALARM.matcher(error.asText())
+                    .results()
+                    .filter(alarm -> alarm.group(2).equals(kind))
+                    .forEach(alarm -> members.add(alarm.group(1)));
+        }
+        return members;
+    }
+}

@@ -1,0 +1,89 @@
+package io.kha.internal.recipe.etcdmember;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.KhaException;
+import io.kha.internal.recipe.base.Expiry;
+import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.render.PkiFiles;
+import io.kha.step.Fleet;
+import io.kha.transport.Read;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The members that still have etcd's data after the quorum is lost, and the way from their disks to a whole cluster. */
+public final class SurvivingMembers {
+    /** What {@link #remedy} needs of members, beside their data. */
+    static final Read.Certificates CERTIFICATE = new Read.Certificates(PkiFiles.ETCD_SERVER + PkiFiles.CERTIFICATE);
+
+    private SurvivingMembers() {}
+
+    /** The read of a member's host for {@link #newest}. It goes through the log, so only a backup asks for it. */
+    public static Read<?> log(Cluster cluster) {
+        return EtcdLog.read(cluster);
+    }
+
+    /** The definition's members that answer and have data. */
+    public static List<Host> of(Fleet fleet) {
+        return fleet.answering(fleet.cluster().etcdMembers()).stream()
+                .filter(host -> EtcdData.exists(fleet.seen(host), fleet.cluster()))
+                .toList();
+    }
+
+    /** What to do about an etcd without a quorum. */
+    public static String remedy(Fleet fleet) {
+        var survivors = of(fleet);
+        if (survivors.isEmpty()) {
+            return "bring more than half of etcd's members back with their data; or restore a backup, or a snapshot of kha.snapshots(cluster)";
+        }
+        var expired = survivors.stream().anyMatch(host -> Expiry.passed(Stream.of(CERTIFICATE), fleet.seen(host), fleet)
+                .isPresent());
+        return (expired
+                        ? "etcd's certificates have expired. If more than half of its members have their data, first apply the unchanged definition, which renews them; name dead hosts as absent: kha.plan(cluster, name)"
+                        : "if more than half of etcd's members can come back with their data, start them")
+                + ". If not, save the data of the surviving member "
+                + survivors.get(0) + " with " + call(survivors.get(0))
+                + (survivors.size() > 1
+                        ? ", which tells if one of " + survivors.subList(1, survivors.size()) + " has newer data"
+                        : "")
+                + ", then apply the plan of kha.restore(cluster, backup). For the restore, define bare hosts in place of the lost ones or leave them out,"
+                + " name none in leaving, and keep lost hosts switched off";
+    }
+
+    private static String call(Host survivor) {
+        return "kha.backup(cluster, backup, \"" + survivor.name() + "\")";
+    }
+
+    /** The member of that name, if it has this cluster's data and no other member that answers has newer data. */
+    public static Host newest(String name, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var named = cluster.host(name);
+        var logs = new LinkedHashMap<Host, EtcdLog>();
+        of(fleet).stream()
+                .filter(host -> Ownership.isOurs(host, fleet)
+                        && EtcdData.trouble(fleet.seen(host), fleet).isEmpty())
+                .forEach(host -> EtcdLog.of(fleet.seen(host), cluster).ifPresent(log -> logs.put(host, log)));
+        var best = logs.entrySet().stream().max(Map.Entry.comparingByValue(EtcdLog.NEWER));
+        var own = logs.get(named);
+        if (own == null || best.isEmpty()) {
+            throw new KhaException("no backup was made, because " + name
+                    + (fleet.answers(named)
+                            ? " has no log of this cluster's etcd in "
+                                    + EtcdData.member(cluster).path()
+                            : " does not answer")
+                    + ": "
+                    + best.map(other ->
+                                    "take the surviving member " + other.getKey() + ", with " + call(other.getKey()))
+                            .orElse("bring back a member with its data, or restore a backup"));
+        }
+        if (EtcdLog.NEWER.compare(best.get().getValue(), own) > 0) {
+            var newer = best.get().getKey();
+            throw new KhaException("no backup was made, because the surviving member " + newer + " has newer data than "
+                    + name + ": call " + call(newer) + ". If that data turns out to be damaged, move "
+                    + EtcdData.member(cluster).path() + " aside on " + newer + ", and take " + name);
+        }
+        return named;
+    }
+}

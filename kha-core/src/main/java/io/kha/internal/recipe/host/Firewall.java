@@ -1,0 +1,158 @@
+package io.kha.internal.recipe.host;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Has a running firewalld let in what the cluster needs: everything from the cluster's hosts and pods, and from elsewhere the Kubernetes
+ * API. The pods' network needs the hosts' addresses too, because apiservers call pods on other nodes. If the definition says so, firewalld
+ * and ufw are switched off instead.
+ */
+public final class Firewall implements Step {
+    public static final String FIREWALLD = "firewalld.service";
+    private static final List<String> ALL = List.of(FIREWALLD, "ufw.service");
+
+    /** The permanent configuration. What runs is the same: kha changes both, and a reload makes them equal. */
+    public static final Read.Command ZONES = Read.command(
+            "grep", "-rhs", "--include=*.xml", "=", "/etc/firewalld/zones"); // beside them are earlier ones
+
+    private static final Pattern PORT = Pattern.compile("<port [^>]*\\bport=\"(\\d{1,5})(?:-(\\d{1,5}))?\"[^>]*>");
+
+    @Override
+    public String id() {
+        return "host/firewall";
+    }
+
+    @Override
+    public String title() {
+        return "the firewall lets the cluster's traffic in";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return scope.cluster().system().isFirewallOff()
+                ? Stream.<Read<?>>concat(ALL.stream().map(Read.Unit::new), Stream.of(Roles.KUBELET))
+                        .toList()
+                : List.of(new Read.Unit(FIREWALLD), ZONES);
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        if (fleet.cluster().leaving().contains(seen.host()) && !Ownership.isOurs(seen.host(), fleet)) {
+            return Decision.satisfied();
+        }
+        if (fleet.cluster().system().isFirewallOff()) {
+            return off(seen);
+        }
+        if (!seen.unit(FIREWALLD).isActive()) {
+            return Decision.satisfied();
+        }
+        var zones = seen.get(ZONES).out();
+        var ops = new ArrayList<Op>();
+        ops.addAll(added(
+                sources(fleet).stream().filter(source -> !trusts(seen, source)).map("--add-source="::concat),
+                "--zone=trusted"));
+        ops.addAll(added(ports(seen.host(), fleet.cluster()).stream()
+                .filter(port -> !isOpen(port, zones))
+                .map(port -> "--add-port=" + port + "/tcp")));
+        return Decision.of("firewalld refuses traffic that the cluster needs", ops);
+    }
+
+    /** Whether kha itself opens a host's firewall, or switches it off. */
+    static boolean isOpened(Fleet fleet, Host host) {
+        try {
+            var seen = fleet.seen(host);
+            return seen.unit(FIREWALLD).isActive()
+                    || fleet.cluster().system().isFirewallOff()
+                            && ALL.stream().anyMatch(name -> seen.unit(name).isActive());
+        } catch (UnknownRead u) {
+            return false; // the recipe has no such step
+        }
+    }
+
+    public static boolean trusts(Seen seen, String source) {
+        return seen.get(ZONES).out().contains("source address=\"" + source + "\"");
+    }
+
+    private static Set<String> sources(Fleet fleet) {
+        var cluster = fleet.cluster();
+        var sources = new TreeSet<String>();
+        cluster.leaving().stream()
+                .filter(host -> Ownership.isOurs(host, fleet))
+                .forEach(host -> sources.add(host.address()));
+        cluster.hosts().forEach(host -> sources.add(host.address()));
+        sources.add(cluster.network().podSubnet());
+        return sources;
+    }
+
+    /** The ports of the Kubernetes API on a host. */
+    private static Set<Integer> ports(Host host, Cluster cluster) {
+        var ports = new TreeSet<Integer>();
+        if (cluster.masters().contains(host)) {
+            ports.add(cluster.kubeadm().bindPort());
+            cluster.endpoint().vip().ifPresent(vip -> ports.add(vip.port()));
+        }
+        return ports;
+    }
+
+    /** Whether a zone has the port, by itself or in a range: firewalld adds no port that is in a range. */
+    private static boolean isOpen(int port, String zones) {
+        return PORT.matcher(zones).results().anyMatch(found -> {
+            int first = Integer.parseInt(found.group(1));
+            int last = found.group(2) == null ? first : Integer.parseInt(found.group(2));
+            return first <= port && port <= last && found.group().contains("\"tcp\"");
+        });
+    }
+
+    /** Adds what the configuration lacks, to what runs and then for good: after a crash between them both are done again. */
+    private static List<Op> added(Stream<String> options, String... where) {
+        var missing = options.toList();
+        if (missing.isEmpty()) {
+            return List.of();
+        }
+        var ops = new ArrayList<Op>();
+        for (var permanent : List.of(List.<String>of(), List.of("--permanent"))) {
+            var argv = new ArrayList<>(List.of("firewall-cmd", "-q"));
+            argv.addAll(permanent);
+            argv.addAll(List.of(where));
+            argv.addAll(missing);
+            ops.add(new Op.Exec(argv, null, null, Duration.ofMinutes(1), Map.of(ZONES, Op.Unsettled.UNSETTLED)));
+        }
+        return ops;
+    }
+
+    private static Decision off(Seen seen) {
+        var ops = new ArrayList<Op>();
+        ALL.forEach(name -> ops.addAll(NeededOps.off(seen, name)));
+        return Decision.of(
+                "these firewalls are on: "
+                        + ops.stream()
+                                .map(op -> ((Op.Unit) op).name())
+                                .distinct()
+                                .collect(Collectors.joining(", "))
+                        + (seen.get(Roles.KUBELET).exists()
+                                ? "; stopping empties iptables, so the node's services may not answer for half a minute"
+                                : ""),
+                ops);
+    }
+}

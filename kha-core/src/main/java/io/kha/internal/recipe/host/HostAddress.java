@@ -1,0 +1,63 @@
+package io.kha.internal.recipe.host;
+
+import io.kha.Host;
+import io.kha.internal.model.Ip;
+import io.kha.internal.recipe.base.CommandOutput;
+import io.kha.internal.recipe.base.HostAddresses;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.CommandAnswer;
+import io.kha.transport.Read;
+import java.util.List;
+
+/**
+ * Refuses a host without its defined address on any interface, such as a machine behind a floating IP. etcd, the API and the kubelet cannot
+ * use such an address.
+ */
+public final class HostAddress implements Step {
+    @Override
+    public String id() {
+        return "host/address";
+    }
+
+    @Override
+    public String title() {
+        return "the host has its address";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of(HostAddresses.READ);
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var answer = seen.get(HostAddresses.READ);
+        if (answer.exit() == CommandAnswer.NO_PROGRAM) {
+            return Decision.satisfied(); // without ip(8) this cannot be checked
+        }
+        if (!answer.ok()) {
+            throw CommandOutput.unknown(seen, HostAddresses.READ);
+        }
+        var host = seen.host();
+        var addresses = HostAddresses.of(answer);
+        if (addresses.has(Ip.address(host.address()).orElseThrow())) {
+            return Decision.satisfied();
+        }
+        var others = addresses.others();
+        return Decision.refused(
+                host.name(),
+                "the host does not have the address " + host.address() + "; found: "
+                        + (others.isEmpty() ? "none" : String.join(", ", others)),
+                "define the host with its own address: "
+                        + example(host, others.isEmpty() ? "10.0.0.11" : others.get(0)));
+    }
+
+    private static String example(Host host, String own) {
+        return "Host.of(\"" + host.name() + "\", \"" + own + "\"), and tell Ssh where to reach it: .reachedAt(\"" + own
+                + "\", \"" + host.address() + "\")";
+    }
+}

@@ -1,0 +1,123 @@
+package io.kha.internal.recipe.host;
+
+import io.kha.Host;
+import io.kha.internal.recipe.base.HostFiles;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.etcdmember.StackedEtcd;
+import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Marks the host as part of this cluster, and refuses hosts of other clusters.
+ *
+ * @param restoring whether a backup tells which cluster is meant, where the masters do not
+ */
+public record HostClaim(boolean restoring) implements Step {
+
+    @Override
+    public String id() {
+        return "host/claim";
+    }
+
+    @Override
+    public String title() {
+        return "the host belongs to this cluster";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<Read<?>>(
+                List.of(Read.text(Notes.CLUSTER), HostFiles.READ, Roles.KUBELET, Read.file(Roles.ADMIN.path())));
+        reads.addAll(Ownership.READS);
+        if (scope.cluster().etcdMembers().contains(scope.host())) {
+            reads.add(Read.file(Notes.ETCD_FORMED));
+            reads.addAll(EtcdMember.of(scope).reads());
+        }
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var ours = fleet.cluster().name() + "\n";
+        var mark = seen.get(Read.text(Notes.CLUSTER));
+        var member = fleet.cluster().etcdMembers().contains(seen.host());
+        var data = fleet.cluster().etcd().dataDir();
+        if (mark.isFile() && !ours.equals(mark.text())) {
+            return Decision.refused(
+                    seen.host().name(),
+                    "the host belongs to the cluster \""
+                            + seen.text(Notes.CLUSTER).strip() + "\"",
+                    "if this is that cluster, write its name in the definition: "
+                            + seen.text(Notes.CLUSTER).strip()
+                            + "; otherwise use another host, or take this one out with that cluster's definition: by .leaving(..), resetHosts or resetCluster");
+        }
+        var other = mark.isFile() ? otherOfTheName(seen.host(), fleet) : Optional.<Decision.Refused>empty();
+        if (other.isPresent()) {
+            return other.get();
+        }
+        if (!mark.isFile()
+                && (seen.file(Roles.KUBELET.path()).exists()
+                        || seen.file(Roles.ADMIN.path()).exists())) {
+            return Decision.refused(
+                    seen.host().name(),
+                    "the host belongs to a Kubernetes cluster that kha did not make",
+                    "use another host; or plan with the definition that kha.adopt(master) reads; or, to destroy everything on this one, etcd's data too, run `kubeadm reset`"
+                            + (member ? " and remove etcd's data in " + data : ""));
+        }
+        if (member && foreign(seen, fleet, mark.isFile())) {
+            return Decision.refused(
+                    seen.host().name(),
+                    "the host has etcd data in " + data + " that may belong to another cluster",
+                    "give etcd another folder: .etcd(Etcd.external(e -> e.dataDir(..))); or, if nobody needs the data,"
+                            + " remove what is in " + data);
+        }
+        var leftovers = Leftovers.refusal(seen, fleet, mark.isFile());
+        if (leftovers.isPresent()) {
+            return leftovers.get();
+        }
+        var ops = new ArrayList<Op>(NeededOps.file(seen, Notes.CLUSTER, "0644", Content.of(ours)));
+        var reason = ops.isEmpty()
+                ? "network links of an earlier cluster are still there"
+                : "the host is not marked as part of this cluster yet";
+        ops.addAll(Leftovers.ops(seen, fleet));
+        return Decision.of(reason, ops);
+    }
+
+    private Optional<Decision.Refused> otherOfTheName(Host host, Fleet fleet) {
+        var ownership = new Ownership(fleet);
+        if (!ownership.isInUse(host)) {
+            return Optional.empty();
+        }
+        return restoring
+                        && (ownership.masters().isEmpty()
+                                || ownership.reusedMasters(false).isPresent())
+                ? ownership.mixedMasters()
+                : ownership.foreign(host);
+    }
+
+    /**
+     * Whether the host has etcd data that no member of this cluster made. A member that kha has only begun to start counts as this
+     * cluster's.
+     */
+    private static boolean foreign(Seen seen, Fleet fleet, boolean claimed) {
+        var member = new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory());
+        return seen.file(member.data()).exists()
+                && !seen.file(Notes.ETCD_FORMED).exists()
+                && !(fleet.cluster().etcd().isStacked()
+                        ? claimed && seen.get(StackedEtcd.MANIFEST).exists()
+                        : member.belongsToCluster(seen, claimed));
+    }
+}

@@ -1,0 +1,172 @@
+package io.kha.internal.recipe.host;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.Vip;
+import io.kha.internal.model.Release;
+import io.kha.internal.recipe.base.CommandOutput;
+import io.kha.internal.recipe.base.HostFiles;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.CommandAnswer;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** Refuses hosts that are unfit for a cluster, before any host is changed. */
+public final class HostFacts implements Step {
+    private static final Read.Command MACHINE = Read.command("uname", "-m");
+    private static final Read.Command USER = Read.command("id", "-u");
+    static final Read.Command CLOCK = Read.passing("date", "+%s");
+    static final Read.Command SPACE = Read.passing("df", "-Pk", "/etc", "/usr", "/var/lib");
+    private static final Read.File IDENTITY = Read.text("/etc/machine-id");
+    private static final Pattern SECONDS = Pattern.compile("[0-9]{1,15}");
+    private static final Pattern KIB = Pattern.compile("-?[0-9]{1,18}");
+
+    /** The allowed clock difference. Certificates begin five minutes in the past. */
+    private static final int SKEW_SECONDS = 60;
+
+    private static final long SPACE_KIB = 256 * 1024L;
+
+    @Override
+    public String id() {
+        return "host/facts";
+    }
+
+    @Override
+    public String title() {
+        return "the host is fit for a cluster";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads =
+                new ArrayList<Read<?>>(List.of(MACHINE, USER, CLOCK, SPACE, IDENTITY, HostFiles.READ, Roles.KUBELET));
+        vip(scope.host(), scope.cluster()).map(HostFacts::link).ifPresent(reads::add);
+        if (Release.of(scope.cluster()).needsLinux419()) {
+            reads.add(KernelModules.RELEASE);
+        }
+        ClosedPorts.read(scope.host(), scope.cluster()).ifPresent(reads::add); // for the plan's warnings
+        return reads;
+    }
+
+    /** The VIP, if this host may have it and the definition sets its interface. */
+    private static Optional<Vip> vip(Host host, Cluster cluster) {
+        return cluster.endpoint()
+                .vip()
+                .filter(vip ->
+                        cluster.masters().contains(host) && !vip.interfaceName().isEmpty());
+    }
+
+    /** A passing read, because links go up and down. */
+    private static Read.Command link(Vip vip) {
+        return Read.passing("ip", "-o", "link", "show", "dev", vip.interfaceName());
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var name = seen.host().name();
+        if (!CommandOutput.of(seen, USER).strip().equals("0")) {
+            return Decision.refused(
+                    name, "commands do not run as root", "connect as root or with sudo: Ssh.as(user).sudo()");
+        }
+        var machine = CommandOutput.of(seen, MACHINE).strip();
+        var others = new TreeMap<>(fleet.inventory().machines());
+        others.entrySet()
+                .removeIf(p -> p.getValue().equals(machine) || !sent(p.getKey(), seen.host(), fleet.cluster()));
+        if (!others.isEmpty()) {
+            var first = others.firstEntry();
+            return Decision.refused(
+                    name,
+                    "the host is " + machine + ", but " + first.getKey() + " is for " + first.getValue()
+                            + (others.size() > 1 ? " (and " + (others.size() - 1) + " more)" : ""),
+                    "give " + (first.getKey().startsWith("image ") ? "images" : "programs") + " for " + machine);
+        }
+        var clock = clock(seen);
+        if (clock.isPresent()) {
+            return clock.get();
+        }
+        var identity = seen.text(IDENTITY.path()).strip();
+        for (var other : fleet.answering(fleet.cluster().hosts())) {
+            if (!other.equals(seen.host())
+                    && !identity.isEmpty()
+                    && identity.equals(fleet.seen(other).text(IDENTITY.path()).strip())) {
+                return Decision.refused(
+                        name,
+                        "the host has the same machine-id as " + other,
+                        "if both are one host with two addresses, define the host once; otherwise run"
+                                + " `rm /etc/machine-id && systemd-machine-id-setup` on one of them, and reboot that host");
+            }
+        }
+        var vip = vip(seen.host(), fleet.cluster());
+        return vip.isPresent() && !carries(seen, vip.get())
+                ? Decision.refused(
+                        name,
+                        "the host has no network interface " + vip.get().interfaceName()
+                                + ", which the definition sets for the VIP "
+                                + vip.get().address(),
+                        "remove .on(name), and kha finds each master's interface; or set an interface that all masters have (see `ip link`)")
+                : space(seen).or(() -> NodeRequirements.refusal(seen, fleet)).orElseGet(Decision::satisfied);
+    }
+
+    /** Whether the host has the VIP's interface; true if this cannot be checked without ip(8). */
+    private static boolean carries(Seen seen, Vip vip) {
+        int exit = seen.get(link(vip)).exit();
+        if (exit == CommandAnswer.NO_TIME) {
+            throw CommandOutput.unknown(seen, link(vip));
+        }
+        return exit == 0 || exit == CommandAnswer.NO_PROGRAM;
+    }
+
+    /** Whether a program is sent to a host: etcd's programs to members, all others to nodes. */
+    private static boolean sent(String program, Host host, Cluster cluster) {
+        return (program.startsWith("etcd") ? cluster.etcdMembers() : Where.nodes(cluster)).contains(host);
+    }
+
+    /** Refuses a host whose clock differs too much from the controller's. */
+    static Optional<Decision> clock(Seen seen) {
+        long time = seconds(seen).orElseThrow(() -> CommandOutput.unknown(seen, CLOCK));
+        var ahead = time - seen.answered(CLOCK).getEpochSecond();
+        var behind = seen.asked(CLOCK).getEpochSecond() - time;
+        if (Math.max(ahead, behind) <= SKEW_SECONDS) {
+            return Optional.empty();
+        }
+        return Optional.of(Decision.refused(
+                seen.host().name(),
+                "the host's clock is " + Math.max(ahead, behind) + " s " + (ahead > behind ? "ahead of" : "behind")
+                        + " the controller's clock",
+                "synchronise both clocks with a time server"));
+    }
+
+    private static Optional<Long> seconds(Seen seen) {
+        var said = seen.get(CLOCK);
+        var text = said.out().strip();
+        return said.ok() && SECONDS.matcher(text).matches() ? Optional.of(Long.valueOf(text)) : Optional.empty();
+    }
+
+    /** Refuses a host whose disk is nearly full. */
+    static Optional<Decision> space(Seen seen) {
+        var name = seen.host().name();
+        for (var line : CommandOutput.of(seen, SPACE).lines().skip(1).toList()) {
+            var fields = line.strip().split("\\s+");
+            if (fields.length < 6 || !KIB.matcher(fields[3]).matches()) {
+                throw CommandOutput.unknown(seen, SPACE);
+            }
+            if (Long.parseLong(fields[3]) < SPACE_KIB) {
+                return Optional.of(Decision.refused(
+                        name,
+                        "only " + Long.parseLong(fields[3]) / 1024 + " MiB are free on " + fields[5],
+                        "free at least " + SPACE_KIB / 1024 + " MiB there"));
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,93 @@
+package io.kha.internal.recipe.host;
+
+import io.kha.Cluster;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.render.HostsFile;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Writes the names of all hosts into kha's block of /etc/hosts. */
+public final class HostNames implements Step {
+
+    /**
+     * The template from which cloud-init writes {@link #PATH} at each boot if {@code manage_etc_hosts} is true, which a comment in the file
+     * says.
+     */
+    public static final String TEMPLATE = "/etc/cloud/templates/hosts.debian.tmpl";
+
+    private static final String MANAGED = "manage_etc_hosts";
+
+    @Override
+    public String id() {
+        return "host/hosts";
+    }
+
+    @Override
+    public String title() {
+        return "the hosts know each other by name";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return scope.cluster().masters().contains(scope.host())
+                ? List.of(Read.text(Names.ETC_HOSTS), Read.text(TEMPLATE), Read.text(Notes.DROPPED_HOSTS))
+                : List.of(Read.text(Names.ETC_HOSTS), Read.text(TEMPLATE));
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var file = seen.get(Read.text(Names.ETC_HOSTS));
+        if (file.exists() && !file.isFile()) {
+            return Decision.refused(
+                    seen.host().name(),
+                    Names.ETC_HOSTS + " is not a regular file, and kha would overwrite the link",
+                    "replace the link by a regular file with the same lines");
+        }
+        var now = seen.text(Names.ETC_HOSTS);
+        var wanted = HostsFile.merge(now, fleet.cluster().hosts());
+        var ops = new ArrayList<Op>();
+        if (!now.equals(wanted)) {
+            var dropped =
+                    fleet.cluster().masters().contains(seen.host()) ? dropped(seen, fleet.cluster()) : Set.<String>of();
+            if (!dropped.isEmpty()) {
+                ops.addAll(NeededOps.text(seen, Notes.DROPPED_HOSTS, String.join("\n", dropped) + "\n"));
+            }
+            ops.add(new Op.WriteFile(Names.ETC_HOSTS, "0644", NeededOps.ROOT, Content.of(wanted)));
+        }
+        var managed = now.contains(MANAGED);
+        if (managed && seen.get(Read.text(TEMPLATE)).isFile()) {
+            var source = seen.text(TEMPLATE);
+            var merged = HostsFile.merge(source, fleet.cluster().hosts());
+            if (!merged.equals(source)) {
+                ops.add(NeededOps.rewritten(seen, TEMPLATE, merged));
+            }
+        }
+        return Decision.of(
+                managed
+                        ? "entries are missing or differ; cloud-init rewrites " + Names.ETC_HOSTS + " at each boot ("
+                                + MANAGED + ")"
+                        : "entries are missing or differ",
+                ops);
+    }
+
+    /** The addresses that a master knows from earlier definitions only. */
+    public static Set<String> dropped(Seen master, Cluster cluster) {
+        var dropped = new TreeSet<>(HostsFile.addresses(master.text(Names.ETC_HOSTS)));
+        master.text(Notes.DROPPED_HOSTS).lines().forEach(dropped::add);
+        Where.withLeaving(cluster).forEach(host -> dropped.remove(host.address()));
+        return dropped;
+    }
+}

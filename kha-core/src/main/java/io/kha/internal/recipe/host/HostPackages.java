@@ -1,0 +1,113 @@
+package io.kha.internal.recipe.host;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.recipe.base.AptSource;
+import io.kha.internal.recipe.base.Distribution;
+import io.kha.internal.recipe.base.HostFiles;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.OsRelease;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Installs the distribution's packages that the other steps need, without starting their services. */
+public final class HostPackages implements Step {
+    /**
+     * Files that make a package unnecessary, because another package has them: nginx-core, for example, which apt would replace, or
+     * nginx.org's nginx, which has the module built in and cannot load Debian's.
+     */
+    private static final Map<String, List<String>> PROVIDED_BY = Map.of(
+            "nginx-light",
+            List.of("/usr/sbin/nginx"),
+            "libnginx-mod-stream",
+            List.of(
+                    "/usr/lib/nginx/modules/ngx_stream_module.so",
+                    "/usr/lib64/nginx/modules/ngx_stream_module.so",
+                    "/usr/sbin/nginx-debug"));
+
+    /** kha's own apt source. If apt refuses it, as with one from an earlier kha, apt installs no packages at all. */
+    private static final Read.File KHA_SOURCE = Read.text(Names.APT_SOURCE);
+
+    @Override
+    public String id() {
+        return "host/packages";
+    }
+
+    @Override
+    public String title() {
+        return "the distribution's packages are installed";
+    }
+
+    private static TreeSet<String> wanted(Host host, Cluster cluster) {
+        var names = new TreeSet<String>();
+        if (cluster.masters().contains(host) || cluster.workers().contains(host)) {
+            names.addAll(List.of("conntrack", "ethtool", "iptables", "socat"));
+        }
+        cluster.endpoint().vip().filter(v -> cluster.masters().contains(host)).ifPresent(vip -> {
+            names.addAll(List.of("curl", "keepalived"));
+            if (!vip.loadBalancer().containers(cluster.runtime())) {
+                names.addAll(List.of("nginx-light", "libnginx-mod-stream"));
+            }
+        });
+        return names;
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<Read<?>>(OsRelease.READS);
+        reads.addAll(List.of(HostFiles.READ, KHA_SOURCE));
+        Distribution.reads(wanted(scope.host(), scope.cluster()).stream()).forEach(reads::add);
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var distribution = Distribution.of(seen);
+        var missing = wanted(seen.host(), fleet.cluster()).stream()
+                .filter(name -> !distribution.has(seen, name)
+                        && PROVIDED_BY.getOrDefault(name, List.of()).stream()
+                                .noneMatch(file -> HostFiles.of(seen).containsKey(file)))
+                .toList();
+        if (distribution.isTooOld()) {
+            return Decision.refused(
+                    seen.host().name(),
+                    "the host runs " + distribution.ids().get(0) + " " + distribution.version()
+                            + ", whose systemd 219 lacks what kha uses",
+                    "use a host with release 8 or later of the RHEL family");
+        }
+        if (!missing.isEmpty() && !distribution.unsupported().isEmpty()) {
+            return Decision.refused(
+                    seen.host().name(),
+                    "the host runs " + distribution.unsupported()
+                            + ", but kha supports only the families of Debian and of RHEL",
+                    "use a host with Debian, Ubuntu, RHEL, Rocky Linux or a related distribution");
+        }
+        var ops = new ArrayList<Op>();
+        if (seen.get(KHA_SOURCE).isFile()
+                && AptSource.refuses(HostFiles.of(seen), KHA_SOURCE.path(), seen.text(KHA_SOURCE.path()))) {
+            ops.add(new Op.Remove(KHA_SOURCE.path()));
+        }
+        if (!missing.isEmpty()) {
+            ops.add(distribution.install(missing));
+        }
+        return Decision.of(
+                missing.isEmpty()
+                        ? "apt refuses " + KHA_SOURCE.path() + " together with the host's own sources"
+                        : "missing: "
+                                + missing.stream()
+                                        .map(distribution::named)
+                                        .sorted()
+                                        .collect(Collectors.joining(", ")),
+                ops);
+    }
+}

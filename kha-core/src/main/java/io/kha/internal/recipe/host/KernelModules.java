@@ -1,0 +1,87 @@
+package io.kha.internal.recipe.host;
+
+import io.kha.internal.recipe.base.CommandOutput;
+import io.kha.internal.recipe.base.Distribution;
+import io.kha.internal.recipe.base.HostFiles;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.OsRelease;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Loads the kernel modules for container networks and file systems, now and at each boot. */
+public final class KernelModules implements Step {
+    private static final String KEPT = "/etc/modules-load.d/kha.conf";
+    private static final Read.Command FILE_SYSTEMS = Read.command("cat", "/proc/filesystems");
+    private static final Read.Sysctl BRIDGE = new Read.Sysctl("net.bridge.bridge-nf-call-iptables");
+
+    /** Fails if the running kernel has no such module, as in cloud images of RHEL 10, which leave out kernel-modules-extra. */
+    private static final Read.Command FOUND = Read.command("modprobe", "--dry-run", "--quiet", "br_netfilter");
+
+    static final Read.Command RELEASE = Read.command("uname", "-r");
+
+    private static final Pattern BLOCKED = Pattern.compile(
+            "(?m)^[ \\t]*(?:blacklist[ \\t]+(overlay|br[_-]netfilter)|install[ \\t]+(overlay|br[_-]netfilter)[ \\t]+\\S*(?:true|false))\\b.*$");
+
+    @Override
+    public String id() {
+        return "host/modules";
+    }
+
+    @Override
+    public String title() {
+        return "kernel modules are loaded";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<Read<?>>(OsRelease.READS);
+        reads.addAll(List.of(Read.text(KEPT), FILE_SYSTEMS, BRIDGE, FOUND, RELEASE, HostFiles.READ, Roles.KUBELET));
+        return reads;
+    }
+
+    /** Refuses a host whose configuration blocks a module, as hardened hosts do. */
+    private static Optional<Decision> blocked(Seen seen) {
+        return HostFiles.of(seen).entrySet().stream()
+                .filter(file -> file.getKey().startsWith("/etc/modprobe.d/"))
+                .flatMap(file -> BLOCKED.matcher(file.getValue())
+                        .results()
+                        .map(line -> Decision.refused(
+                                seen.host().name(),
+                                file.getKey() + " blocks the kernel module "
+                                        + (line.group(1) == null ? line.group(2) : line.group(1))
+                                        + ", which pods need",
+                                "remove the line \"" + line.group().strip() + "\" from the file")))
+                .findFirst();
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var blocked = seen.get(Roles.KUBELET).exists() ? Optional.<Decision>empty() : blocked(seen);
+        if (blocked.isPresent()) {
+            return blocked.get();
+        }
+        var ops = new ArrayList<Op>(NeededOps.text(seen, KEPT, "overlay\nbr_netfilter\n"));
+        if (seen.get(FILE_SYSTEMS).out().lines().noneMatch(line -> line.strip().endsWith("overlay"))) {
+            ops.add(new Op.LoadModule("overlay"));
+        }
+        if (seen.get(BRIDGE).isEmpty()) { // the setting exists only with the module
+            if (!seen.get(FOUND).ok() && Distribution.of(seen).isRedHat()) {
+                var release = CommandOutput.of(seen, RELEASE).strip();
+                ops.add(new Op.Install(Map.of("kernel-modules-extra", release), false, Op.Install.RPM));
+            }
+            ops.add(new Op.LoadModule("br_netfilter"));
+        }
+        return Decision.of("modules are not loaded, or not at each boot", ops);
+    }
+}

@@ -1,0 +1,152 @@
+package io.kha.internal.recipe.host;
+
+import io.kha.Cluster;
+import io.kha.internal.recipe.base.HostFiles;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Sets the kernel settings for routing between pods, now and at each boot, even if other files on the host say otherwise. */
+public final class KernelSettings implements Step {
+    private static final String KEPT = "/etc/sysctl.d/90-kha.conf";
+
+    /** A second file, written only if a file between the two overrides the first. */
+    private static final String LAST = "/etc/sysctl.d/zz-kha.conf";
+
+    /** Ubuntu's firewall applies this file after systemd has applied all others. */
+    private static final String UFW = "/etc/ufw/sysctl.conf";
+
+    private static final Pattern UFW_ON = Pattern.compile("(?im)^\\s*ENABLED\\s*=\\s*[\"']?yes");
+    private static final String ON = "1";
+    private static final String FORWARD = "net.ipv4.ip_forward";
+    private static final String FORWARD_LATER =
+            "net.ipv4.conf.default.forwarding"; // for interfaces that are made later
+
+    private static Map<String, String> settings(Cluster cluster) {
+        var settings = new TreeMap<>(Map.of(
+                "net.bridge.bridge-nf-call-ip6tables", ON, "net.bridge.bridge-nf-call-iptables", ON, FORWARD, ON));
+        if (cluster.network().podSubnet().contains(":")) {
+            settings.put("net.ipv6.conf.all.forwarding", ON);
+            settings.put("net.ipv6.conf.default.forwarding", ON);
+        }
+        return settings;
+    }
+
+    @Override
+    public String id() {
+        return "host/sysctl";
+    }
+
+    @Override
+    public String title() {
+        return "kernel settings are set";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<Read<?>>(
+                List.of(Read.text(KEPT), Read.text(LAST), HostFiles.READ, new Read.Sysctl(FORWARD_LATER)));
+        settings(scope.cluster()).keySet().forEach(key -> reads.add(new Read.Sysctl(key)));
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var settings = settings(fleet.cluster());
+        var text = text(settings.keySet());
+        var ops = new ArrayList<Op>(NeededOps.text(seen, KEPT, text));
+        var reason = "settings are missing, or not set at each boot";
+
+        var files = new TreeMap<>(HostFiles.of(seen));
+        files.put(KEPT, text);
+        files.remove(LAST);
+        if (seen.get(Read.text(LAST)).isFile()) {
+            files.put(LAST, seen.text(LAST));
+        }
+        var byFirewall = undoing(Map.of(KEPT, files.getOrDefault(UFW, "")), settings.keySet());
+        if (UFW_ON.matcher(files.getOrDefault("/etc/ufw/ufw.conf", "")).find() && !byFirewall.isEmpty()) {
+            return Decision.refused(
+                    seen.host().name(),
+                    UFW + " turns off settings that pods need, each time the firewall starts: " + names(byFirewall),
+                    "set them to 1 in that file");
+        }
+        if (!hold(files, settings.keySet())) {
+            files.remove(LAST);
+            var undoing = undoing(files, settings.keySet());
+            var keys = new LinkedHashSet<>(settings.keySet());
+            undoing.forEach(line -> keys.add(SysctlFiles.key(line.key())));
+            files.put(LAST, text(keys));
+            var others = undoing.stream().map(SysctlFiles.Line::file).distinct().collect(Collectors.joining(", "));
+            if (!hold(files, settings.keySet())) {
+                return Decision.refused(
+                        seen.host().name(),
+                        others + " turns off settings that pods need, at each boot: " + names(undoing),
+                        "remove these settings from the file, or rename the file so that it sorts before " + LAST);
+            }
+            ops.addAll(NeededOps.text(seen, LAST, text(keys)));
+            reason = "the next boot would turn settings off, because of " + others;
+        }
+        settings.forEach((key, value) -> {
+            if (!seen.get(new Read.Sysctl(key)).equals(value)) {
+                ops.add(new Op.Sysctl(key, value));
+            }
+        });
+        if (seen.get(new Read.Sysctl(FORWARD)).equals(ON)
+                && seen.get(new Read.Sysctl(FORWARD_LATER)).equals("0")) {
+            ops.add(new Op.Sysctl(FORWARD_LATER, ON));
+        }
+        return Decision.of(reason, ops);
+    }
+
+    /** The lines that turn a needed setting off. */
+    private static List<SysctlFiles.Line> undoing(Map<String, String> files, Set<String> settings) {
+        return new SysctlFiles(files)
+                .lines().stream()
+                        .filter(l -> !l.value().orElse(ON).equals(ON)
+                                && watched(settings).stream().anyMatch(l::names))
+                        .toList();
+    }
+
+    private static String names(List<SysctlFiles.Line> lines) {
+        return lines.stream().map(line -> SysctlFiles.key(line.key())).collect(Collectors.joining(", "));
+    }
+
+    private static String text(Set<String> keys) {
+        return keys.stream().map(key -> key + " = " + ON + "\n").collect(Collectors.joining());
+    }
+
+    /** The settings that must be on, as paths. */
+    private static Set<String> watched(Set<String> settings) {
+        var paths = new TreeSet<>(Set.of("net/ipv4/conf/all/forwarding", SysctlFiles.path(FORWARD_LATER)));
+        settings.forEach(key -> paths.add(SysctlFiles.path(key)));
+        return paths;
+    }
+
+    /** Whether all settings are on after a boot, and after a restart of systemd-sysctl. */
+    private static boolean hold(Map<String, String> files, Set<String> settings) {
+        var sysctl = new SysctlFiles(files);
+        for (var before : List.of("0", ON)) {
+            var kernel = new TreeMap<String, String>();
+            watched(settings).forEach(path -> kernel.put(path, before));
+            sysctl.apply(kernel);
+            if (!kernel.values().stream().allMatch(ON::equals)) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

@@ -1,0 +1,37 @@
+package io.kha.internal.recipe.host;
+
+import io.kha.Cluster;
+import io.kha.ClusterStatus;
+import io.kha.Host;
+import io.kha.internal.recipe.base.OsRelease;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.StatusPart;
+import io.kha.transport.Read;
+import java.util.Collection;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Reads each host's operating system. */
+public final class OsPart implements StatusPart {
+    private static final Pattern NAME = Pattern.compile("(?m)^PRETTY_NAME=[\"']?([^\"'\\n]*)");
+
+    @Override
+    public Collection<Host> hosts(Cluster cluster) {
+        return cluster.hosts();
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return OsRelease.READS;
+    }
+
+    @Override
+    public void add(Seen seen, Fleet fleet, ClusterStatus.Builder status) {
+        var name = NAME.matcher(OsRelease.of(seen));
+        if (name.find()) {
+            status.host(seen.host().name()).os(name.group(1));
+        }
+    }
+}

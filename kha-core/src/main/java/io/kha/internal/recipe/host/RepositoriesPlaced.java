@@ -1,0 +1,63 @@
+package io.kha.internal.recipe.host;
+
+import io.kha.internal.model.Logins;
+import io.kha.internal.recipe.base.Distribution;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.OsRelease;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Gives hosts the package repositories of the definition, in files that the host's own package manager reads. */
+public final class RepositoriesPlaced implements Step {
+    @Override
+    public String id() {
+        return "host/repositories";
+    }
+
+    @Override
+    public String title() {
+        return "the definition's package repositories are known";
+    }
+
+    private static boolean isRpm(String name) {
+        return name.endsWith(".repo");
+    }
+
+    private static String path(String name) {
+        return (isRpm(name) ? Op.Install.RPM : "/etc/apt/sources.list.d") + "/" + name;
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var names = scope.cluster().system().repositories().keySet();
+        var reads = new ArrayList<Read<?>>();
+        if (!names.isEmpty()) {
+            reads.addAll(OsRelease.READS);
+            names.forEach(name -> reads.add(Read.text(path(name))));
+        }
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var files = fleet.cluster().system().repositories();
+        var ops = new ArrayList<Op>();
+        if (!files.isEmpty()) {
+            var rpm = Distribution.of(seen).isRedHat();
+            files.forEach((name, text) -> {
+                if (isRpm(name) == rpm) {
+                    ops.addAll(NeededOps.file(seen, path(name), Logins.in(text) ? "0600" : "0644", Content.of(text)));
+                }
+            });
+        }
+        return Decision.of("files with repositories are missing or differ", ops);
+    }
+}

@@ -1,0 +1,59 @@
+package io.kha.internal.recipe.identity;
+
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.Read;
+import java.util.List;
+
+/** Refuses to found a cluster while hosts of the definition are nodes of an earlier one, whose backups would no longer fit. */
+public final class FoundingAllowed implements Step {
+    public static final String ID = "cluster/founding";
+
+    /** The place that the refusal names. */
+    public static final String WHERE = "new cluster";
+
+    @Override
+    public String id() {
+        return ID;
+    }
+
+    @Override
+    public String title() {
+        return "no new cluster takes the place of an earlier one";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return Ownership.READS;
+    }
+
+    /** Runs on masters, so that leaving a worker out is no way around it. */
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        if (ControlPlane.existingCluster(fleet).isPresent()
+                || !ControlPlane.allAnswer(fleet)) { // kubeadm/init refuses the latter
+            return Decision.satisfied();
+        }
+        var nodes = Where.nodes(fleet.cluster()).stream()
+                .filter(host -> Ownership.hasName(host, fleet) && Roles.isNode(fleet.seen(host)))
+                .toList();
+        if (nodes.isEmpty()) {
+            return Decision.satisfied();
+        }
+        var others =
+                nodes.stream().filter(host -> !Ownership.isOurs(host, fleet)).toList();
+        return Decision.refused(
+                WHERE,
+                "no master has the cluster any more, but these hosts are nodes of one: "
+                        + (others.isEmpty() ? nodes : others) + ". An apply would found a new, empty cluster",
+                others.isEmpty()
+                        ? "bring the cluster back by kha.restore(cluster, backup), which keeps the pods running. If nobody needs the cluster any more, kha.resetCluster(cluster) removes it from the hosts"
+                        : "first solve the problems that are listed for these hosts");
+    }
+}

@@ -1,0 +1,67 @@
+package io.kha.internal.recipe.identity;
+
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Safeguard;
+import io.kha.step.Cells;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Gives a host the cluster's identity, before the host gets any key.
+ *
+ * @param origin the cluster of the backup that is being restored, if any
+ */
+public record HostIdentity(ClusterIdentity origin) implements Safeguard {
+    @Override
+    public String id() {
+        return "host/identity";
+    }
+
+    @Override
+    public String title() {
+        return "the host has the cluster's identity";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return Ownership.READS;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var ownership = new Ownership(fleet);
+        var has = ownership.of(seen.host());
+        var wanted = fleet.cells().content(cell(fleet), identity -> Content.of(identity.text()));
+        var right = has.id().isPresent()
+                && (ownership.isInUse(seen.host()) // host/claim has refused the hosts of other clusters
+                        || Content.of(has.text()).equals(wanted)
+                        || ownership.masters().stream()
+                                .anyMatch(master -> ownership.of(master).id().equals(has.id())));
+        return right
+                ? Decision.satisfied()
+                : Decision.change(
+                        "the host does not have it yet",
+                        new Op.WriteFile(ClusterIdentity.FILE.path(), "0644", NeededOps.ROOT, wanted));
+    }
+
+    /** The identity that hosts in use have, else a new one. What a half-done reset has left is never inherited. */
+    private Cells.Cell<ClusterIdentity> cell(Fleet fleet) {
+        return new Cells.Cell<>("identity", "the cluster's identity", making -> {
+            var ownership = new Ownership(fleet);
+            // A run that was cut off may have come to a worker first.
+            return Stream.concat(ownership.witnesses().stream(), fleet.cluster().hosts().stream())
+                    .filter(host -> Ownership.hasName(host, fleet) && ownership.isInUse(host))
+                    .map(ownership::of)
+                    .filter(identity -> identity.id().isPresent())
+                    .findFirst()
+                    .orElseGet(() -> origin.next(making));
+        });
+    }
+}

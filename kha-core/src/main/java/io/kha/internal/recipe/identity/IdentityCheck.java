@@ -1,0 +1,49 @@
+package io.kha.internal.recipe.identity;
+
+import io.kha.Cluster;
+import io.kha.Finding;
+import io.kha.Host;
+import io.kha.step.Check;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.transport.Read;
+import java.util.Collection;
+import java.util.List;
+
+/** Checks that all hosts belong to one cluster. */
+public final class IdentityCheck implements Check {
+    @Override
+    public String id() {
+        return "host/identity";
+    }
+
+    @Override
+    public Collection<Host> hosts(Cluster cluster) {
+        return cluster.hosts();
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return Ownership.READS;
+    }
+
+    @Override
+    public List<Finding> findings(Fleet fleet) {
+        return fleet.cluster().hosts().stream()
+                .filter(host -> Ownership.hasName(host, fleet))
+                .flatMap(host -> new Ownership(fleet).foreign(host).stream())
+                .distinct()
+                .map(why -> finding(id(), why, fleet.cluster()))
+                .toList();
+    }
+
+    /** What a plan refuses, as a finding. */
+    public static Finding finding(String check, Decision.Refused why, Cluster cluster) {
+        var host = cluster.hosts().stream()
+                .map(Host::name)
+                .filter(why.where()::equals)
+                .findFirst();
+        return new Finding(Finding.Severity.ERROR, check, host.orElse(""), why.what(), why.remedy());
+    }
+}

@@ -1,0 +1,265 @@
+package io.kha.internal.recipe.identity;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.KhaException;
+import io.kha.Problem;
+import io.kha.internal.recipe.base.Memo;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.HostsFile;
+import io.kha.internal.render.PkiFiles;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Read;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides which hosts belong to the cluster that a definition means. The definition has only a name, so its masters say which cluster that
+ * is. Where no master says so, a host counts only if the definition has all hosts of that host's cluster.
+ */
+public final class Ownership {
+    /** The file with the name of the cluster that has claimed a host. */
+    public static final Read.File CLAIM = Read.text(Notes.CLUSTER);
+
+    private static final Read.File TOKEN_KEY = Read.file(PkiFiles.TOKEN_KEY);
+
+    /** What has to be read of a host, and of all masters. */
+    public static final List<Read<?>> READS = Stream.of(
+                    List.of(
+                            CLAIM,
+                            ClusterIdentity.FILE,
+                            TOKEN_KEY,
+                            Read.file(Notes.ETCD_FORMED),
+                            Read.text(Names.ETC_HOSTS)),
+                    ClusterIdentity.AUTHORITIES,
+                    Roles.reads())
+            .<Read<?>>flatMap(List::stream)
+            .toList();
+
+    private final Fleet fleet;
+    private final Cluster cluster;
+
+    /** Judges by what hosts have now: a plan's own changes must not make a host change sides. */
+    public Ownership(Fleet planned) {
+        fleet = Memo.unchanged(planned);
+        cluster = planned.cluster();
+    }
+
+    /** Whether a host answers, and a cluster of the definition's name has claimed it. */
+    public static boolean hasName(Host host, Fleet fleet) {
+        return fleet.answers(host)
+                && fleet.seen(host).text(CLAIM.path()).equals(fleet.cluster().name() + "\n");
+    }
+
+    /** Whether a host answers and belongs to the cluster. A host that was reset may belong to another by now. */
+    public static boolean isOurs(Host host, Fleet fleet) {
+        return hasName(host, fleet) && new Ownership(fleet).foreign(host).isEmpty();
+    }
+
+    /** Whether a host has keys, a node or data. Without these, nobody loses anything if another cluster takes the host. */
+    public boolean isInUse(Host host) {
+        var seen = fleet.seen(host);
+        return Stream.concat(
+                        Stream.of(TOKEN_KEY, Roles.KUBELET, Read.file(Notes.ETCD_FORMED)),
+                        ClusterIdentity.AUTHORITIES.stream())
+                .anyMatch(file -> seen.get(file).exists());
+    }
+
+    public ClusterIdentity of(Host host) {
+        return ClusterIdentity.of(fleet.seen(host));
+    }
+
+    private boolean isMaster(Host host) {
+        return hasName(host, fleet) && (fleet.seen(host).get(TOKEN_KEY).exists() || Roles.isMaster(fleet.seen(host)));
+    }
+
+    /** The definition's masters that are masters of a cluster of its name; those with an id first. */
+    public List<Host> masters() {
+        return cluster.masters().stream()
+                .filter(this::isMaster)
+                .sorted(Comparator.comparing(master -> of(master).id().isEmpty()))
+                .toList();
+    }
+
+    /** The hosts that tell the cluster's identity: its masters, else whatever is left of it. */
+    public List<Host> witnesses() {
+        var masters = masters();
+        return !masters.isEmpty()
+                ? masters
+                : cluster.hosts().stream()
+                        .filter(host -> hasName(host, fleet) && isInUse(host))
+                        .toList();
+    }
+
+    /** Refuses masters of several clusters, because then nothing tells which cluster is meant. */
+    public Optional<Decision.Refused> mixedMasters() {
+        var masters = masters();
+        if (masters.stream().noneMatch(master -> of(master).differsFrom(of(masters.get(0))))) {
+            return Optional.empty();
+        }
+        return Optional.of(new Decision.Refused(
+                "masters",
+                "the masters belong to different clusters of the name " + cluster.name() + ": "
+                        + masters.stream()
+                                .map(master -> master + " (" + of(master) + ")")
+                                .collect(Collectors.joining(", ")),
+                "the definition may be out of date: take the other cluster's hosts out of it"));
+    }
+
+    /**
+     * Refuses masters that may only have been reused by another cluster: others of the definition have no cluster, and the hosts that these
+     * know are not the definition's.
+     *
+     * @param strictly whether one unknown host is enough. Otherwise, all must be unknown
+     */
+    public Optional<Decision.Refused> reusedMasters(boolean strictly) {
+        var masters = masters();
+        if (masters.isEmpty() || masters.size() == cluster.masters().size()) {
+            return Optional.empty();
+        }
+        var others = known(masters.get(0));
+        masters.forEach(master -> others.remove(master.address()));
+        var unknown = undefined(others);
+        return unknown.isEmpty() || !strictly && unknown.size() < others.size()
+                ? Optional.empty()
+                : Optional.of(
+                        new Decision.Refused(
+                                masters.get(0).name(),
+                                "only " + masters
+                                        + " of the definition's masters have a cluster, and that has hosts which the definition lacks: "
+                                        + String.join(", ", unknown) + ". It may be another cluster of the name "
+                                        + cluster.name(),
+                                "if the definition is out of date, take the host out of it. If this is the cluster that you mean, add those hosts to the definition, or name them in .leaving(..)"));
+    }
+
+    /** The addresses of the hosts that the last definition of a host's cluster had. */
+    private Set<String> known(Host host) {
+        return new TreeSet<>(HostsFile.addresses(fleet.seen(host).text(Names.ETC_HOSTS)));
+    }
+
+    private Set<String> undefined(Set<String> addresses) {
+        var unknown = new TreeSet<>(addresses);
+        Where.withLeaving(cluster).forEach(each -> unknown.remove(each.address()));
+        return unknown;
+    }
+
+    /** Whether a host is all that is left of an earlier cluster: the definition has all hosts of that one, and none is its master or has its data. */
+    public boolean isLeftOver(Host host) {
+        var masters = masters();
+        if (masters.isEmpty()
+                || mixedMasters().isPresent()
+                || !hasName(host, fleet)
+                || !of(host).differsFrom(of(masters.get(0)))) {
+            return false;
+        }
+        var known = known(host);
+        return !known.isEmpty()
+                && !fleet.seen(host).file(Notes.ETCD_FORMED).exists()
+                && cluster.hosts().stream()
+                        .filter(each -> known.contains(each.address()))
+                        .allMatch(fleet::answers)
+                && undescribed(host).isEmpty();
+    }
+
+    /** Why a host that has the cluster's name is not taken for one of its hosts; empty if it is. */
+    public Optional<Decision.Refused> foreign(Host host) {
+        var masters = masters();
+        if (masters.isEmpty()) {
+            return isInUse(host) ? undescribed(host) : Optional.empty();
+        }
+        var ours = of(masters.get(0));
+        return mixedMasters()
+                .or(() -> reusedMasters(false))
+                .or(
+                        () -> !of(host).differsFrom(ours)
+                                ? Optional.empty()
+                                : Optional.of(
+                                        new Decision.Refused(
+                                                host.name(),
+                                                "the host belongs to another cluster of the name " + cluster.name()
+                                                        + " (" + of(host) + ") than the masters (" + ours + ")",
+                                                isLeftOver(host)
+                                                        ? "that cluster has no master any more. To reset the host, name it in .leaving(..); afterwards it can join this cluster"
+                                                        : "the definition may be out of date: take the host out of it. To give the host to this cluster, first remove it from the other one, with that cluster's definition; if that cluster no longer exists, install the host anew")));
+    }
+
+    private Optional<Decision.Refused> undescribed(Host host) {
+        var defined = Where.withLeaving(cluster);
+        var unknown = undefined(known(host));
+        var elsewhere = defined.stream()
+                .filter(each -> isMaster(each) && !of(each).differsFrom(of(host)))
+                .findFirst();
+        var what =
+                "no master of the definition that answers has a cluster, and the host belongs to a cluster of the name "
+                        + cluster.name();
+        if (elsewhere.isPresent()
+                || !cluster.etcdMembers().contains(host)
+                        && fleet.seen(host).file(Notes.ETCD_FORMED).exists()) {
+            return Optional.of(
+                    new Decision.Refused(
+                            host.name(),
+                            what
+                                    + elsewhere
+                                            .map(master -> " whose master is " + master)
+                                            .orElse(" as a member of its etcd"),
+                            "the definition may be out of date: use that cluster's own definition, or take the host out of this one"));
+        }
+        return unknown.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Decision.Refused(
+                                host.name(),
+                                what + " with hosts that the definition lacks: " + String.join(", ", unknown),
+                                "the definition may be out of date: use that cluster's own definition, or take the host out of this one. If those hosts are gone for good, restore a backup; resetCluster takes this host only with those in .leaving(..)"));
+    }
+
+    /** Fails unless the masters say which cluster is meant, so that nobody gets the keys of another. */
+    public static void requireOneCluster(Fleet fleet) {
+        var ownership = new Ownership(fleet);
+        ifKnown(() -> ownership.mixedMasters().or(() -> ownership.reusedMasters(false)))
+                .ifPresent(why -> {
+                    throw new KhaException(why.what() + ": " + why.remedy());
+                });
+    }
+
+    /** Why a host must not be worked on: another cluster has it, of whatever name. */
+    public static Optional<Problem> refusal(Host host, Fleet fleet) {
+        return ifKnown(() -> {
+            var name = fleet.answers(host) ? fleet.seen(host).text(CLAIM.path()).strip() : "";
+            var ownership = new Ownership(fleet);
+            if (hasName(host, fleet)) {
+                return ownership
+                        .foreign(host)
+                        .filter(why -> ownership.isInUse(host))
+                        .map(why -> Problem.error(why.where(), why.what(), why.remedy()));
+            }
+            return name.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(
+                            Problem.error(
+                                    host.name(),
+                                    "the host belongs to the cluster \"" + name + "\"",
+                                    "if this is that cluster, write its name in the definition; otherwise take the host out of the definition"));
+        });
+    }
+
+    /** Steps that depend on the answers have made their own problem of an unknown one. */
+    public static <A> Optional<A> ifKnown(Supplier<Optional<A>> answer) {
+        try {
+            return answer.get();
+        } catch (UnknownRead u) {
+            return Optional.empty();
+        }
+    }
+}

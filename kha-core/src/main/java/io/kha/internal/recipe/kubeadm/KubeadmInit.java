@@ -1,0 +1,144 @@
+package io.kha.internal.recipe.kubeadm;
+
+import io.kha.Host;
+import io.kha.internal.model.Release;
+import io.kha.internal.recipe.base.Memo;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.runtime.RuntimeReady;
+import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.KubeadmDocuments;
+import io.kha.internal.render.SettingGroup;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/**
+ * Makes the first control plane on one master; the other masters join it. At the end, removes super-admin.conf, a second
+ * administrator's kubeconfig that no RBAC rule limits and nobody can revoke. Only kubeadm needs the file, and only until then. An
+ * operator can make such a kubeconfig again with the cluster's CA.
+ */
+public final class KubeadmInit implements Step {
+    private static final Pattern SERVER = Pattern.compile("(?m)^\\s*server: \"?https://([^\\s\"]+)");
+
+    @Override
+    public String id() {
+        return "kubeadm/init";
+    }
+
+    @Override
+    public String title() {
+        return "a control plane exists";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<Read<?>>(KubeadmRun.INIT.reads());
+        reads.add(Read.text(Names.JOIN_DOCUMENT));
+        reads.add(Roles.ADMIN);
+        if (Release.of(scope.cluster()).leavesSuperAdmin(scope.cluster().programs())) {
+            reads.add(Roles.SUPER_ADMIN);
+            reads.add(Pending.UPGRADE.read()); // an upgrade needs the file, and removes it itself
+        }
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        return decide(
+                seen,
+                fleet,
+                () -> Content.of(KubeadmDocuments.init(
+                        fleet.cluster(), seen.host(), RuntimeReady.cgroupDriver(seen, fleet.cluster()))));
+    }
+
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        return decide(seen, fleet, () -> new Content.Later("the runtime's cgroup driver"));
+    }
+
+    private static Decision decide(Seen seen, Fleet fleet, Supplier<Content> configuration) {
+        var left = Release.of(fleet.cluster()).leavesSuperAdmin(fleet.cluster().programs());
+        var remove = new Op.Remove(Roles.SUPER_ADMIN.path());
+        var cleaning = left
+                        && seen.get(Roles.SUPER_ADMIN).exists()
+                        && !seen.get(Pending.UPGRADE.read()).exists()
+                ? List.<Op>of(remove)
+                : List.<Op>of();
+        if (ControlPlane.existing(fleet).isPresent()) {
+            var other = Roles.isMaster(seen) ? otherSettings(seen, fleet) : Optional.<Decision>empty();
+            if (other.isPresent()) {
+                return other.get();
+            }
+            return Decision.of("super-admin.conf is still on the host", cleaning);
+        }
+        if (!ControlPlane.allAnswer(fleet)) {
+            return Decision.refused(
+                    "control plane",
+                    "some masters do not answer, and one of them may have a control plane",
+                    "make these masters reachable, or remove them from the definition");
+        }
+        if (!ControlPlane.firstMaster(fleet).filter(seen.host()::equals).isPresent()) {
+            return Decision.satisfied();
+        }
+        var roleChange = KubeadmRun.INIT.roleChange(seen, fleet.cluster());
+        if (roleChange.isPresent()) {
+            return roleChange.get();
+        }
+        var ops = new ArrayList<Op>();
+        if (seen.get(Read.text(Names.JOIN_DOCUMENT)).exists()) {
+            ops.add(new Op.Remove(
+                    Names.JOIN_DOCUMENT)); // the host joined a control plane before, and now makes the first one
+        }
+        ops.addAll(KubeadmRun.INIT.ops(seen, fleet.cluster(), configuration.get(), List.of("--skip-token-print")));
+        ops.addAll(left && !KubeadmRun.INIT.succeeded(seen) ? List.of(remove) : cleaning);
+        return Decision.change(KubeadmRun.INIT.reason(seen, "no master has a control plane"), ops);
+    }
+
+    /**
+     * Refuses settings that differ from those that the cluster was made with, which the first master's document tells. If the first
+     * master is gone or has joined again since, only the endpoint is known, from the administrator's kubeconfig.
+     */
+    private static Optional<Decision> otherSettings(Seen seen, Fleet fleet) {
+        if (founded(seen)) {
+            return KubeadmRun.INIT.otherSettings(seen, fleet.cluster());
+        }
+        if (!Release.of(fleet.cluster()).joins() // there it has the address of its own master
+                || founder(fleet).isPresent()) {
+            return Optional.empty();
+        }
+        // A renewal in the same plan rewrites the file, but keeps its server.
+        var admin = Memo.unchanged(fleet).seen(seen.host()).get(Roles.ADMIN).secret();
+        var server = SERVER.matcher(admin == null ? "" : admin.revealText());
+        var wanted = fleet.cluster().endpoint().hostPort();
+        return server.find() && !server.group(1).equals(wanted) && !SettingNotes.isNoted(SettingGroup.ENDPOINT, seen)
+                ? Optional.of(KubeadmRun.settingsRefusal(
+                        seen, List.of("endpoint (" + server.group(1) + " -> " + wanted + ")"), Roles.ADMIN.path()))
+                : Optional.empty();
+    }
+
+    /** The master that has the document with which the cluster was made. */
+    public static Optional<Host> founder(Fleet fleet) {
+        return fleet.answering(fleet.cluster().masters()).stream()
+                .filter(m -> founded(fleet.seen(m)))
+                .findFirst();
+    }
+
+    private static boolean founded(Seen seen) {
+        return Roles.isMaster(seen)
+                && seen.get(Read.text(Names.INIT_DOCUMENT)).isFile()
+                && !seen.get(Read.text(Names.JOIN_DOCUMENT)).exists();
+    }
+}

@@ -1,0 +1,164 @@
+package io.kha.internal.recipe.kubeadm;
+
+import io.kha.internal.model.Release;
+import io.kha.internal.pki.Issuer;
+import io.kha.internal.pki.Leaf;
+import io.kha.internal.pki.LeafRequest;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.binaries.SettingsKept;
+import io.kha.internal.recipe.endpoint.EndpointReached;
+import io.kha.internal.recipe.pki.CaFiles;
+import io.kha.internal.recipe.runtime.RuntimeReady;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.KubeadmDocuments;
+import io.kha.internal.render.Kubeconfig;
+import io.kha.step.Cells.Cell;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Joins a host to the cluster through the endpoint. The host requests its node certificate with a client certificate that is valid for
+ * an hour, in a discovery file that is removed after the join. No token is made.
+ */
+public final class KubeadmJoin implements Step {
+    static final String DISCOVERY = "/etc/kubernetes/kha-discovery.conf";
+    private static final Duration SHARED = Duration.ofMinutes(30);
+    private final boolean controlPlane;
+    private final KubeadmRun run;
+
+    private KubeadmJoin(boolean controlPlane, KubeadmRun run) {
+        this.controlPlane = controlPlane;
+        this.run = run;
+    }
+
+    /** The step that joins a master. */
+    public static KubeadmJoin master() {
+        return new KubeadmJoin(true, KubeadmRun.JOIN);
+    }
+
+    /** The step that joins a worker. */
+    public static KubeadmJoin worker() {
+        return new KubeadmJoin(false, new KubeadmRun("join", Notes.WORKER));
+    }
+
+    @Override
+    public String id() {
+        return controlPlane ? Names.JOIN_MASTER_STEP : "kubeadm/join";
+    }
+
+    @Override
+    public String title() {
+        return controlPlane ? "the host has a control plane" : "the host is a node";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<Read<?>>(run.reads());
+        reads.add(Read.file(DISCOVERY));
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        return decide(seen, fleet, true);
+    }
+
+    /** If the runtime does not run yet, its cgroup driver is checked later, before the host joins. */
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        return decide(seen, fleet, false);
+    }
+
+    private Decision decide(Seen seen, Fleet fleet, boolean checked) {
+        var cleaning = seen.file(DISCOVERY).exists() ? List.<Op>of(new Op.Remove(DISCOVERY)) : List.<Op>of();
+        if (seen.file(run.mark()).size() > 0) {
+            return SettingsKept.otherWay(seen, fleet.cluster());
+        }
+        if (run.marked(seen)) {
+            var other = run.otherSettings(seen, fleet.cluster());
+            if (other.isPresent()) {
+                return other.get();
+            }
+            return Decision.of("the temporary credentials for joining are still on the host", cleaning);
+        }
+        var refusal = run.roleChange(seen, fleet.cluster());
+        if (refusal.isEmpty() && !run.succeeded(seen)) {
+            refusal = CaFiles.CLUSTER
+                    .silentOwner(fleet)
+                    .or(() -> checked && Release.of(fleet.cluster()).joins() // before, each kubelet has its own driver
+                            ? RuntimeReady.otherDriver(seen, fleet)
+                            : Optional.empty());
+        }
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        return Decision.change(
+                run.reason(seen, "the host has not joined"),
+                Release.of(fleet.cluster()).joins() ? ops(seen, fleet, cleaning) : before112(seen, fleet, checked));
+    }
+
+    /** Every master is made by {@code kubeadm init} then, and a worker without kubeadm. */
+    private List<Op> before112(Seen seen, Fleet fleet, boolean checked) {
+        var cluster = fleet.cluster();
+        var ops = new ArrayList<Op>();
+        if (!controlPlane) {
+            ops.addAll(Roles.withoutMarks(seen));
+            ops.addAll(OlderNode.ops(seen, fleet, run));
+            ops.add(new Op.WriteFile(run.mark(), "0644", NeededOps.ROOT, Content.of("")));
+            return ops;
+        }
+        var settings = checked
+                ? Content.of(KubeadmDocuments.init(cluster, seen.host(), RuntimeReady.cgroupDriver(seen, cluster)))
+                : new Content.Later("the runtime's cgroup driver");
+        ops.add(EndpointReached.await(cluster));
+        ops.addAll(run.ops(seen, cluster, settings, List.of("--skip-token-print")));
+        return ops;
+    }
+
+    private List<Op> ops(Seen seen, Fleet fleet, List<Op> cleaning) {
+        var ops = new ArrayList<Op>();
+        if (!run.succeeded(seen)) {
+            ops.add(EndpointReached.await(fleet.cluster()));
+            ops.add(new Op.WriteFile(DISCOVERY, "0600", NeededOps.ROOT, discovery(fleet)));
+        }
+        ops.addAll(run.ops(
+                seen,
+                fleet.cluster(),
+                Content.of(KubeadmDocuments.join(fleet.cluster(), seen.host(), DISCOVERY)),
+                List.of()));
+        ops.addAll(run.succeeded(seen) ? cleaning : List.of(new Op.Remove(DISCOVERY)));
+        return ops;
+    }
+
+    /** The discovery file. Hosts that join in the same half hour share a certificate, which is valid for at least half an hour more. */
+    private static Content discovery(Fleet fleet) {
+        var ca = CaFiles.CLUSTER.cell(fleet);
+        var when = fleet.now().getEpochSecond() / SHARED.toSeconds();
+        var cell = new Cell<Leaf>(
+                "join@" + when, "a client certificate of one hour", making -> new Issuer(making.random(), making::rsa)
+                        .leaf(making.value(ca), LeafRequest.bootstrap(), making.now()));
+        var file = new Cell<Content>("join/discovery@" + when, "a client certificate of one hour", making -> {
+            var leaf = making.value(cell);
+            return Content.of(Kubeconfig.withClient(
+                    fleet.cluster().name(),
+                    "https://" + fleet.cluster().endpoint().hostPort(),
+                    making.value(ca).certificate(),
+                    LeafRequest.bootstrap().commonName(),
+                    leaf));
+        });
+        return fleet.cells().content(file, content -> content);
+    }
+}

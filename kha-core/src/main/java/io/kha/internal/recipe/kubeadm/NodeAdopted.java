@@ -1,0 +1,138 @@
+package io.kha.internal.recipe.kubeadm;
+
+import io.kha.Host;
+import io.kha.PlannedStep;
+import io.kha.Problem;
+import io.kha.internal.adoption.Disagreements;
+import io.kha.internal.adoption.FoundCluster;
+import io.kha.internal.adoption.Losses;
+import io.kha.internal.adoption.NodeFiles;
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.identity.ClusterIdentity;
+import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.runtime.RuntimeReady;
+import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.KubeadmDocuments;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Gives a node that somebody made with kubeadm the documents and markers that kha would have left, if the definition agrees with the cluster. The claim comes
+ * last, so an interrupted adoption is found again.
+ */
+public final class NodeAdopted implements MaintenanceStep {
+    private static final String ID = "adopt/node";
+
+    @Override
+    public String id() {
+        return ID;
+    }
+
+    @Override
+    public String title() {
+        return "kha keeps the node";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<>(NodeFiles.reads(scope.cluster().masters().contains(scope.host())));
+        reads.addAll(Ownership.READS);
+        return reads;
+    }
+
+    /** Whether a host is a node that no cluster of kha's has claimed. */
+    static boolean isDue(Seen seen) {
+        return !seen.get(Ownership.CLAIM).exists() && seen.get(Roles.KUBELET).exists();
+    }
+
+    private static List<NodeFiles> files(List<Host> hosts, Fleet fleet) {
+        return hosts.stream().map(fleet::seen).map(NodeFiles::new).toList();
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var host = seen.host();
+        if (!isDue(seen)
+                || fleet.answering(cluster.masters()).stream()
+                        .noneMatch(m -> fleet.seen(m).get(Roles.KUBELET).exists())) {
+            return Decision.satisfied(); // the claim refuses a node of another cluster
+        }
+        if (!ControlPlane.allAnswer(fleet) || !fleet.answers(Fleet.API)) {
+            return Decision.refused(
+                    host.name(),
+                    "the node is to be adopted, but a master or the API does not answer",
+                    "repair the cluster, then plan again");
+        }
+        var master = cluster.masters().contains(host);
+        var masters = files(cluster.masters(), fleet);
+        var api = fleet.seen(Fleet.API);
+        var against = new ArrayList<>(
+                master
+                        ? Disagreements.ofCluster(FoundCluster.of(api), cluster, masters)
+                        : Disagreements.ofWorker(api, host));
+        against.addAll(Disagreements.ofNode(cluster, new NodeFiles(seen), masters.get(0)));
+        if (ClusterIdentity.of(seen)
+                .differsFrom(new Ownership(fleet).of(cluster.masters().get(0)))) {
+            return Decision.refused(
+                    host.name(),
+                    "the node trusts another certificate authority than "
+                            + cluster.masters().get(0) + ", so it belongs to another cluster",
+                    "take the host out of the definition");
+        }
+        if (!against.isEmpty()) {
+            return Decision.refused(
+                    host.name(),
+                    "the node was not made by kha, and the definition does not agree with it: "
+                            + String.join("; ", against),
+                    "apply the definition that kha.adopt(master) reads, and change it afterwards");
+        }
+        var ops = new ArrayList<Op>();
+        if (master) {
+            ops.add(write(
+                    Names.INIT_DOCUMENT,
+                    "0600",
+                    KubeadmDocuments.init(cluster, host, RuntimeReady.cgroupDriver(seen, cluster))));
+            ops.add(write(Notes.ETCD_FORMED, "0644", ""));
+        } else {
+            ops.add(write(Names.JOIN_DOCUMENT, "0600", KubeadmDocuments.join(cluster, host, KubeadmJoin.DISCOVERY)));
+        }
+        ops.add(write(master ? Notes.MASTER : Notes.WORKER, "0644", ""));
+        ops.add(write(Notes.CLUSTER, "0644", cluster.name() + "\n"));
+        return Decision.change("the node was made with kubeadm, as the definition says", ops);
+    }
+
+    private static Op write(String path, String mode, String text) {
+        return new Op.WriteFile(path, mode, NeededOps.ROOT, Content.of(text));
+    }
+
+    /** Tells the reader of a plan that adopts nodes what the definition lacks. Reads nothing itself. */
+    public static List<Problem> warnings(Fleet fleet, List<PlannedStep> steps) {
+        var hosts = steps.stream()
+                .filter(step -> step.id().equals(ID))
+                .map(step -> fleet.cluster().host(step.host()))
+                .toList();
+        try {
+            return hosts.isEmpty()
+                    ? List.of()
+                    : Losses.of(FoundCluster.of(fleet.seen(Fleet.API)), fleet.cluster(), files(hosts, fleet));
+        } catch (UnknownRead u) {
+            return List.of(Problem.warning(
+                    fleet.cluster().name(),
+                    "the nodes may have settings that the definition lacks: " + u.getMessage(),
+                    "read the warnings of kha.adopt(master)"));
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package io.kha.internal.recipe.kubeadm;
+
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Read;
+import java.util.List;
+
+/** Joins a master whose etcd member kubeadm adds. The step for all masters, which follows, finds the host joined. */
+public final class StackedJoin implements MaintenanceStep {
+    private final KubeadmJoin join = KubeadmJoin.master();
+
+    @Override
+    public String id() {
+        return "kubeadm/join-stacked";
+    }
+
+    @Override
+    public String title() {
+        return "the host has a control plane and a member of etcd";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return join.reads(scope);
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        if (Roles.isMaster(seen)) {
+            return Decision.satisfied();
+        }
+        return ControlPlane.allAnswer(fleet)
+                ? join.decide(seen, fleet)
+                : Decision.refused(
+                        "etcd",
+                        "a member is to be added while others do not answer",
+                        "make these members reachable, or name dead ones in .leaving(..)");
+    }
+
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        return join.bound(seen, fleet, unknown);
+    }
+}

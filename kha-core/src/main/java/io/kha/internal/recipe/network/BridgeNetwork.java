@@ -1,0 +1,181 @@
+package io.kha.internal.recipe.network;
+
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.Host;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.identity.Leaving;
+import io.kha.internal.render.BridgeCni;
+import io.kha.internal.render.PodRoutes;
+import io.kha.internal.render.PodSubnets;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.Content;
+import io.kha.transport.Digests;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Makes a pod network without any download: a bridge on every node, and routes between the nodes. A node keeps its subnet of the pod
+ * network; a new node gets a free subnet.
+ */
+public final class BridgeNetwork implements Step {
+    private static final Pattern SUBNET = Pattern.compile("\"subnet\"\\s*:\\s*\"([^\"]+)\"");
+
+    private static final Pattern ROUTE = Pattern.compile("(?m)^\\S+ via \\S+");
+
+    /** Reads the routes that kha has set. Without -4 or -6, ip(8) shows only IPv4. */
+    static Read.Command routes(Cluster cluster) {
+        return Read.command(
+                "ip",
+                cluster.network().podSubnet().contains(":") ? "-6" : "-4",
+                "route",
+                "show",
+                "proto",
+                String.valueOf(PodRoutes.PROTOCOL));
+    }
+
+    @Override
+    public String id() {
+        return "network/bridge";
+    }
+
+    @Override
+    public String title() {
+        return "pods have a network";
+    }
+
+    static boolean wanted(Cluster cluster) {
+        return cluster.network().kind() == Cni.Kind.BRIDGE;
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        if (!wanted(scope.cluster())) {
+            return List.of();
+        }
+        var reads = new ArrayList<>(routeReads(scope.cluster()));
+        reads.add(Read.text(PodRoutes.UNIT_PATH));
+        reads.add(new Read.Unit(PodRoutes.UNIT));
+        return reads;
+    }
+
+    /** The reads for {@link #known} and {@link #missing}. */
+    static List<Read<?>> routeReads(Cluster cluster) {
+        return List.of(Read.text(BridgeCni.PATH), Read.text(PodRoutes.SCRIPT), routes(cluster));
+    }
+
+    /** The subnets that nodes have. For a node that does not answer, the routes of other nodes tell. */
+    static Map<Host, String> known(Fleet fleet) {
+        var nodes = Where.nodes(fleet.cluster());
+        Map<Host, String> known = new LinkedHashMap<>();
+        for (var node : fleet.answering(nodes)) {
+            var matcher = SUBNET.matcher(fleet.seen(node).text(BridgeCni.PATH));
+            if (matcher.find()) {
+                known.put(node, matcher.group(1));
+            }
+        }
+        for (var node : nodes) { // a node that does not answer keeps the subnet that the others route to it
+            if (!fleet.answers(node)) {
+                fleet.answering(nodes).stream()
+                        .flatMap(other -> PodRoutes.share(fleet.seen(other).text(PodRoutes.SCRIPT), node).stream())
+                        .findFirst()
+                        .ifPresent(share -> known.put(node, share));
+            }
+        }
+        return known;
+    }
+
+    private static Map<Host, String> shares(Fleet fleet) {
+        var known = known(fleet);
+        var nodes = new ArrayList<>(Where.nodes(fleet.cluster()));
+        for (var host : fleet.cluster().leaving()) { // its pods serve until it is drained
+            if (Leaving.runsPods(host, fleet)) {
+                SUBNET.matcher(fleet.seen(host).text(BridgeCni.PATH))
+                        .results()
+                        .forEach(found -> known.put(host, found.group(1)));
+                nodes.add(host);
+            }
+        }
+        var assigned = PodSubnets.assign(fleet.cluster(), known);
+        Map<Host, String> shares =
+                new LinkedHashMap<>(); // in the definition's order, whichever nodes had a subnet before
+        nodes.stream().filter(assigned::containsKey).forEach(node -> shares.put(node, assigned.get(node)));
+        return shares;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        if (!wanted(fleet.cluster())) {
+            return Decision.satisfied();
+        }
+        var shares = shares(fleet);
+        var own = shares.get(seen.host());
+        if (own == null) {
+            return Decision.refused(
+                    seen.host().name(),
+                    "the pod network " + fleet.cluster().network().podSubnet() + " has no free subnet for this host",
+                    "define fewer nodes; existing nodes keep their subnets, also with another .nodePrefix(..)");
+        }
+        var script = PodRoutes.script(fleet.cluster(), seen.host(), shares);
+        var digest = Digests.sha256(script.getBytes(StandardCharsets.UTF_8)).substring(0, 16);
+        var ops = new ArrayList<Op>(NeededOps.text(seen, BridgeCni.PATH, BridgeCni.conflist(own)));
+        ops.addAll(NeededOps.file(seen, PodRoutes.SCRIPT, "0755", Content.of(script)));
+        var unit = seen.unit(PodRoutes.UNIT);
+        var file = NeededOps.text(seen, PodRoutes.UNIT_PATH, PodRoutes.unit(digest));
+        ops.addAll(file);
+        if (!file.isEmpty() || unit.needsReload()) {
+            ops.add(new Op.Unit(PodRoutes.UNIT, Op.Unit.Action.RELOAD));
+        }
+        ops.addAll(NeededOps.enabled(seen, PodRoutes.UNIT));
+        if (!unit.isActive()) {
+            ops.add(new Op.Unit(PodRoutes.UNIT, Op.Unit.Action.START));
+        }
+        // Also needed after a start: on a host that boots, the unit can be active before its routes exist.
+        if (!unit.isActive()
+                || outdated(seen, shares, fleet.cluster(), !ops.isEmpty())
+                || !missing(seen, shares, fleet.cluster()).isEmpty()) {
+            ops.add(new Op.Exec(
+                    List.of(PodRoutes.SCRIPT),
+                    null,
+                    null,
+                    Duration.ofMinutes(1),
+                    Map.of(routes(fleet.cluster()), Op.Unsettled.UNSETTLED)));
+        }
+        return Decision.of("the bridge or its routes are missing or differ", ops);
+    }
+
+    /** Whether the kernel may have routes to hosts that have left. */
+    private static boolean outdated(Seen seen, Map<Host, String> shares, Cluster cluster, boolean rewritten) {
+        return cluster.leaving().stream()
+                .anyMatch(host -> !shares.containsKey(host)
+                        && (rewritten || seen.get(routes(cluster)).out().contains(" via " + host.address() + " ")));
+    }
+
+    /** The nodes to whose subnets the kernel has no route. The unit's state does not show this, because the unit runs only once. */
+    static List<Host> missing(Seen seen, Map<Host, String> shares, Cluster cluster) {
+        var routes = ROUTE.matcher(seen.get(routes(cluster)).out())
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.toSet());
+        return shares.entrySet().stream()
+                .filter(e -> !e.getKey().equals(seen.host()))
+                .filter(e ->
+                        !routes.contains(e.getValue() + " via " + e.getKey().address()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+}

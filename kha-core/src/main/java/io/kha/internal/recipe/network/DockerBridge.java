@@ -1,0 +1,120 @@
+package io.kha.internal.recipe.network;
+
+import inet.ipaddr.IPAddress;
+import io.kha.Cluster;
+import io.kha.internal.model.Ip;
+import io.kha.internal.recipe.base.HostAddresses;
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Unfinished;
+import io.kha.internal.recipe.runtime.ImageMirrors;
+import io.kha.internal.render.DockerSettings;
+import io.kha.internal.render.Flanneld;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Moves Docker's bridge into the subnet that flanneld has leased for the host. */
+public final class DockerBridge implements Step {
+    static final Read.File SUBNET = Read.text(Flanneld.SUBNET);
+    private static final Unfinished UNFINISHED = new Unfinished("docker-bridge");
+    private static final Pattern LEASE = Pattern.compile("(?m)^FLANNEL_SUBNET=([\\d./]+)\\s+FLANNEL_MTU=(\\d{1,5})$");
+
+    @Override
+    public String id() {
+        return "binaries/docker-bridge";
+    }
+
+    @Override
+    public String title() {
+        return "Docker's bridge is in the host's subnet";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of(SUBNET, Read.text(DockerSettings.PATH), HostAddresses.READ, UNFINISHED.read());
+    }
+
+    /** The address of the host's bridge, with its prefix length. */
+    static Optional<IPAddress> address(Seen seen) {
+        return HostAddresses.of(seen.get(HostAddresses.READ)).all().stream()
+                .filter(own -> own.device().equals("docker0") && own.address().isIPv4())
+                .map(HostAddresses.Own::address)
+                .findFirst();
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var lease = LEASE.matcher(seen.text(SUBNET.path()));
+        if (!lease.find()) {
+            throw new UnknownRead(
+                    seen.host(), SUBNET, UnknownRead.Why.UNSETTLED, "flanneld has written no subnet; restart flanneld");
+        }
+        var settings = DockerSettings.read(seen.text(DockerSettings.PATH));
+        if (settings.isEmpty()) {
+            return ImageMirrors.notJson(seen);
+        }
+        var ops = new ArrayList<Op>();
+        if (!settings.get().has("bip", lease.group(1)) || !settings.get().has("mtu", lease.group(2))) {
+            ops.add(NeededOps.rewritten(
+                    seen,
+                    DockerSettings.PATH,
+                    settings.get().withBridge(lease.group(1), Integer.parseInt(lease.group(2)))));
+        }
+        if (ops.isEmpty()
+                && !seen.get(UNFINISHED.read()).exists()
+                && address(seen).equals(Ip.interfaceAddress(lease.group(1)))) {
+            return Decision.satisfied();
+        }
+        ops.add(restart());
+        return Decision.change(
+                "the bridge lacks " + lease.group(1) + " or the MTU " + lease.group(2), UNFINISHED.around(ops));
+    }
+
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        var file = (Op.WriteFile) NeededOps.rewritten(seen, DockerSettings.PATH, "");
+        return Decision.change(
+                "flanneld has no subnet yet",
+                UNFINISHED.around(List.of(
+                        new Op.WriteFile(
+                                file.path(),
+                                file.mode(),
+                                file.owner(),
+                                new Content.Later("bip, mtu and ip-masq for the host's subnet")),
+                        restart())));
+    }
+
+    private static Op restart() {
+        return HostScript.of("docker-bridge").detached(Duration.ofMinutes(5), Map.of());
+    }
+
+    /** Gives Docker its own bridge again, for a reset. Docker forgets the old subnet only by a start without a bridge. */
+    public static List<Op> undo(Seen seen, Cluster cluster) {
+        if (!Flanneld.isUsed(cluster)) {
+            return List.of();
+        }
+        var pods = Ip.network(cluster.network().podSubnet()).orElseThrow();
+        return DockerSettings.read(seen.text(DockerSettings.PATH))
+                .filter(settings -> settings.has("bridge", "none")
+                        || address(seen).filter(pods::contains).isPresent())
+                .map(settings -> List.of(
+                        NeededOps.rewritten(seen, DockerSettings.PATH, settings.bridgeOff()),
+                        restart(),
+                        NeededOps.rewritten(seen, DockerSettings.PATH, settings.withoutBridge()),
+                        restart()))
+                .orElse(List.of());
+    }
+}

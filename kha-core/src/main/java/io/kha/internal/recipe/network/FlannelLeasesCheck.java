@@ -1,0 +1,95 @@
+package io.kha.internal.recipe.network;
+
+import io.kha.Cluster;
+import io.kha.Finding;
+import io.kha.Finding.Severity;
+import io.kha.Host;
+import io.kha.internal.recipe.base.HostAddresses;
+import io.kha.internal.recipe.etcdmember.Etcdctl;
+import io.kha.internal.render.Flanneld;
+import io.kha.internal.render.UnitProgram;
+import io.kha.step.Check;
+import io.kha.step.Fleet;
+import io.kha.step.Inventory;
+import io.kha.step.Scope;
+import io.kha.transport.CommandAnswer;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Checks that Docker's bridge on every node has the subnet that etcd has for the node, to which the other nodes route. */
+public final class FlannelLeasesCheck implements Check {
+    private static final String LEASES = Flanneld.PREFIX + "/subnets";
+
+    /** A key and the host in its value, in the output of either API. */
+    private static final Pattern LEASE = Pattern.compile("(?s)/subnets/([\\d.]+)-(\\d+).*?PublicIP\\W+([\\d.]+)");
+
+    @Override
+    public String id() {
+        return "flanneld/subnets";
+    }
+
+    @Override
+    public Collection<Host> hosts(Cluster cluster) {
+        return Flanneld.isUsed(cluster) ? cluster.hosts() : List.of();
+    }
+
+    private static Read.Command leases(Cluster cluster, Inventory inventory) {
+        return Read.passing(Etcdctl.of(cluster, inventory)
+                .ofFlanneld(List.of("--output=json", "ls", LEASES), List.of("get", "--prefix", LEASES))
+                .toArray(String[]::new));
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return scope.cluster().etcdMembers().contains(scope.host())
+                ? List.of(HostAddresses.READ, leases(scope.cluster(), scope.inventory()))
+                : List.of(HostAddresses.READ);
+    }
+
+    @Override
+    public List<Finding> findings(Fleet fleet) {
+        var cluster = fleet.cluster();
+        if (!Flanneld.isUsed(cluster)) {
+            return List.of();
+        }
+        var told = fleet.answering(cluster.etcdMembers()).stream()
+                .map(member -> fleet.seen(member).get(leases(cluster, fleet.inventory())))
+                .filter(CommandAnswer::ok)
+                .findFirst();
+        if (told.isEmpty()) {
+            return List.of(new Finding(
+                    Severity.ERROR,
+                    id(),
+                    "",
+                    "no member of etcd lists " + LEASES,
+                    "make etcd healthy, then restart flanneld on the nodes"));
+        }
+        var leases = LEASE.matcher(told.get().out())
+                .results()
+                .collect(Collectors.toMap(
+                        found -> found.group(3),
+                        found -> found.group(1) + "/" + found.group(2),
+                        (a, b) -> a + " and " + b));
+        var findings = new ArrayList<Finding>();
+        for (var node : fleet.answering(UnitProgram.FLANNELD.hosts(cluster))) {
+            var own = DockerBridge.address(fleet.seen(node))
+                    .map(address -> address.toPrefixBlock().toCanonicalString())
+                    .orElse("no address");
+            var leased = leases.getOrDefault(node.address(), "no subnet");
+            if (!own.equals(leased)) {
+                findings.add(new Finding(
+                        Severity.ERROR,
+                        id(),
+                        node.name(),
+                        "docker0 has " + own + ", but etcd has " + leased
+                                + " for the host, so other nodes do not reach its pods",
+                        "run `systemctl restart flanneld` on the host, then apply a plan"));
+            }
+        }
+        return findings;
+    }
+}

@@ -1,0 +1,78 @@
+package io.kha.internal.recipe.node;
+
+import io.kha.Cluster;
+import io.kha.Finding;
+import io.kha.Finding.Severity;
+import io.kha.Host;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.host.Swap;
+import io.kha.internal.recipe.runtime.RuntimeReady;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.ContainerdConfig;
+import io.kha.step.Check;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Engine;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/** Names the two most frequent reasons for which a kubelet does not start: swap, and another cgroup driver than the runtime's. */
+public final class KubeletCheck implements Check {
+    @Override
+    public String id() {
+        return "kubelet/starts";
+    }
+
+    @Override
+    public Collection<Host> hosts(Cluster cluster) {
+        return Where.nodes(cluster);
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<Read<?>>(List.of(Swap.ACTIVE, Roles.KUBELET));
+        reads.addAll(KubeletDriver.reads(scope.cluster()));
+        return reads;
+    }
+
+    @Override
+    public List<Finding> findings(Fleet fleet) {
+        var findings = new ArrayList<Finding>();
+        for (var node : fleet.answering(Where.nodes(fleet.cluster()))) {
+            var seen = fleet.seen(node);
+            if (!seen.get(Roles.KUBELET).exists()) {
+                continue; // not a node yet
+            }
+            if (Swap.hinders(fleet.cluster())
+                    && seen.get(Swap.ACTIVE).out().lines().count() > 1) {
+                findings.add(new Finding(
+                        Severity.ERROR,
+                        id(),
+                        node.name(),
+                        "swap is on, so the kubelet does not start",
+                        "apply a plan, which turns swap off"));
+            }
+            KubeletDriver.other(seen, fleet.cluster())
+                    .ifPresent(own -> findings.add(driver(seen, own, fleet.cluster())));
+        }
+        return findings;
+    }
+
+    private Finding driver(Seen seen, String own, Cluster cluster) {
+        var docker = cluster.runtime().engine() == Engine.DOCKER;
+        var runtime = RuntimeReady.cgroupDriver(seen, cluster);
+        return new Finding(
+                Severity.ERROR,
+                id(),
+                seen.host().name(),
+                "the kubelet has the cgroup driver " + own + ", but " + cluster.runtime() + " has " + runtime + ", so "
+                        + (docker ? "the kubelet does not start" : "pods fail to start or lose their limits"),
+                docker
+                        ? "apply a plan, which gives the kubelet Docker's driver"
+                        : "set SystemdCgroup = " + own.equals("systemd") + " in " + ContainerdConfig.PATH
+                                + ", and run `systemctl restart containerd kubelet`");
+    }
+}

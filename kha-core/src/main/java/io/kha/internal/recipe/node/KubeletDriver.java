@@ -1,0 +1,107 @@
+package io.kha.internal.recipe.node;
+
+import io.kha.Cluster;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.runtime.RuntimeCheck;
+import io.kha.internal.recipe.runtime.RuntimeReady;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.ContainerdConfig;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.Engine;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Gives the kubelet of a node the cgroup driver that Docker has. After a change in Docker's settings the kubelet would not start. Docker
+ * itself stays as it is, because a restart would stop the host's containers.
+ */
+public final class KubeletDriver implements Step {
+    /** The files with the kubelet's driver. The first that names one counts: kubeadm adds a flag up to 1.20, besides the setting. */
+    private static final List<Read.File> FILES =
+            List.of(Read.text("/var/lib/kubelet/kubeadm-flags.env"), Read.text("/var/lib/kubelet/config.yaml"));
+
+    private static final Pattern DRIVER =
+            Pattern.compile("(?m)(?:--cgroup-driver=|^cgroupDriver:[ \\t]*[\"']?)(cgroupfs|systemd)\\b");
+
+    @Override
+    public String id() {
+        return "kubelet/driver";
+    }
+
+    @Override
+    public String title() {
+        return "the kubelet has the cgroup driver of the container runtime";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        if (scope.cluster().runtime().engine() != Engine.DOCKER) {
+            return List.of();
+        }
+        var reads = new ArrayList<Read<?>>(Roles.reads());
+        reads.addAll(reads(scope.cluster()));
+        return reads;
+    }
+
+    /** The reads for {@link #other}. */
+    static List<Read<?>> reads(Cluster cluster) {
+        var reads = new ArrayList<Read<?>>(FILES);
+        reads.addAll(
+                cluster.runtime().engine() == Engine.DOCKER
+                        ? List.of(RuntimeReady.DOCKER_DRIVER)
+                        : List.of(RuntimeCheck.CONTAINERD, Read.text(ContainerdConfig.PATH)));
+        return reads;
+    }
+
+    /** The kubelet's own driver, if it differs from the runtime's; empty if one of them is unknown. */
+    static Optional<String> other(Seen seen, Cluster cluster) {
+        return FILES.stream()
+                .flatMap(file -> DRIVER.matcher(seen.text(file.path())).results())
+                .map(found -> found.group(1))
+                .findFirst()
+                .filter(own -> !RuntimeReady.kubeletAsksRuntime(seen, cluster)
+                        && RuntimeReady.reportsDriver(seen, cluster)
+                        && !own.equals(RuntimeReady.cgroupDriver(seen, cluster)));
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        if (cluster.runtime().engine() != Engine.DOCKER || !Roles.isNode(seen)) {
+            return Decision.satisfied();
+        }
+        var own = other(seen, cluster);
+        if (own.isEmpty()) {
+            return Decision.satisfied();
+        }
+        var docker = RuntimeReady.cgroupDriver(seen, cluster);
+        var what = "the kubelet has the cgroup driver " + own.get() + ", but Docker has " + docker
+                + ", so the kubelet does not start";
+        if (cluster.kubeadm().kubelet().containsKey("cgroupDriver")) {
+            return Decision.refused(
+                    seen.host().name(),
+                    what,
+                    "set \"exec-opts\": [\"native.cgroupdriver=" + own.get()
+                            + "\"] in /etc/docker/daemon.json and restart Docker; or remove cgroupDriver from the definition");
+        }
+        var ops = new ArrayList<Op>();
+        for (var file : FILES) {
+            var found = DRIVER.matcher(seen.text(file.path()));
+            if (found.find() && !found.group(1).equals(docker)) {
+                var text = new StringBuilder(seen.text(file.path())).replace(found.start(1), found.end(1), docker);
+                ops.add(NeededOps.rewritten(seen, file.path(), text.toString()));
+            }
+        }
+        ops.add(new Op.Unit(Names.KUBELET, Op.Unit.Action.RESTART_NO_WAIT));
+        return Decision.change(what, ops);
+    }
+}

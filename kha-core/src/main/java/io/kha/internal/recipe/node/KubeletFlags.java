@@ -1,0 +1,90 @@
+package io.kha.internal.recipe.node;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.model.Release;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.runtime.RuntimeReady;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.KubeletUnit;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** Configures the kubelets of releases that have no configuration file for them, and restarts a node's kubelet that has other flags. */
+public final class KubeletFlags implements Step {
+    private static final Read.Sysctl HOST_NAME = new Read.Sysctl("kernel.hostname");
+
+    /** The hosts of a cluster whose kubelets are configured by flags. */
+    public static List<Host> nodes(Cluster cluster) {
+        return Release.of(cluster).joins() ? List.of() : Where.nodes(cluster);
+    }
+
+    @Override
+    public String id() {
+        return "kubelet/flags";
+    }
+
+    @Override
+    public String title() {
+        return "the kubelet has its flags";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<Read<?>>(Roles.reads());
+        reads.addAll(List.of(
+                Read.text(KubeletUnit.FLAGS), new Read.Unit(Names.KUBELET), RuntimeReady.DOCKER_DRIVER, HOST_NAME));
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var own = seen.get(HOST_NAME).toLowerCase(Locale.ROOT);
+        if (!own.equals(seen.host().name())) {
+            return Decision.refused(
+                    seen.host().name(),
+                    "the host calls itself " + own + ", and kubeadm "
+                            + fleet.cluster().kubernetes() + " names nodes after their hosts",
+                    "run `hostnamectl set-hostname " + seen.host()
+                            + "` on the host, or use that name in the definition");
+        }
+        var driver = RuntimeReady.cgroupDriver(seen, fleet.cluster());
+        var text = KubeletUnit.flags(fleet.cluster(), seen.host(), driver);
+        var unit = seen.unit(Names.KUBELET);
+        var ops = new ArrayList<Op>(NeededOps.text(seen, KubeletUnit.FLAGS, text));
+        if (!ops.isEmpty() || unit.needsReload()) {
+            ops.add(new Op.Unit(Names.KUBELET, Op.Unit.Action.RELOAD));
+        }
+        ops.addAll(NeededOps.enabled(seen, Names.KUBELET));
+        if (Roles.isNode(seen) && unit.isActive() && !text.contains("KHA_CONFIG=" + unit.digest() + " ")) {
+            ops.add(new Op.Unit(Names.KUBELET, Op.Unit.Action.RESTART));
+        }
+        return Decision.of("the kubelet's flags are missing or differ", ops);
+    }
+
+    /** The flags have the cgroup driver of a runtime that does not run yet. */
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        var ops = new ArrayList<Op>(List.of(
+                new Op.WriteFile(
+                        KubeletUnit.FLAGS, "0644", NeededOps.ROOT, new Content.Later("the runtime's cgroup driver")),
+                new Op.Unit(Names.KUBELET, Op.Unit.Action.RELOAD)));
+        ops.addAll(NeededOps.enabled(seen, Names.KUBELET));
+        if (Roles.isNode(seen)) {
+            ops.add(new Op.Unit(Names.KUBELET, Op.Unit.Action.RESTART));
+        }
+        return Decision.change("the flags depend on the runtime", ops);
+    }
+}

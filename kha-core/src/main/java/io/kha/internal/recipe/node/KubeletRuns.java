@@ -1,0 +1,51 @@
+package io.kha.internal.recipe.node;
+
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Starts the kubelet on nodes. On a new host kubeadm starts it, because there is no configuration before. */
+public final class KubeletRuns implements Step {
+
+    @Override
+    public String id() {
+        return "kubelet/runs";
+    }
+
+    @Override
+    public String title() {
+        return "the kubelet of a node runs";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<Read<?>>(Roles.reads());
+        reads.add(new Read.Unit(Names.KUBELET));
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        if (!Roles.isNode(seen)) {
+            return Decision.satisfied();
+        }
+        var state = seen.unit(Names.KUBELET);
+        return switch (state.active()) {
+            case "inactive", "failed", "deactivating" -> {
+                var ops = new ArrayList<>(NeededOps.unmasked(seen, Names.KUBELET));
+                ops.add(new Op.Unit(Names.KUBELET, Op.Unit.Action.START));
+                yield Decision.change("the kubelet is " + state.active(), ops);
+            }
+            default -> Decision.satisfied();
+        };
+    }
+}

@@ -1,0 +1,156 @@
+package io.kha.internal.recipe.node;
+
+import io.kha.Cluster;
+import io.kha.Programs;
+import io.kha.internal.model.ProgramFolder;
+import io.kha.internal.model.Release;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.KubeletUnit;
+import io.kha.internal.render.UnitFiles;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Inventory;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.CommandAnswer;
+import io.kha.transport.Engine;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Sends kubeadm, kubelet, kubectl, the CNI plugins and the kubelet's unit from the controller if they are missing or differ. */
+public final class KubernetesFiles implements Step {
+    private static final String UNIT = "/etc/systemd/system/kubelet.service";
+
+    @Override
+    public String id() {
+        return "kubernetes/files";
+    }
+
+    @Override
+    public String title() {
+        return "Kubernetes' programs are installed";
+    }
+
+    private static final Read.Command CRICTL = Read.command("crictl", "--version");
+
+    /**
+     * Whether the host must have its own crictl: up to 1.30 kubeadm's preflight fails without it (kubernetes/kubeadm#3064), and the
+     * controller has none to send.
+     */
+    private static boolean wantsCrictl(Cluster cluster, Inventory inventory) {
+        return Release.of(cluster).needsCrictl()
+                && cluster.runtime().engine() != Engine.DOCKER
+                && !inventory.programs().containsKey("crictl");
+    }
+
+    private static boolean sent(Cluster cluster) {
+        return cluster.programs() instanceof Programs.Folder || cluster.programs() instanceof Programs.Archive;
+    }
+
+    /** The path of each program on the host; the etcd steps send etcd's programs. */
+    public static Map<String, String> places(Inventory inventory) {
+        var places = new LinkedHashMap<String, String>();
+        inventory.programs().keySet().stream().sorted().forEach(name -> {
+            if (name.startsWith("cni/")) {
+                places.put(name, "/opt/cni/bin/" + name.substring(4));
+            } else if (!name.startsWith("etcd")) {
+                places.put(name, "/usr/bin/" + name);
+            }
+        });
+        return places;
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        if (!sent(scope.cluster())) {
+            return List.of();
+        }
+        var reads = new ArrayList<Read<?>>(
+                List.of(Read.text(UNIT), Read.text(UnitFiles.KUBEADM_DROP_IN), new Read.Unit("kubelet.service")));
+        reads.addAll(Roles.reads());
+        if (wantsCrictl(scope.cluster(), scope.inventory())) {
+            reads.add(CRICTL);
+        }
+        places(scope.inventory()).values().forEach(path -> reads.add(Read.file(path)));
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        if (!sent(fleet.cluster())) {
+            return Decision.satisfied();
+        }
+        var programs = fleet.inventory().programs();
+        var lacking = lacking(fleet);
+        if (lacking.isPresent()) {
+            return lacking.get();
+        }
+        var upgrade = Roles.isNode(seen) && !kubelet(seen, fleet).isEmpty();
+        var refusal = upgrade
+                ? VersionSkew.refusal(seen, fleet, KubernetesPresent.version(seen.get(KubernetesPresent.KUBELET)))
+                : Optional.<Decision>empty();
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        if (wantsCrictl(fleet.cluster(), fleet.inventory())
+                && (!Roles.isNode(seen) || Pending.moveToContainerd(seen, fleet.cluster()))
+                && seen.get(CRICTL).exit() == CommandAnswer.NO_PROGRAM) {
+            return Decision.refused(
+                    seen.host().name(),
+                    "the host has no crictl, which kubeadm " + fleet.cluster().kubernetes() + " needs, and "
+                            + fleet.cluster().programs() + " has none to send",
+                    "install crictl on the host (Debian's package cri-tools), or let kha send it: .programs(Programs.folder(..)) with a folder that"
+                            + " has crictl next to kubeadm");
+        }
+        var ops = new ArrayList<Op>();
+        places(fleet.inventory()).forEach((name, path) -> {
+            var program = programs.get(name);
+            if (program != null && !(upgrade && name.equals("kubelet"))) { // which waits until the node is drained
+
+                ops.addAll(NeededOps.file(seen, path, "0755", program));
+            }
+        });
+        var before = ops.size();
+        ops.addAll(NeededOps.text(seen, UNIT, KubeletUnit.unit()));
+        if (Release.of(fleet.cluster()).joins()) {
+            ops.addAll(NeededOps.text(seen, UnitFiles.KUBEADM_DROP_IN, KubeletUnit.dropIn()));
+        }
+        if (ops.size() > before || seen.unit("kubelet.service").needsReload()) {
+            ops.add(new Op.Unit("kubelet.service", Op.Unit.Action.RELOAD));
+        }
+        ops.addAll(NeededOps.enabled(seen, "kubelet.service"));
+        return Decision.of("programs are missing or have another version", ops);
+    }
+
+    /** Refuses a folder or an archive without a program that the cluster needs. */
+    public static Optional<Decision> lacking(Fleet fleet) {
+        var source = fleet.cluster().programs();
+        return ProgramFolder.needed(fleet.cluster().binaries()).stream()
+                .filter(name ->
+                        sent(fleet.cluster()) && !fleet.inventory().programs().containsKey(name))
+                .findFirst()
+                .map(name -> Decision.refused(
+                        "programs",
+                        name + " is not in " + (source instanceof Programs.Archive archive ? archive.path() : source),
+                        "give a folder or archive that has this program"));
+    }
+
+    /** Replaces the host's kubelet if kha sends another. */
+    public static List<Op> kubelet(Seen seen, Fleet fleet) {
+        var ours = fleet.inventory().programs().get("kubelet");
+        var path = "/usr/bin/kubelet";
+        return ours == null
+                        || !seen.file(path).isFile()
+                        || seen.file(path).sha256().equals(ours.sha256())
+                ? List.of()
+                : NeededOps.file(seen, path, "0755", ours);
+    }
+}

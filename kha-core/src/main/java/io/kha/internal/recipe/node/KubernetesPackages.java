@@ -1,0 +1,162 @@
+package io.kha.internal.recipe.node;
+
+import io.kha.AptPrograms;
+import io.kha.Cluster;
+import io.kha.internal.recipe.base.AptSource;
+import io.kha.internal.recipe.base.Distribution;
+import io.kha.internal.recipe.base.HostFiles;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.OsRelease;
+import io.kha.internal.recipe.base.YumRepository;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Installs kubeadm, kubelet and kubectl from a repository of packages, one repository per minor version, and keeps updates of the host from
+ * changing their versions. If a host with apt already has that repository, kha uses the existing entry with its key, because apt reads no
+ * sources at all when two entries disagree on a key.
+ */
+public final class KubernetesPackages implements Step {
+    private static final String KEY = "/etc/apt/keyrings/kha-kubernetes.asc";
+    private static final String RPM_KEY = "/etc/pki/rpm-gpg/kha-kubernetes.asc";
+    private static final List<String> HELD = List.of("kubeadm", "kubectl", "kubelet");
+
+    @Override
+    public String id() {
+        return "kubernetes/packages";
+    }
+
+    @Override
+    public String title() {
+        return "Kubernetes' packages are installed and held";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        if (!(scope.cluster().programs() instanceof AptPrograms)) {
+            return List.of();
+        }
+        var reads = new ArrayList<Read<?>>(
+                List.of(Read.text(Names.APT_SOURCE), Read.text(KEY), HostFiles.READ, new Read.Unit("kubelet.service")));
+        reads.addAll(Roles.reads());
+        reads.addAll(OsRelease.READS);
+        reads.addAll(List.of(Read.text(repository(scope.cluster()).path()), Read.text(RPM_KEY)));
+        HELD.forEach(name -> reads.add(new Read.Package(name)));
+        reads.add(new Read.Package("kubernetes-cni"));
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        if (!(fleet.cluster().programs() instanceof AptPrograms apt)) {
+            return Decision.satisfied();
+        }
+        var rpm = Distribution.of(seen).isRedHat();
+        var version = fleet.cluster().kubernetes();
+        var ops = new ArrayList<Op>();
+        var source =
+                rpm ? rpmSource(seen, apt, repository(fleet.cluster()), ops) : source(seen, apt, apt.uri(version), ops);
+        Map<String, String> wanted = new TreeMap<>();
+        for (var name : HELD) {
+            var now = seen.get(new Read.Package(name));
+            if (name.equals("kubelet")
+                    && Roles.isNode(seen)
+                    && !kubelet(seen, fleet.cluster(), apt).isEmpty()) {
+                var refusal = VersionSkew.refusal(seen, fleet, now.version().replaceFirst("-.*", ""));
+                if (refusal.isPresent()) {
+                    return refusal.get();
+                }
+                continue; // the kubelet waits until the node is drained
+            }
+            if (!matches(now.version(), apt.version(version)) || !now.held() && !rpm) {
+                wanted.put(name, apt.version(version));
+            }
+        }
+        var plugins = !seen.get(new Read.Package("kubernetes-cni")).installed();
+        if (plugins && rpm) {
+            wanted.put("kubernetes-cni", "*");
+        }
+        if (!wanted.isEmpty()) {
+            ops.add(new Op.Install(wanted, !rpm, source));
+        }
+        if (plugins && !rpm) {
+            ops.add(new Op.Install(Map.of("kubernetes-cni", "*"), false)); // not held
+        }
+        ops.addAll(NeededOps.enabled(seen, "kubelet.service"));
+        return Decision.of("packages are missing, have another version, or are not held", ops);
+    }
+
+    /** Replaces the host's kubelet if the definition has another version. */
+    public static List<Op> kubelet(Seen seen, Cluster cluster, AptPrograms apt) {
+        var now = seen.get(new Read.Package("kubelet"));
+        var wanted = apt.version(cluster.kubernetes());
+        if (!now.installed() || matches(now.version(), wanted)) {
+            return List.of();
+        }
+        var rpm = Distribution.of(seen).isRedHat();
+        return List.of(new Op.Install(
+                Map.of("kubelet", wanted), !rpm, rpm ? repository(cluster).path() : ""));
+    }
+
+    /** The repository for dnf and yum. Updates of the host leave out what the repository excludes. */
+    private static YumRepository repository(Cluster cluster) {
+        var apt = (AptPrograms) cluster.programs();
+        return new YumRepository(
+                "kha-kubernetes",
+                "Kubernetes",
+                apt.rpmUri(cluster.kubernetes()),
+                !apt.isUnsigned(),
+                apt.key().isPresent() ? "file://" + RPM_KEY : "",
+                List.of("kubeadm", "kubectl", "kubelet", "kubernetes-cni", "cri-tools"));
+    }
+
+    private static String rpmSource(Seen seen, AptPrograms apt, YumRepository repository, List<Op> ops) {
+        apt.key().ifPresent(key -> ops.addAll(NeededOps.file(seen, RPM_KEY, "0644", Content.of(key))));
+        ops.addAll(NeededOps.text(seen, repository.path(), repository.text()));
+        return repository.path();
+    }
+
+    /** The file with the repository's entry. Adds the operations that write kha's own entry, or remove it if the host has another. */
+    private static String source(Seen seen, AptPrograms apt, String uri, List<Op> ops) {
+        var files = HostFiles.of(seen);
+        files.remove(Names.APT_SOURCE);
+        var others = AptSource.in(files).stream().filter(s -> s.isAt(uri)).toList();
+        var key = others.stream() // entries for source code name a key too
+                .filter(s -> !s.packages())
+                .map(AptSource::signedBy)
+                .findFirst()
+                .orElse(apt.key().isPresent() ? KEY : "");
+        var options = apt.isUnsigned() ? " [trusted=yes]" : key.isEmpty() ? "" : " [signed-by=" + key + "]";
+        var text = "deb" + options + " " + uri + " /\n";
+        var other = others.stream().filter(AptSource::packages).findFirst();
+        var there = seen.get(Read.text(Names.APT_SOURCE)).exists();
+        boolean own = other.isEmpty() || there && !AptSource.refuses(files, Names.APT_SOURCE, text);
+        if (own && key.equals(KEY) || others.stream().anyMatch(s -> s.signedBy().equals(KEY))) {
+            apt.key().ifPresent(given -> ops.addAll(NeededOps.file(seen, KEY, "0644", Content.of(given))));
+        }
+        if (own) {
+            ops.addAll(NeededOps.text(seen, Names.APT_SOURCE, text));
+        } else if (there) {
+            ops.add(new Op.Remove(Names.APT_SOURCE));
+        }
+        return own ? Names.APT_SOURCE : other.map(AptSource::file).orElse(Names.APT_SOURCE);
+    }
+
+    private static boolean matches(String installed, String wanted) {
+        return wanted.endsWith("*")
+                ? installed.startsWith(wanted.substring(0, wanted.length() - 1))
+                : installed.equals(wanted);
+    }
+}

@@ -1,0 +1,110 @@
+package io.kha.internal.recipe.node;
+
+import io.kha.Cluster;
+import io.kha.Nginx;
+import io.kha.Problem;
+import io.kha.internal.model.Release;
+import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.render.Flannel;
+import io.kha.step.Fleet;
+import io.kha.step.UnknownRead;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Warns of images that the hosts of a new cluster will pull from the Internet although the definition names archives or a repository.
+ * Without Internet, an apply would only fail when such an image is needed.
+ */
+public final class PulledImages {
+    private static final Set<String> PUBLIC = Set.of("registry.k8s.io", "k8s.gcr.io");
+
+    /** An image in a manifest. */
+    private static final Pattern IMAGE = Pattern.compile("(?m)^[ \\t-]*image:[ \\t]*[\"']?([^\\s\"']+)");
+
+    private PulledImages() {}
+
+    /** The warning, if there are such images. */
+    public static List<Problem> warnings(Fleet fleet) {
+        var images = fleet.cluster().images();
+        if (images.archives().isEmpty() && images.repository().isEmpty() || exists(fleet)) {
+            return List.of();
+        }
+        var given = fleet.inventory().archives().stream()
+                .flatMap(archive -> archive.images().stream())
+                .toList();
+        var pulled = needed(fleet.cluster())
+                .filter(image -> given.stream().noneMatch(name -> is(name, image)))
+                .collect(Collectors.joining(", "));
+        return pulled.isEmpty()
+                ? List.of()
+                : List.of(
+                        Problem.warning(
+                                fleet.cluster().name(),
+                                "the hosts will pull these images from the Internet: " + pulled,
+                                "if the hosts have no Internet, add the images to the archives, or name your registry's copies"));
+    }
+
+    private static boolean exists(Fleet fleet) {
+        try {
+            return ControlPlane.existing(fleet).isPresent();
+        } catch (UnknownRead u) {
+            return true; // nothing is known, so there is nothing to warn of
+        }
+    }
+
+    /** Whether an archive's image is the needed one. Only kubeadm knows the tags of coredns and pause. */
+    private static boolean is(String name, String image) {
+        var full = "/" + name.replace("-amd64:", ":"); // as images were called up to 1.11
+        return full.endsWith("/" + image) || !image.contains(":") && full.contains("/" + image + ":");
+    }
+
+    /** The images that have public names, and whose registry has no mirror. Whoever sets another name has a place for the image. */
+    private static Stream<String> needed(Cluster cluster) {
+        var all = new ArrayList<String>();
+        var others = new ArrayList<String>();
+        var mirrored = cluster.images().mirrors().keySet();
+        if (cluster.images().repository().filter(r -> !PUBLIC.contains(r)).isEmpty()
+                && PUBLIC.stream().noneMatch(mirrored::contains)) {
+            if (cluster.binaries().isEmpty()) {
+                Stream.of("kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy")
+                        .forEach(name -> all.add(name + ":v" + cluster.kubernetes()));
+                all.addAll(Release.of(cluster).dnsImages());
+            } else if (cluster.binaries()
+                    .filter(b -> b.hasDns() && b.dnsImage().isEmpty())
+                    .isPresent()) {
+                all.add("coredns");
+            }
+            all.add("pause");
+        }
+        cluster.network().manifest().ifPresent(manifest -> IMAGE.matcher(manifest)
+                .results()
+                .map(found -> found.group(1).replaceFirst("^docker\\.io/", ""))
+                .distinct()
+                .forEach(all::add));
+        if (Flannel.inPods(cluster)) {
+            if (cluster.network().image().isEmpty()) {
+                others.add(Flannel.image(cluster));
+            }
+            if (cluster.network().pluginImage().isEmpty()) {
+                others.add(Flannel.pluginImage(cluster));
+            }
+        }
+        if (cluster.etcd().containers(cluster.runtime())
+                && cluster.etcd().image().isEmpty()) {
+            others.add(cluster.etcd().image(cluster.kubernetes()));
+        }
+        cluster.endpoint()
+                .vip()
+                .map(vip -> vip.loadBalancer())
+                .filter(nginx ->
+                        nginx.containers(cluster.runtime()) && nginx.image().equals(Nginx.IMAGE))
+                .ifPresent(nginx -> others.add(nginx.image()));
+        others.removeIf(image -> mirrored.contains(ImagesLoaded.registry(image)));
+        all.addAll(others);
+        return all.stream();
+    }
+}

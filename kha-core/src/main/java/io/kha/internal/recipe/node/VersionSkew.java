@@ -1,0 +1,61 @@
+package io.kha.internal.recipe.node;
+
+import io.kha.Kubeadm;
+import io.kha.Version;
+import io.kha.internal.model.Release;
+import io.kha.internal.recipe.host.NodeRequirements;
+import io.kha.internal.recipe.runtime.RuntimeCheck;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.transport.Engine;
+import java.util.Optional;
+
+/** The rules for going from one version of Kubernetes to another. */
+public final class VersionSkew {
+    private VersionSkew() {}
+
+    /** Refuses to bring a node from the version that it has to the definition's; empty if that is a valid upgrade. */
+    public static Optional<Decision> refusal(Seen seen, Fleet fleet, String has) {
+        var cluster = fleet.cluster();
+        var to = cluster.kubernetes();
+        var name = seen.host().name();
+        if (!has.matches("1\\.\\d{1,4}\\.\\d{1,4}(-[\\w.-]+)?") || has.equals(to.toString())) {
+            return Optional.of(
+                    Decision.refused(
+                            name,
+                            "the host is already a node, and its kubelet differs from the one kha would install",
+                            "give the programs that the nodes have; for an upgrade, set the new programs' version in the definition"));
+        }
+        var from = Version.parse(has);
+        var what = "the node has Kubernetes " + from + ", not " + to;
+        if (from.compareTo(to) > 0) {
+            return Optional.of(
+                    Decision.refused(name, what, "define " + from + " or a later version; Kubernetes has no way back"));
+        }
+        if (!new Release(from).isMaintained()) {
+            return Optional.of(Decision.refused(name, what, "define " + from + "; kha upgrades clusters from 1.15 on"));
+        }
+        if (to.minor() > from.minor() + 1) {
+            return Optional.of(Decision.refused(
+                    name,
+                    what,
+                    WorkersBehind.remedy(seen.host(), from, fleet)
+                            .orElse("upgrade to 1." + (from.minor() + 1)
+                                    + " first; Kubernetes cannot skip a minor version")));
+        }
+        var removed = Release.of(cluster).removedFlags(Kubeadm.Component.KUBELET).stream()
+                .filter(cluster.kubeadm().extraArgs(Kubeadm.Component.KUBELET)::containsKey)
+                .toList();
+        if (!removed.isEmpty()) {
+            return Optional.of(Decision.refused(
+                    name,
+                    "the kubelet " + to + " does not start with these flags: " + String.join(", ", removed),
+                    "remove them from the definition's extraArgs, and apply that with " + from + " first"));
+        }
+        return NodeRequirements.ofVersion(seen, cluster)
+                .or(() -> cluster.runtime().engine() == Engine.DOCKER
+                        ? Optional.empty()
+                        : RuntimeCheck.version(seen, cluster));
+    }
+}

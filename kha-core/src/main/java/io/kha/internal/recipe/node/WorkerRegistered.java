@@ -1,0 +1,73 @@
+package io.kha.internal.recipe.node;
+
+import io.kha.Host;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Memo;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Safeguard;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Restarts the kubelet of a worker whose node is gone, as after a restore that did not name the worker. A kubelet registers its node only
+ * when it starts.
+ */
+public final class WorkerRegistered implements Safeguard {
+    public static final String ID = "kubelet/registered";
+
+    @Override
+    public String id() {
+        return ID;
+    }
+
+    @Override
+    public String title() {
+        return "the API has the worker's node";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return Stream.concat(Roles.reads().stream(), Stream.of(new Read.Unit(Names.KUBELET)))
+                .toList();
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var host = seen.host();
+        var now = Memo.unchanged(fleet);
+        if (!Roles.isNode(now.seen(host))
+                || !now.seen(host).unit(Names.KUBELET).isActive()
+                || !fleet.answers(Fleet.API)
+                || isListed(host, now)) {
+            return Decision.satisfied();
+        }
+        var node = Apiservers.get(
+                Roles.KUBELET.path(),
+                "https://" + fleet.cluster().endpoint().hostPort(),
+                ApiLists.node(host).path());
+        return Decision.change(
+                "the kubelet runs, but its node was deleted",
+                new Op.Exec(
+                        List.of("systemctl", "restart", Names.KUBELET),
+                        null,
+                        null,
+                        Duration.ofMinutes(2),
+                        ApiLists.DISTURBED),
+                new Op.Await(host + " has registered its node", node, Duration.ofMinutes(3), Duration.ofSeconds(1)));
+    }
+
+    /** Looks at the list's text, because parsing it for every worker would cost the square of their number. */
+    private static boolean isListed(Host host, Fleet fleet) {
+        var list = fleet.seen(Fleet.API).get(ApiLists.NODES);
+        return list.status() != 200 || list.body().contains("\"" + host.name() + "\"");
+    }
+}

@@ -1,0 +1,170 @@
+package io.kha.internal.recipe.pki;
+
+import io.kha.Host;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.RotationNote;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.Content;
+import io.kha.transport.FileState;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Puts the CAs on every master before anything starts, so that each master can init, join or be replaced. The key is written first, so
+ * a certificate never exists without its key. A CA is never overwritten by another.
+ */
+public final class AuthoritiesPlaced implements Step {
+
+    @Override
+    public String id() {
+        return "pki/authorities";
+    }
+
+    @Override
+    public String title() {
+        return "every master has the certificate authorities";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<Read<?>>();
+        for (var ca : CaFiles.values()) {
+            reads.add(Read.file(ca.certificate()));
+            reads.add(Read.file(ca.key()));
+        }
+        reads.add(RotationNote.READ);
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var ops = new ArrayList<Op>();
+        for (var ca : CaFiles.values()) {
+            var present = ca.present(fleet);
+            var given = ca.given(fleet.cluster());
+            given.ifPresent(g -> {
+                present.remove(Content.of(g.certificate()).sha256()); // an operator may have copied the given text
+                present.putIfAbsent(Content.of(CaFiles.read(g).certificate()).sha256(), seen.host());
+            });
+            if (present.size() > 1 && RotationNote.of(fleet).isEmpty()) {
+                if (given.isPresent() && ca.present(fleet).size() == 1) {
+                    return Decision.refused(
+                            "pki",
+                            "the given CA is not the cluster's " + ca.certificate(),
+                            "go over to the given CA by kha.rotate, or remove the CA from the definition; a restore needs the backup's CA or none");
+                }
+                return Decision.refused(
+                        seen.host().name(),
+                        "different CAs exist as " + ca.certificate() + ", on " + present.values()
+                                + (given.isPresent() ? ", including the given CA" : ""),
+                        "find out which CA the cluster uses, and remove the other with its key; kha never overwrites a CA");
+            }
+            if (given.isEmpty() && !present.isEmpty() && ca.masterWithKey(fleet).isEmpty()) {
+                return Decision.refused(
+                        seen.host().name(),
+                        "no master that answers has " + ca.key(),
+                        "restore the key on one master, or give the CA: .pki(p -> p.clusterCa(..))");
+            }
+            var lost = lost(fleet, ca);
+            if (lost.isPresent()) {
+                return lost.get();
+            }
+            var outOfReach = ca.silentOwner(fleet);
+            if (outOfReach.isPresent()) {
+                return outOfReach.get();
+            }
+            ops.addAll(place(seen, fleet, ca));
+        }
+        return Decision.of("the CA files are missing or differ from the other masters", ops);
+    }
+
+    /** Refuses when a running cluster's CA has lost its certificate, or certificate and key. kha puts no new CA in its place. */
+    private static Optional<Decision> lost(Fleet fleet, CaFiles ca) {
+        if (ca.masterWithKey(fleet).isPresent()) {
+            return Optional.empty();
+        }
+        var given = ca.given(fleet.cluster()).map(g -> Content.of(g.key()).sha256());
+        var holder = fleet.answering(fleet.cluster().masters()).stream()
+                .filter(m -> fleet.seen(m).file(ca.key()).exists()
+                        && !given.equals(
+                                Optional.of(fleet.seen(m).file(ca.key()).sha256())))
+                .findFirst();
+        if (holder.isPresent()) {
+            return ControlPlane.existingCluster(fleet)
+                    .map(user -> Decision.refused(
+                            holder.get().name(),
+                            "the host has " + ca.key() + ", but no master that answers has " + ca.certificate()
+                                    + " as a regular file, and the cluster uses this CA (" + user + ")",
+                            "restore the certificate next to its key; kha never overwrites a CA"));
+        }
+        if (given.isPresent()) {
+            return Optional.empty();
+        }
+        return ControlPlane.existing(fleet)
+                .map(user -> lost(user, "the host has a control plane", ca))
+                .or(() -> ca == CaFiles.ETCD
+                        ? memberWithCa(fleet).map(user -> lost(user, "the host has " + ca.certificate(), ca))
+                        : Optional.empty())
+                .or(() -> ControlPlane.existingEtcd(fleet)
+                        .map(user -> lost(user, "the host has data of an existing etcd", ca)));
+    }
+
+    private static Decision lost(Host user, String has, CaFiles ca) {
+        return Decision.refused(
+                user.name(),
+                has + ", but no master that answers has " + ca.key() + " and " + ca.certificate(),
+                "restore both files on one master; kha never replaces the CA of a cluster. To abandon the cluster instead,"
+                        + " first remove etcd's data and " + Notes.ETCD_FORMED + " on every member");
+    }
+
+    /** An etcd member outside of the masters that has the CA's certificate, which survives when the masters are reset. */
+    private static Optional<Host> memberWithCa(Fleet fleet) {
+        return fleet.answering(fleet.cluster().etcdMembers()).stream()
+                .filter(m -> !fleet.cluster().masters().contains(m)
+                        && fleet.seen(m)
+                                .get(Read.text(CaFiles.ETCD.certificate()))
+                                .exists())
+                .findFirst();
+    }
+
+    /** Whether the file's mode is 0644 or stricter, as the CIS benchmark demands. */
+    private static boolean readable(FileState certificate) {
+        return certificate.isFile() && (Integer.parseInt(certificate.mode(), 8) & ~0644) == 0;
+    }
+
+    private static List<Op> place(Seen seen, Fleet fleet, CaFiles ca) {
+        var certificate = seen.file(ca.certificate());
+        var key = seen.file(ca.key());
+        var keeper = ca.masterWithKey(fleet);
+        var sameKey = keeper.isEmpty()
+                || keeper.get().equals(seen.host())
+                || key.sha256().isEmpty() // a file that is only planned has no digest yet
+                || fleet.seen(keeper.get()).file(ca.key()).sha256().equals(key.sha256());
+        var ops = new ArrayList<Op>();
+        if (!key.isFile()
+                || !certificate.isFile()
+                || !sameKey
+                || !key.mode().equals("0600")
+                || !key.owner().equals(NeededOps.ROOT)) {
+            ops.add(new Op.WriteFile(
+                    ca.key(), "0600", NeededOps.ROOT, fleet.cells().content(ca.cell(fleet), a -> Content.of(a.key()))));
+        }
+        if (!readable(certificate)) {
+            ops.add(new Op.WriteFile(
+                    ca.certificate(),
+                    "0644",
+                    NeededOps.ROOT,
+                    fleet.cells().content(ca.cell(fleet), a -> Content.of(a.certificate()))));
+        }
+        return ops;
+    }
+}

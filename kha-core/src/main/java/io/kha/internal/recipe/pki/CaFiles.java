@@ -1,0 +1,170 @@
+package io.kha.internal.recipe.pki;
+
+import io.kha.Authority;
+import io.kha.Binaries;
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.Rotation;
+import io.kha.internal.pki.CertificateAuthority;
+import io.kha.internal.pki.Issuer;
+import io.kha.internal.pki.KeyMaker;
+import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.render.PkiFiles;
+import io.kha.step.Cells.Cell;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Source;
+import io.kha.transport.Content;
+import io.kha.transport.Read;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** The CAs of a cluster, and the paths of their files on every master. */
+public enum CaFiles {
+    CLUSTER(PkiFiles.CLUSTER_CA, "kubernetes"),
+    FRONT_PROXY(PkiFiles.FRONT_PROXY_CA, "front-proxy-ca"),
+    ETCD(PkiFiles.ETCD_CA, "etcd-ca");
+
+    private final String path;
+    private final String commonName;
+
+    CaFiles(String path, String commonName) {
+        this.path = path;
+        this.commonName = commonName;
+    }
+
+    public String certificate() {
+        return path + PkiFiles.CERTIFICATE;
+    }
+
+    public String key() {
+        return path + PkiFiles.KEY;
+    }
+
+    /** The CA that the definition gives, if any. */
+    public Optional<Authority> given(Cluster cluster) {
+        return switch (this) {
+            case CLUSTER -> cluster.pki().clusterCa();
+            case FRONT_PROXY -> cluster.pki().frontProxyCa();
+            case ETCD -> cluster.pki().etcdCa();
+        };
+    }
+
+    /** Reads a given CA: the CA certificate alone, without other certificates in the text. */
+    public static CertificateAuthority read(Authority given) {
+        return CertificateAuthority.of(given.certificate(), given.key());
+    }
+
+    /** The digests of the CA certificates on all masters that answer, each with the first master that has it. */
+    public Map<String, Host> present(Fleet fleet) {
+        var found = new LinkedHashMap<String, Host>();
+        for (var master : fleet.answering(fleet.cluster().masters())) {
+            var file = fleet.seen(master).file(certificate());
+            if (file.isFile() && !file.sha256().isEmpty()) { // a file that is only planned has no digest yet
+                found.putIfAbsent(file.sha256(), master);
+            }
+        }
+        return found;
+    }
+
+    /** A master with the certificate and the key. Masters that have them already come before masters that only will. */
+    public Optional<Host> masterWithKey(Fleet fleet) {
+        return fleet.answering(fleet.cluster().masters()).stream()
+                .filter(m -> fleet.seen(m).file(certificate()).isFile()
+                        && fleet.seen(m).file(key()).isFile())
+                .min(Comparator.comparing(
+                        m -> fleet.seen(m).file(key()).sha256().isEmpty()));
+    }
+
+    /**
+     * Refuses when only a master that does not answer may have this CA, because kha would make a second one. Empty if the CA is given,
+     * if a master that answers has it, or if all masters answer.
+     */
+    public Optional<Decision> silentOwner(Fleet fleet) {
+        return OutsideAuthority.outside(fleet.cluster())
+                        || given(fleet.cluster()).isPresent()
+                        || masterWithKey(fleet).isPresent()
+                        || ControlPlane.allAnswer(fleet)
+                ? Optional.empty()
+                : Optional.of(Decision.refused(
+                        certificate(),
+                        "some masters do not answer, and one of them may have this file",
+                        "make these masters reachable, or remove them from the definition"));
+    }
+
+    /** Makes certificates with the kind of keys that the definition asks for. */
+    public static Issuer issuer(Source source, Cluster cluster) {
+        return new Issuer(
+                source.random(),
+                cluster.binaries().filter(Binaries::isEcdsa).isPresent()
+                        ? KeyMaker.ecdsa(source.random())
+                        : source::rsa);
+    }
+
+    /** Describes the CA in plans. A master that will only get its files by this plan is not named. */
+    private String origin(Fleet fleet) {
+        if (given(fleet.cluster()).isPresent()) {
+            return "the given CA";
+        }
+        return masterWithKey(fleet)
+                .filter(m -> !fleet.seen(m).file(key()).sha256().isEmpty())
+                .map(m -> "the CA that " + m + " has")
+                .orElse("a new CA");
+    }
+
+    /** The CA: the given one, else the existing one, else a new one. */
+    public Cell<CertificateAuthority> cell(Fleet fleet) {
+        return new Cell<>("ca/" + commonName, origin(fleet), making -> {
+            var given = given(fleet.cluster());
+            if (given.isPresent()
+                    && RotationNote.of(fleet).isEmpty()) { // a rotation decides when the given CA begins to sign
+                return read(given.get());
+            }
+            var keeper = masterWithKey(fleet);
+            if (keeper.isPresent()) {
+                var seen = fleet.seen(keeper.get());
+                var key = seen.get(Read.secret(key())).secret();
+                var text = seen.text(certificate());
+                if (key == null) {
+                    throw new IllegalStateException(keeper.get() + ": " + key() + " is gone");
+                }
+                return CertificateAuthority.of(text, key);
+            }
+            if (silentOwner(fleet)
+                    .isPresent()) { // the steps refuse before this; failing is better than making a second CA
+                throw new IllegalStateException("masters that do not answer may have " + certificate());
+            }
+            return next(making, fleet.cluster());
+        });
+    }
+
+    /** The given CA, else a new one. */
+    public CertificateAuthority next(Source source, Cluster cluster) {
+        return given(cluster).map(CaFiles::read).orElseGet(() -> issuer(source, cluster)
+                .authority(commonName, cluster.pki().caValidity(), source.now()));
+    }
+
+    /** What a host without the key has to trust: the CA, or both CAs of a rotation. */
+    public Content trusted(Fleet fleet) {
+        return fleet.cells()
+                .content(
+                        cell(fleet),
+                        ca -> Content.of(RotationNote.of(fleet)
+                                .flatMap(note -> masterWithKey(fleet))
+                                .map(master -> fleet.seen(master).text(certificate()))
+                                .orElse(ca.certificate())));
+    }
+
+    /** The authority of a key; empty for the key of service accounts. */
+    public static Optional<CaFiles> of(Rotation.Key key) {
+        return switch (key) {
+            case CLUSTER_CA -> Optional.of(CLUSTER);
+            case FRONT_PROXY_CA -> Optional.of(FRONT_PROXY);
+            case ETCD_CA -> Optional.of(ETCD);
+            case SERVICE_ACCOUNTS -> Optional.empty();
+        };
+    }
+}

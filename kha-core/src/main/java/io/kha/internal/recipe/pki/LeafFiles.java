@@ -1,0 +1,111 @@
+package io.kha.internal.recipe.pki;
+
+import io.kha.internal.pki.Leaf;
+import io.kha.internal.pki.LeafCheck;
+import io.kha.internal.pki.LeafRequest;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.step.Cells.Cell;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A leaf certificate on a host, {@code path.crt} and {@code path.key}. A renewal first removes the certificate and writes the new one
+ * last. So a certificate is never next to the key of another, even after a crash.
+ */
+public record LeafFiles(String path, CaFiles ca, LeafRequest request) {
+    /** Adds the operations that renew certificates which are wrong or expire soon, and returns the reasons. */
+    public static String renewal(List<LeafFiles> leaves, Seen seen, Fleet fleet, Duration renewBefore, List<Op> ops) {
+        var reasons = new LinkedHashSet<String>();
+        for (var leaf : leaves) {
+            leaf.reason(seen, fleet, renewBefore).ifPresent(reason -> {
+                reasons.add(reason);
+                ops.addAll(leaf.ops(seen, fleet));
+            });
+        }
+        return String.join(", ", reasons);
+    }
+
+    /** The most that can follow while a certificate is {@link #unsettled}. */
+    public static Decision mayRenew(List<LeafFiles> leaves, Seen seen, Fleet fleet) {
+        return Decision.change(
+                "only if another CA signed the certificate",
+                leaves.stream().flatMap(leaf -> leaf.ops(seen, fleet).stream()).toList());
+    }
+
+    public String certificate() {
+        return path + ".crt";
+    }
+
+    public String key() {
+        return path + ".key";
+    }
+
+    public List<Read<?>> reads() {
+        return List.of(Read.text(certificate()), Read.file(key()));
+    }
+
+    /**
+     * The reason to renew the certificate, in words; empty if it is still good.
+     *
+     * @param renewBefore how long before its end a certificate is renewed
+     */
+    public Optional<String> reason(Seen seen, Fleet fleet, Duration renewBefore) {
+        var certificate = seen.get(Read.text(certificate()));
+        if (OutsideAuthority.outside(fleet.cluster())) {
+            return OutsideAuthority.certificate(this, seen.host(), fleet.cluster())
+                    .filter(signed -> !signed.equals(certificate.text()))
+                    .map(signed -> "a certificate was signed");
+        }
+        var key = seen.file(key());
+        if (certificate.text() == null || !key.isFile()) {
+            return Optional.of("the certificate or its key is missing");
+        }
+        if (!key.mode().equals("0600") || !key.owner().equals(NeededOps.ROOT)) {
+            return Optional.of("the key has the mode " + key.mode() + " and the owner " + key.owner());
+        }
+        return LeafCheck.reasonToRenew(
+                certificate.text(), request, seen.text(ca.certificate()), fleet.now(), renewBefore);
+    }
+
+    /** Whether the decision must wait, because the CA's certificate is only now being written. */
+    public boolean unsettled(UnknownRead unknown) {
+        return unknown.why() == UnknownRead.Why.UNSETTLED && unknown.read().equals(Read.text(ca.certificate()));
+    }
+
+    /** The operations that make a new certificate. */
+    public List<Op> ops(Seen seen, Fleet fleet) {
+        if (OutsideAuthority.outside(fleet.cluster())) {
+            return OutsideAuthority.certificate(this, seen.host(), fleet.cluster())
+                    .map(signed -> NeededOps.text(seen, certificate(), signed))
+                    .orElse(List.of());
+        }
+        var cell = new Cell<Leaf>(
+                path + "@" + seen.host(), "a new certificate", making -> CaFiles.issuer(making, fleet.cluster())
+                        .leaf(
+                                making.value(ca.cell(fleet)),
+                                request.validity(fleet.cluster().pki().leafValidity()),
+                                making.now()));
+        var ops = new ArrayList<Op>();
+        if (seen.get(Read.text(certificate())).exists()) {
+            ops.add(new Op.Remove(certificate()));
+        }
+        ops.add(new Op.WriteFile(
+                key(), "0600", NeededOps.ROOT, fleet.cells().content(cell, leaf -> Content.of(leaf.key()))));
+        ops.add(new Op.WriteFile(
+                certificate(),
+                "0644",
+                NeededOps.ROOT,
+                fleet.cells().content(cell, leaf -> Content.of(leaf.certificate()))));
+        return ops;
+    }
+}

@@ -1,0 +1,126 @@
+package io.kha.internal.recipe.pki;
+
+import io.kha.Host;
+import io.kha.internal.pki.ServiceAccountKeys;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.render.PkiFiles;
+import io.kha.step.Cells.Cell;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.Optional;
+
+/** Puts the key pair for service-account tokens on every master. The public key is written last and shows that both files exist. */
+public final class ServiceAccountKeysPlaced implements Step {
+    private static final String KEY = PkiFiles.TOKEN_KEY;
+    private static final String PUBLIC = PkiFiles.TOKEN_PUBLIC_KEY;
+
+    @Override
+    public String id() {
+        return "pki/service-accounts";
+    }
+
+    @Override
+    public String title() {
+        return "every master has the service-account keys";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of(Read.file(KEY), Read.file(PUBLIC), RotationNote.READ);
+    }
+
+    private static List<Host> keepers(Fleet fleet) {
+        return fleet.answering(fleet.cluster().masters()).stream()
+                .filter(m -> fleet.seen(m).file(KEY).isFile()
+                        && fleet.seen(m).file(PUBLIC).isFile())
+                .toList();
+    }
+
+    /** Whether the masters have different files at a path. */
+    private static boolean differ(List<Host> keepers, String path, Fleet fleet) {
+        return keepers.stream()
+                        .map(m -> fleet.seen(m).file(path).sha256())
+                        .filter(digest -> !digest.isEmpty()) // a file that is only planned has no digest yet
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
+    /** Refuses when a running cluster has lost one or both keys. kha puts no new keys in their place. */
+    private static Optional<Decision> lost(Fleet fleet) {
+        var holder = fleet.answering(fleet.cluster().masters()).stream()
+                .filter(m -> fleet.seen(m).file(KEY).exists())
+                .findFirst();
+        return ControlPlane.existingCluster(fleet)
+                .map(user -> Decision.refused(
+                        holder.orElse(user).name(),
+                        (holder.isPresent()
+                                        ? "the host has " + KEY + " but no " + PUBLIC + " as a regular file"
+                                        : "no master that answers has " + KEY)
+                                + ", and the cluster signs its tokens with this key (" + user + ")",
+                        holder.isPresent()
+                                ? "restore the public key: openssl pkey -in " + KEY + " -pubout -out " + PUBLIC
+                                : "restore " + KEY + " and " + PUBLIC + " on one master"));
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var keepers = keepers(fleet);
+        if ((differ(keepers, PUBLIC, fleet) || differ(keepers, KEY, fleet))
+                && RotationNote.of(fleet).isEmpty()) {
+            return Decision.refused(
+                    seen.host().name(),
+                    "the masters have different service-account keys: " + keepers,
+                    "find out which keys the cluster uses (apiserver's flag --service-account-key-file), and remove both files on the other masters");
+        }
+        var key = seen.file(KEY);
+        if (keepers.contains(seen.host())
+                && key.mode().equals("0600")
+                && key.owner().equals(NeededOps.ROOT)) {
+            return Decision.satisfied();
+        }
+        var lost = keepers.isEmpty() ? lost(fleet) : Optional.<Decision>empty();
+        if (lost.isPresent()) {
+            return lost.get();
+        }
+        if (keepers.isEmpty() && !ControlPlane.allAnswer(fleet)) {
+            return Decision.refused(
+                    PUBLIC,
+                    "some masters do not answer, and one of them may have this file",
+                    "make these masters reachable, or remove them from the definition");
+        }
+        var cell = cell(fleet, keepers.stream().findFirst());
+        return Decision.change(
+                "the keys are missing",
+                new Op.WriteFile(
+                        KEY, "0600", NeededOps.ROOT, fleet.cells().content(cell, k -> Content.of(k.privateKey()))),
+                new Op.WriteFile(
+                        PUBLIC, "0600", NeededOps.ROOT, fleet.cells().content(cell, k -> Content.of(k.publicKey()))));
+    }
+
+    private static Cell<ServiceAccountKeys> cell(Fleet fleet, Optional<Host> keeper) {
+        var origin = keeper.filter(m ->
+                        !fleet.seen(m).file(KEY).sha256().isEmpty()) // a file that is only planned has no digest yet
+                .map(m -> "the keys that " + m + " has")
+                .orElse("new keys");
+        return new Cell<>("service-account-keys", origin, making -> {
+            if (keeper.isEmpty()) {
+                return ServiceAccountKeys.make(making::rsa);
+            }
+            var key = fleet.seen(keeper.get()).get(Read.secret(KEY)).secret();
+            if (key == null) {
+                throw new IllegalStateException(keeper.get() + ": " + KEY + " is gone");
+            }
+            return ServiceAccountKeys.of(key);
+        });
+    }
+}

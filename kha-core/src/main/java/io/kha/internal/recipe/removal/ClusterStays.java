@@ -1,0 +1,63 @@
+package io.kha.internal.recipe.removal;
+
+import io.kha.Host;
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.List;
+
+/** Refuses to let the last master or etcd member leave: the hosts that stay would found a new, empty cluster. */
+public final class ClusterStays implements MaintenanceStep {
+    @Override
+    public String id() {
+        return "leaving/checked";
+    }
+
+    @Override
+    public String title() {
+        return "the cluster outlives the leaving hosts";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return Roles.reads();
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var holding = fleet.cluster().leaving().stream()
+                .filter(host -> !fleet.answers(host)
+                        || mayBeOurs(host, fleet)
+                                && (Roles.isNode(fleet.seen(host))
+                                        || fleet.seen(host)
+                                                .file(Notes.ETCD_FORMED)
+                                                .exists()))
+                .toList();
+        if (holding.isEmpty()
+                || ControlPlane.existing(fleet).isPresent()
+                        && ControlPlane.existingEtcd(fleet).isPresent()) {
+            return Decision.satisfied();
+        }
+        return Decision.refused(
+                "leaving",
+                "no host that stays has " + (ControlPlane.existing(fleet).isEmpty() ? "a control plane" : "etcd's data")
+                        + ", so the cluster would end with " + holding,
+                "add the new hosts first, and let the old ones leave in a second apply; for a new cluster, take the hosts out of leaving");
+    }
+
+    /** Where no host that stays tells which cluster is meant, any host of its name may have it. */
+    private static boolean mayBeOurs(Host host, Fleet fleet) {
+        var ownership = new Ownership(fleet);
+        return Ownership.hasName(host, fleet)
+                && ownership.witnesses().stream()
+                        .limit(1)
+                        .noneMatch(witness -> ownership.of(witness).differsFrom(ownership.of(host)));
+    }
+}

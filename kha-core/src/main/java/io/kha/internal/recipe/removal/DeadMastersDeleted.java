@@ -1,0 +1,41 @@
+package io.kha.internal.recipe.removal;
+
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.recipe.identity.Leaving;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.List;
+
+/** Deletes the nodes of masters that are being replaced before an upgrade, because kubeadm upgrades nothing while a master is not Ready. */
+public final class DeadMastersDeleted implements MaintenanceStep {
+    @Override
+    public String id() {
+        return "upgrade/dead-nodes";
+    }
+
+    @Override
+    public String title() {
+        return "the API has no nodes of dead masters";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of();
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var upgrade = Pending.upgrade(fleet)
+                || fleet.answering(Pending.upgradableMasters(fleet.cluster())).stream()
+                        .anyMatch(m -> fleet.seen(m).get(Pending.UPGRADE.read()).exists());
+        return upgrade
+                ? NodesDeleted.delete(Leaving.deadNodes(fleet)
+                        .filter(host -> seen.get(ApiLists.node(host)).status() != 404))
+                : Decision.satisfied();
+    }
+}

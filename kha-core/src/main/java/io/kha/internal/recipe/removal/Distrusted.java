@@ -1,0 +1,60 @@
+package io.kha.internal.recipe.removal;
+
+import io.kha.Host;
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.recipe.host.Firewall;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Has firewalld no longer trust hosts that have left. */
+public final class Distrusted implements MaintenanceStep {
+    @Override
+    public String id() {
+        return "leaving/firewall";
+    }
+
+    @Override
+    public String title() {
+        return "the firewall does not trust hosts that have left";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of(new Read.Unit(Firewall.FIREWALLD), Firewall.ZONES);
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        return seen.unit(Firewall.FIREWALLD).isActive()
+                        && fleet.cluster().leaving().stream().anyMatch(host -> Firewall.trusts(seen, host.address()))
+                ? change(fleet)
+                : Decision.satisfied();
+    }
+
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        return change(fleet);
+    }
+
+    private static Decision change(Fleet fleet) {
+        return Decision.change(
+                "firewalld trusts a leaving host",
+                op(fleet.cluster().leaving().stream().map(Host::address)));
+    }
+
+    static Op op(Stream<String> sources) {
+        return HostScript.of("distrust")
+                .with(sources.toList())
+                .attached(Duration.ofHours(1), Map.of(Firewall.ZONES, Op.Unsettled.UNSETTLED));
+    }
+}

@@ -1,0 +1,105 @@
+package io.kha.internal.recipe.removal;
+
+import io.kha.Host;
+import io.kha.Loss;
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.etcdmember.EtcdData;
+import io.kha.internal.recipe.host.Firewall;
+import io.kha.internal.recipe.host.HostNames;
+import io.kha.internal.recipe.identity.ClusterIdentity;
+import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.network.DockerBridge;
+import io.kha.internal.recipe.runtime.DockerLogins;
+import io.kha.internal.recipe.runtime.RuntimeAccess;
+import io.kha.internal.recipe.state.ResetScope;
+import io.kha.internal.recipe.workloads.Destructive;
+import io.kha.internal.recipe.workloads.Workloads;
+import io.kha.internal.render.HostsFile;
+import io.kha.internal.render.PodRoutes;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Engine;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Removes the cluster from a host. The host's claim goes last, so an interrupted reset is found again. */
+public record HostReset(String id, String title) implements MaintenanceStep, Destructive {
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<Read<?>>(List.of(
+                Read.text(Notes.CLUSTER),
+                Read.text(Names.ETC_HOSTS),
+                Read.text(HostNames.TEMPLATE),
+                ResetScope.read(scope.cluster()),
+                new Read.Unit(Firewall.FIREWALLD)));
+        reads.addAll(Ownership.READS);
+        reads.addAll(EtcdData.reads(scope.cluster()));
+        reads.addAll(RuntimeAccess.none(scope.cluster()).reads());
+        reads.addAll(new DockerLogins(scope.cluster()).reads());
+        reads.addAll(ResetLosses.reads(scope.cluster()));
+        return reads;
+    }
+
+    @Override
+    public List<Loss> losses(Seen seen, Fleet fleet, Workloads workloads) {
+        return ResetLosses.wiped(id, seen, fleet.cluster());
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var ownership = new Ownership(fleet);
+        var unclear = ownership.mixedMasters().or(() -> ownership.reusedMasters(id.equals(Names.DESTROY_STEP)));
+        if (unclear.isPresent()) {
+            return unclear.get();
+        }
+        if (!Ownership.hasName(seen.host(), fleet)
+                || !Ownership.isOurs(seen.host(), fleet) && !ownership.isLeftOver(seen.host())) {
+            return Decision.satisfied();
+        }
+        var cluster = fleet.cluster();
+        var scope = ResetScope.of(seen, cluster);
+        var refusal = scope.refusal().or(() -> EtcdData.foreign(seen, cluster));
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        var ops = new ArrayList<Op>();
+        if (cluster.runtime().engine() == Engine.DOCKER) {
+            ops.addAll(new DockerLogins(cluster).removed(seen));
+        }
+        ops.add(HostScript.of(
+                        "reset",
+                        cluster.etcd().dataDir(),
+                        String.valueOf(PodRoutes.PROTOCOL),
+                        cluster.network().podSubnet())
+                .with(scope.lacksData() ? List.of("without-data") : List.of())
+                .using(ResetScope.FUNCTIONS)
+                .attached(Duration.ofMinutes(10), Map.of()));
+        ops.addAll(RuntimeAccess.none(cluster).ops(seen));
+        ops.addAll(DockerBridge.undo(seen, cluster));
+        for (var path : List.of(Names.ETC_HOSTS, HostNames.TEMPLATE)) {
+            if (!HostsFile.addresses(seen.text(path)).isEmpty()) {
+                ops.add(NeededOps.rewritten(seen, path, HostsFile.merge(seen.text(path), List.of())));
+            }
+        }
+        if (seen.unit(Firewall.FIREWALLD).isActive()) {
+            ops.add(Distrusted.op(Stream.concat(
+                    Where.withLeaving(cluster).stream().map(Host::address),
+                    Stream.of(cluster.network().podSubnet()))));
+        }
+        ops.add(new Op.Remove(ClusterIdentity.FILE.path()));
+        ops.add(new Op.Remove(Notes.CLUSTER));
+        return Decision.change("the host belongs to " + cluster.name(), ops);
+    }
+}

@@ -1,0 +1,80 @@
+package io.kha.internal.recipe.removal;
+
+import io.kha.Host;
+import io.kha.Loss;
+import io.kha.internal.model.Release;
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.certificates.KubeletExpired;
+import io.kha.internal.recipe.etcdmember.StackedEtcd;
+import io.kha.internal.recipe.identity.Leaving;
+import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.recipe.upgrade.DrainingStep;
+import io.kha.internal.recipe.workloads.Destructive;
+import io.kha.internal.recipe.workloads.Workloads;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Drains a node for good and switches its kubelet off, which would otherwise register the node again. */
+public record NodeStopped(String id) implements MaintenanceStep, Destructive {
+    @Override
+    public String title() {
+        return "the node is drained, and its kubelet is off";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<Read<?>>(List.of(
+                Read.text(Notes.CLUSTER), Roles.KUBELET, Read.file(Notes.ETCD_FORMED), new Read.Unit(Names.KUBELET)));
+        reads.addAll(KubeletExpired.READS);
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var host = seen.host();
+        var cluster = fleet.cluster();
+        if (!Ownership.isOurs(host, fleet)) {
+            return Decision.satisfied();
+        }
+        if (!cluster.leaving().contains(host)
+                && (cluster.etcdMembers().contains(host)
+                        || seen.file(Notes.ETCD_FORMED).exists())) {
+            return Decision.refused(
+                    host.name(),
+                    "the host is a member of etcd",
+                    "take the host out of the definition and name it in .leaving(..), which keeps etcd's quorum");
+        }
+        var ops = new ArrayList<>(NeededOps.off(seen, Names.KUBELET));
+        if (evicts(host, fleet)) {
+            ops.addAll(0, StackedEtcd.leave(host, fleet));
+            if (!KubeletExpired.hasExpired(seen, fleet)) { // a node drains itself, which the API would refuse
+                ops.add(0, DrainingStep.drain(host, cluster));
+            }
+        }
+        return Decision.of("the kubelet is on", ops);
+    }
+
+    /** Whether the node is drained. Otherwise its pods are deleted with the node. */
+    static boolean evicts(Host host, Fleet fleet) {
+        return Leaving.runsPods(host, fleet) && Release.of(fleet.cluster()).isMaintained();
+    }
+
+    @Override
+    public boolean drains() {
+        return true;
+    }
+
+    @Override
+    public List<Loss> losses(Seen seen, Fleet fleet, Workloads workloads) {
+        return evicts(seen.host(), fleet) ? workloads.evicted(id, seen.host()) : List.of();
+    }
+}

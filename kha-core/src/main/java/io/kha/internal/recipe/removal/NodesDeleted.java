@@ -1,0 +1,70 @@
+package io.kha.internal.recipe.removal;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.Loss;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.recipe.workloads.Destructive;
+import io.kha.internal.recipe.workloads.Workloads;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Deletes the nodes of hosts that are taken out, also of dead ones. */
+public record NodesDeleted(String id, Function<Cluster, List<Host>> hosts) implements MaintenanceStep, Destructive {
+    @Override
+    public String title() {
+        return "the API has no nodes of these hosts";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return hosts.apply(scope.cluster()).stream()
+                .<Read<?>>map(ApiLists::node)
+                .toList();
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        return delete(hosts.apply(fleet.cluster()).stream()
+                .filter(host -> seen.get(ApiLists.node(host)).status() != 404));
+    }
+
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        return delete(hosts.apply(fleet.cluster()).stream());
+    }
+
+    @Override
+    public List<Loss> losses(Seen seen, Fleet fleet, Workloads workloads) {
+        var going = hosts.apply(fleet.cluster());
+        var pods = going.stream()
+                .filter(host -> !NodeStopped.evicts(host, fleet))
+                .flatMap(host -> workloads.evicted(id, host).stream());
+        return Stream.concat(pods, workloads.volumes(id, going).stream())
+                .distinct()
+                .toList();
+    }
+
+    public static Decision delete(Stream<Host> nodes) {
+        return Decision.of(
+                "the nodes exist",
+                nodes.<Op>map(host -> new Op.Api(
+                                "delete the node " + host,
+                                "DELETE",
+                                ApiLists.node(host).path(),
+                                "application/json",
+                                Content.of(""),
+                                ApiLists.disturbedAnd(List.of(ApiLists.node(host)))))
+                        .toList());
+    }
+}

@@ -1,0 +1,140 @@
+package io.kha.internal.recipe.removal;
+
+import io.kha.PlannedStep;
+import io.kha.Problem;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.endpoint.KeepalivedRuns;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.host.HostNames;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.render.Keepalived;
+import io.kha.step.Fleet;
+import io.kha.step.UnknownRead;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Warns of hosts that were removed from the definition but are still part of the cluster: as nodes, etcd members or peers of
+ * keepalived. Uses what other steps have read, and reads nothing itself.
+ */
+public final class RemovedHosts {
+
+    private static final String WAY_OUT = "add them to the definition, or name them in .leaving(..)";
+
+    private RemovedHosts() {}
+
+    /** A warning for each kind of leftover, with the way out. */
+    public static List<Problem> warnings(Fleet fleet, List<PlannedStep> steps) {
+        var all = new ArrayList<Problem>();
+        all.addAll(known(() -> nodes(fleet)));
+        all.addAll(members(fleet));
+        all.addAll(peers(fleet));
+        if (steps.stream().anyMatch(step -> step.id().equals(Names.RESTORE_DONE_STEP))) {
+            all.replaceAll(
+                    warning -> Problem.warning(
+                            warning.where(),
+                            warning.what(),
+                            "add them to the definition, or switch them off before the apply; else they go on as a second cluster"));
+        }
+        return all;
+    }
+
+    private static List<Problem> nodes(Fleet fleet) {
+        var cluster = fleet.cluster();
+        var hosts = Stream.concat(Where.nodes(cluster).stream(), cluster.leaving().stream())
+                .flatMap(h -> Stream.of(h.name(), h.address()))
+                .collect(Collectors.toSet());
+        var dropped = new HashSet<String>();
+        fleet.answering(cluster.masters())
+                .forEach(master -> dropped.addAll(HostNames.dropped(fleet.seen(master), cluster)));
+        var names = new ArrayList<String>();
+        var joined = new ArrayList<String>();
+        for (var node : ApiLists.items(fleet, ApiLists.NODES)) {
+            var name = ApiLists.name(node);
+            var addresses = ApiLists.addresses(node);
+            if (hosts.contains(name) || addresses.stream().anyMatch(hosts::contains)) {
+                continue;
+            }
+            if (ApiLists.isMaster(node)) {
+                names.add(name + " (control plane)");
+            } else if (addresses.stream().anyMatch(dropped::contains)) {
+                names.add(name);
+            } else {
+                joined.add(name);
+            }
+        }
+        var warnings = new ArrayList<Problem>();
+        if (!names.isEmpty()) {
+            warnings.add(Problem.warning(
+                    cluster.name(),
+                    "these nodes are in the cluster but not in the definition: " + String.join(", ", names),
+                    WAY_OUT));
+        }
+        if (!joined.isEmpty() && Pending.upgrade(fleet)) {
+            warnings.add(
+                    Problem.warning(
+                            cluster.name(),
+                            "the upgrade leaves out nodes that kha did not join: " + String.join(", ", joined),
+                            "afterwards drain each, run `kubeadm upgrade node` there with the new kubeadm, and give it the new kubelet"));
+        }
+        return warnings;
+    }
+
+    private static List<Problem> members(Fleet fleet) {
+        for (var host : fleet.answering(fleet.cluster().etcdMembers())) {
+            var member = new EtcdMember(fleet.cluster(), host, fleet.inventory());
+            var found = known(() -> {
+                var strangers = member.membership(fleet.seen(host)).forgotten(fleet.cluster());
+                return strangers.isEmpty()
+                        ? List.of()
+                        : List.of(Problem.warning(
+                                fleet.cluster().name(),
+                                "these etcd members are not in the definition but count for the quorum: "
+                                        + String.join(", ", strangers),
+                                WAY_OUT));
+            });
+            if (!found.isEmpty()) {
+                return found;
+            }
+        }
+        return List.of();
+    }
+
+    private static List<Problem> peers(Fleet fleet) {
+        if (fleet.cluster().endpoint().vip().isEmpty()) {
+            return List.of();
+        }
+        var retired = new LinkedHashSet<String>();
+
+        for (var master : fleet.answering(fleet.cluster().masters())) {
+            known(() -> {
+                var file = KeepalivedRuns.config(fleet.seen(master));
+                retired.addAll(Keepalived.retired(fleet.seen(master).text(file), fleet.cluster()));
+                return List.of();
+            });
+        }
+        return retired.isEmpty()
+                ? List.of()
+                : List.of(Problem.warning(
+                        fleet.cluster().name(),
+                        "the VIP may be on a host that is no longer a master, because keepalived still has the peers "
+                                + String.join(", ", retired),
+                        WAY_OUT));
+    }
+
+    /** Gives no warnings if the answers they need are unknown. */
+    private static List<Problem> known(Supplier<List<Problem>> told) {
+        try {
+            return told.get();
+        } catch (UnknownRead u) {
+            return List.of();
+        }
+    }
+}

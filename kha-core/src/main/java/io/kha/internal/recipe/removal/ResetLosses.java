@@ -1,0 +1,50 @@
+package io.kha.internal.recipe.removal;
+
+import io.kha.Cluster;
+import io.kha.Loss;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What is lost on a host's own disk by a reset. */
+public final class ResetLosses {
+    private static final Read.File SNAPSHOTS = Read.file(Notes.SNAPSHOTS);
+
+    /** Without one of these, a reset takes etcd's folder for somebody else's and leaves it. */
+    private static final List<Read.File> MEMBER =
+            List.of(Read.file(Notes.ETCD_FORMED), Read.file("/etc/kubernetes/pki/etcd/peer.crt"));
+
+    private ResetLosses() {}
+
+    public static Read.File data(Cluster cluster) {
+        return Read.file(cluster.etcd().dataDir() + "/member");
+    }
+
+    /** The reads for {@link #wiped}. */
+    static List<Read<?>> reads(Cluster cluster) {
+        return Stream.<Read<?>>concat(MEMBER.stream(), Stream.of(data(cluster), SNAPSHOTS))
+                .toList();
+    }
+
+    static List<Loss> wiped(String step, Seen seen, Cluster cluster) {
+        var including = new ArrayList<String>();
+        if (seen.get(data(cluster)).exists()
+                && MEMBER.stream().anyMatch(file -> seen.get(file).exists())) {
+            including.add("etcd's data in " + cluster.etcd().dataDir());
+        }
+        if (seen.get(SNAPSHOTS).exists()) {
+            including.add("the snapshots in " + SNAPSHOTS.path());
+        }
+        var host = seen.host().name();
+        return List.of(Loss.of(
+                Loss.HOST,
+                host,
+                host,
+                step,
+                "the host is wiped: the cluster's keys, files and pods on it are deleted"
+                        + (including.isEmpty() ? "" : ", including " + String.join(" and ", including))));
+    }
+}

@@ -1,0 +1,68 @@
+package io.kha.internal.recipe.removal;
+
+import io.kha.Host;
+import io.kha.Plan;
+import io.kha.PlannedStep;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.upgrade.MaintenanceAllowed;
+import io.kha.step.Placement;
+import io.kha.step.Recipe;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The recipes of resets. The ids of a plan's steps tell which made the plan, so saved resets need no format of their own. */
+public final class ResetRecipe {
+    private static final String HOST = "reset/host";
+
+    private ResetRecipe() {}
+
+    /** Resets all hosts at once. */
+    public static Recipe ofCluster() {
+        return Recipe.of(List.of(Placement.on(
+                Where::withLeaving, new HostReset(Names.DESTROY_STEP, "the cluster is destroyed, with all its data"))));
+    }
+
+    /** Resets some hosts of a cluster that goes on. */
+    public static Recipe ofHosts(List<Host> hosts) {
+        return Recipe.of(List.of(
+                Placement.onApi(new MaintenanceAllowed(List.of(), cluster -> hosts)),
+                Placement.on(cluster -> hosts, new NodeStopped("reset/drained")).rolling(""),
+                Placement.onApi(new NodesDeleted("reset/nodes", cluster -> hosts))
+                        .after("reset/drained"),
+                Placement.on(cluster -> hosts, new HostReset(HOST, "nothing of the cluster is on the host"))
+                        .after("reset/nodes")));
+    }
+
+    /** The recipe that made a plan; empty if the plan is no reset. */
+    public static Optional<Recipe> of(Plan plan) {
+        var ids = plan.steps().stream().map(PlannedStep::id).collect(Collectors.toSet());
+        if (ids.contains(Names.DESTROY_STEP)) {
+            return Optional.of(ofCluster());
+        }
+        if (!ids.contains(HOST) && !ids.contains("reset/nodes")) {
+            return Optional.empty();
+        }
+        var places = plan.steps().stream()
+                .flatMap(step -> Stream.concat(
+                        Stream.of(step.host()),
+                        step.ops().stream().map(op -> op.with().getOrDefault("path", ""))))
+                .collect(Collectors.toSet());
+        return Optional.of(ofHosts(plan.cluster().hosts().stream()
+                .filter(host -> places.contains(host.name())
+                        || places.contains(ApiLists.node(host).path()))
+                .toList()));
+    }
+
+    /** How a reset goes on without a host that does not answer; empty for a recipe that is no reset. */
+    public static Optional<String> without(Host host, Predicate<String> hasStep) {
+        if (hasStep.test(Names.DESTROY_STEP)) {
+            return Optional.of(", or leave it as it is: resetCluster(cluster, \"" + host + "\")");
+        }
+        return hasStep.test(HOST) ? Optional.of(", or name it in .leaving(..)") : Optional.empty();
+    }
+}

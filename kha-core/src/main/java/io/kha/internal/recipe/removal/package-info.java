@@ -1,0 +1,5 @@
+/** Hosts that leave, and resets. */
+@NullMarked
+package io.kha.internal.recipe.removal;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,58 @@
+package io.kha.internal.recipe.restore;
+
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.etcdmember.EtcdData;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Writes {@link FormerCluster} on the members, before a restore stops anything. */
+record FormerClusterNoted(Restore restore) implements Step {
+    static final String ID = "restore/noted";
+
+    @Override
+    public String id() {
+        return ID;
+    }
+
+    @Override
+    public String title() {
+        return "the member has what undoRestore needs to know";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<>(Restore.reads(scope.cluster()));
+        reads.add(EtcdMember.of(scope).membersRead());
+        reads.addAll(EtcdData.reads(scope.cluster()));
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var progress = new RestoreProgress(fleet);
+        // After an interrupted restore, the way back still leads to the data from before that one.
+        if (progress.isStopped()
+                || progress.isCommitted(restore.id())
+                || progress.members().stream().anyMatch(member -> restore.reached(Restore.Stage.STOPPED, member))) {
+            return Decision.satisfied();
+        }
+        var text = FormerCluster.before(restore, fleet).text();
+        var ops = new ArrayList<Op>();
+        // What an etcd has made anew in an emptied folder is nothing to go back to.
+        if (progress.has(seen, "member") && EtcdData.trouble(seen, fleet).isEmpty()) {
+            ops.addAll(NeededOps.file(
+                    seen, FormerCluster.copy("member", fleet.cluster()).path(), "0600", Content.of(text)));
+        }
+        ops.addAll(NeededOps.file(seen, FormerCluster.READ.path(), "0600", Content.of(text)));
+        return Decision.of("the restore may have to be undone", ops);
+    }
+}

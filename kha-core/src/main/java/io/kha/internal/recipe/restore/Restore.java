@@ -1,0 +1,248 @@
+package io.kha.internal.recipe.restore;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.Plan;
+import io.kha.internal.recipe.backup.BackupContents;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.render.EtcdArguments;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.transport.Content;
+import io.kha.transport.Digests;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.nio.charset.StandardCharsets;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * One restore of a backup, or the undoing of one. Each host notes its id and how far it has come, so an interrupted restore goes on, and a
+ * finished one is not done twice.
+ *
+ * @param id what the restored data depends on, and the second in which the restore was first planned
+ * @param backup none for undoing, and for an ordinary plan that finishes a restore
+ * @param swaps false if all members had the backup's data when the plan was made
+ */
+public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
+    /** The file with a host's note. */
+    public static final Read.File NOTE = Read.text(Notes.RESTORE);
+
+    private static final Pattern ID = Pattern.compile("\\b[0-9a-f]{12}-\\d{1,12}\\b");
+    private static final String OF_BACKUP = " of the backup of ";
+
+    /**
+     * A backup that was read.
+     *
+     * @param snapshot compressed by gzip
+     * @param bytes the snapshot's own size
+     */
+    record Unpacked(BackupContents contents, Content.Local snapshot, long bytes) {}
+
+    public enum Stage {
+        /** Only a note, while the data is made. */
+        BEGUN,
+        PREPARED,
+        STOPPED,
+        SWAPPED,
+        COMMITTED,
+        SERVING,
+        RESTARTED,
+        DONE;
+
+        String note(String id) {
+            return id + " " + this + "\n";
+        }
+    }
+
+    /** The beginning of an id tells the kind, so notes and saved plans have it. */
+    enum Kind {
+        RESTORE(""),
+        GIVE_UP("000000000000-"),
+        UNDO("000000000001-");
+
+        private final String prefix;
+
+        Kind(String prefix) {
+            this.prefix = prefix;
+        }
+
+        static Kind of(String id) {
+            return Stream.of(GIVE_UP, UNDO)
+                    .filter(kind -> id.startsWith(kind.prefix))
+                    .findFirst()
+                    .orElse(RESTORE);
+        }
+    }
+
+    /** A new restore, or the one of this snapshot that was interrupted. */
+    public static Restore of(BackupContents contents, Content.Local snapshot, long bytes, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var backup = Optional.of(new Unpacked(contents, snapshot, bytes));
+        var members = EtcdArguments.of(cluster, cluster.etcdMembers().get(0), cluster.etcdMembers(), false)
+                .members();
+        var prefix = Digests.sha256((snapshot.sha256() + members).getBytes(StandardCharsets.UTF_8))
+                        .substring(0, 12) + "-";
+        var progress = new RestoreProgress(fleet);
+        return progress.committed()
+                .filter(id -> id.startsWith(prefix) || progress.hasSnapshot(snapshot.sha256()))
+                .map(id -> new Restore(id, backup, false))
+                .or(() -> progress.unfinished()
+                        .filter(id -> id.startsWith(prefix))
+                        .map(id -> new Restore(id, backup, true))
+                        .filter(restore -> !restore.isVoid(fleet))
+                        // The prepared data of a stacked etcd names the masters that had a member then.
+                        .filter(restore -> !cluster.etcd().isStacked()
+                                || progress.members().stream().anyMatch(seen -> restore.reached(Stage.SWAPPED, seen))))
+                .orElseGet(() -> new Restore(next(prefix, fleet), backup, true));
+    }
+
+    /** The undoing of the last restore, new or interrupted; empty if there was no restore, or it is undone. */
+    public static Optional<Restore> undoing(Fleet fleet) {
+        var progress = new RestoreProgress(fleet);
+        var begun = progress.latest().filter(id -> Kind.of(id) != Kind.RESTORE);
+        if (begun.isPresent()) {
+            return progress.unfinished().map(id -> new Restore(id, Optional.empty(), !progress.isCommitted(id)));
+        }
+        if (progress.latest().isEmpty()
+                && !progress.hasFormerAside()
+                && progress.members().stream()
+                        .noneMatch(seen -> seen.get(RestoreProgress.BEGUN).exists())) {
+            return Optional.empty();
+        }
+        var kind = progress.hasSwapped() ? Kind.UNDO : Kind.GIVE_UP;
+        return Optional.of(new Restore(next(kind.prefix, fleet), Optional.empty(), true));
+    }
+
+    /** The restore that an ordinary plan has to finish, if any. */
+    public static Optional<Restore> finishing(Fleet fleet) {
+        return new RestoreProgress(fleet).committed().map(id -> new Restore(id, Optional.empty(), false));
+    }
+
+    /** Later than every other, whatever the controllers' clocks say. */
+    private static String next(String prefix, Fleet fleet) {
+        return prefix
+                + Math.max(
+                        fleet.now().getEpochSecond(),
+                        new RestoreProgress(fleet).latest().map(Restore::second).orElse(0L) + 1);
+    }
+
+    /** What the factories and {@link RestoreWarnings} need of members. */
+    public static List<Read<?>> reads(Cluster cluster) {
+        var reads = new ArrayList<>(RestoreProgress.READS);
+        reads.addAll(StackedRestore.reads());
+        reads.addAll(FormerCluster.reads(cluster));
+        Stream.of("member", "restored", "restored/member", FormerCluster.ASIDE, FormerCluster.UNDONE)
+                .forEach(name -> reads.add(Read.file(cluster.etcd().dataDir() + "/" + name)));
+        return reads;
+    }
+
+    /** The hosts that get the backup's data. */
+    static List<Host> members(Fleet fleet) {
+        return fleet.cluster().etcd().isStacked()
+                ? StackedRestore.members(fleet)
+                : fleet.cluster().etcdMembers();
+    }
+
+    Kind kind() {
+        return Kind.of(id);
+    }
+
+    /** Only for a restore that has a {@link #backup}. */
+    BackupContents contents() {
+        return backup.orElseThrow().contents();
+    }
+
+    /** Whether a later restore has begun, or a member has lost its part before all had swapped. */
+    boolean isVoid(Fleet fleet) {
+        var progress = new RestoreProgress(fleet);
+        if (progress.latest()
+                .filter(other -> !other.equals(id) && second(other) >= second(id))
+                .isPresent()) {
+            return true;
+        }
+        if (progress.isCommitted(id)) {
+            return false;
+        }
+        if (!swaps || kind() != Kind.RESTORE) {
+            return !swaps || kind() == Kind.GIVE_UP && !isBegun(progress) && progress.hasSwapped();
+        }
+        var members = progress.members();
+        return members.stream().anyMatch(seen -> reached(Stage.SWAPPED, seen))
+                        && members.stream().anyMatch(seen -> !reached(Stage.STOPPED, seen))
+                || members.stream()
+                        .anyMatch(seen -> reached(Stage.PREPARED, seen)
+                                && members(fleet).contains(seen.host())
+                                && !progress.has(seen, "restored"));
+    }
+
+    boolean isBegun(RestoreProgress progress) {
+        return progress.latest().equals(Optional.of(id));
+    }
+
+    static Stream<String> ids(String text) {
+        return ID.matcher(text).results().map(MatchResult::group);
+    }
+
+    static long second(String id) {
+        return Long.parseLong(id.substring(id.indexOf('-') + 1));
+    }
+
+    /**
+     * The restore that made a plan.
+     *
+     * @param last the last restore whose backup was read
+     * @return empty if the plan needs another backup
+     */
+    public static Optional<Restore> in(Plan plan, Optional<Restore> last) {
+        var swaps = plan.steps().stream().anyMatch(step -> RestoreRecipe.SWAPS.contains(step.id()));
+        return plan.steps().stream()
+                .filter(step -> step.id().equals(Names.RESTORE_DONE_STEP))
+                .findFirst()
+                .flatMap(step -> ids(step.reason())
+                        .findFirst()
+                        .flatMap(id -> step.reason().contains(OF_BACKUP)
+                                ? last.filter(read -> read.id.regionMatches(0, id, 0, id.indexOf('-')))
+                                        .map(read -> new Restore(id, read.backup, swaps))
+                                : Optional.of(new Restore(id, Optional.empty(), swaps))));
+    }
+
+    /** More revisions than a cluster can have used since the backup, earlier restores included. */
+    long bump() {
+        return 1_000_000_000L
+                + 100_000 * Math.max(0, second(id) - contents().taken().getEpochSecond());
+    }
+
+    boolean reached(Stage stage, Seen seen) {
+        return RestoreProgress.reached(id, stage, seen);
+    }
+
+    /** The work of a stage with its note; nothing if the host has come so far. */
+    Decision upTo(Stage stage, Seen seen, Supplier<List<Op>> work) {
+        if (reached(stage, seen)) {
+            return Decision.satisfied();
+        }
+        var ops = new ArrayList<>(work.get());
+        ops.addAll(NeededOps.text(seen, NOTE.path(), stage.note(id)));
+        return Decision.change(
+                switch (kind()) {
+                    case RESTORE ->
+                        "restore " + id
+                                + backup.map(read -> OF_BACKUP
+                                                + read.contents().taken().truncatedTo(ChronoUnit.SECONDS))
+                                        .orElse(" has not ended");
+                    case GIVE_UP -> "the last restore is given up (" + id + ")";
+                    case UNDO -> "the last restore is undone (" + id + ")";
+                },
+                ops);
+    }
+}

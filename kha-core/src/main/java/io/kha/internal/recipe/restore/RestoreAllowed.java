@@ -1,0 +1,136 @@
+package io.kha.internal.recipe.restore;
+
+import io.kha.Host;
+import io.kha.internal.model.Release;
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.etcdmember.Etcdctl;
+import io.kha.internal.recipe.identity.ClusterIdentity;
+import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Refuses a restore onto hosts of another cluster than the backup's, and one that would leave former masters running as a second cluster.
+ *
+ * @param backup the identity of the backup's cluster
+ */
+record RestoreAllowed(ClusterIdentity backup) implements MaintenanceStep {
+    private static final String SWITCH_OFF =
+            "add them to the definition, or switch them off; else they would go on as a second cluster";
+
+    @Override
+    public String id() {
+        return "restore/allowed";
+    }
+
+    @Override
+    public String title() {
+        return "the hosts are those of the backup's cluster, or bare";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return Ownership.READS;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var host = seen.host();
+        var ownership = new Ownership(fleet);
+        var inUse = Ownership.hasName(host, fleet) && ownership.isInUse(host);
+        return (inUse ? otherCluster(host, ownership).or(() -> formerMembers(seen, fleet)) : Optional.<Decision>empty())
+                .or(() -> host.equals(fleet.cluster().masters().get(0)) ? formerMasters(fleet) : Optional.empty())
+                .orElseGet(Decision::satisfied);
+    }
+
+    private Optional<Decision> otherCluster(Host host, Ownership ownership) {
+        var has = ownership.of(host);
+        var first = ownership.witnesses().get(0);
+        if (has.isNotFrom(backup)) {
+            return Optional.of(otherBackup(host, ownership, backup));
+        }
+        if (ownership.masters().isEmpty() && has.trustsOthers(backup) || has.differsFrom(ownership.of(first))) {
+            return Optional.of(Decision.refused(
+                    host.name(),
+                    has.trustsOthers(backup)
+                            ? "the host does not trust the backup's authorities: it belongs to another cluster, or they were rotated since"
+                            : "the host belongs to another cluster than " + first,
+                    "take a later backup, or leave the host out of the definition"));
+        }
+        return Optional.empty();
+    }
+
+    static Decision otherBackup(Host host, Ownership ownership, ClusterIdentity backup) {
+        return Decision.refused(
+                host.name(),
+                "the host belongs to another cluster (" + ownership.of(host) + ") than the backup (" + backup + ")",
+                "take a backup of the host's own cluster, or restore onto other hosts");
+    }
+
+    private static Optional<Decision> formerMembers(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        if (!cluster.etcdMembers().contains(seen.host())) {
+            return Optional.empty();
+        }
+        var list = new EtcdMember(cluster, seen.host(), fleet.inventory()).membership(seen);
+        var urls = list.peers().entrySet().stream()
+                .filter(peer -> list.strangers().containsKey(peer.getValue()))
+                .map(peer -> peer.getKey()
+                        .replaceFirst("\\d+$", String.valueOf(cluster.etcd().clientPort())))
+                .sorted()
+                .collect(Collectors.joining(","));
+        if (urls.isEmpty()) {
+            return Optional.empty();
+        }
+        var said = seen.get(Read.passing(Etcdctl.of(cluster, fleet.inventory())
+                .command(urls, "endpoint", "health")
+                .toArray(String[]::new)));
+        // A member under an alarm is called unhealthy, but has answered.
+        var running = (said.out() + "\n" + said.err())
+                .lines()
+                .filter(line -> line.contains(" is healthy") || line.contains("Active Alarm(s)"))
+                .map(line -> line.replaceFirst(" .*", ""))
+                .sorted()
+                .toList();
+        return running.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Decision.refused(
+                        "etcd",
+                        "members that the definition lacks still run: " + String.join(", ", running),
+                        SWITCH_OFF));
+    }
+
+    /** An API that serves although the definition has no master or no healthy member, serves from other hosts. */
+    private static Optional<Decision> formerMasters(Fleet fleet) {
+        var cluster = fleet.cluster();
+        if (!new Ownership(fleet).masters().isEmpty()
+                && fleet.answering(cluster.etcdMembers()).stream()
+                        .anyMatch(host -> new EtcdMember(cluster, host, fleet.inventory()).healthy(fleet.seen(host)))) {
+            return Optional.empty();
+        }
+        var ready = Read.passing(Apiservers.get(
+                        Roles.KUBELET.path(),
+                        "https://" + cluster.endpoint().hostPort(),
+                        Release.of(cluster).readiness())
+                .toArray(String[]::new));
+        return fleet.answering(Where.nodes(cluster)).stream()
+                .filter(host -> fleet.seen(host).get(Roles.KUBELET).exists())
+                .findFirst()
+                .filter(node -> fleet.seen(node).get(ready).ok())
+                .map(node -> Decision.refused(
+                        "masters",
+                        "the cluster of " + node + " still serves at "
+                                + cluster.endpoint().hostPort() + ", from masters that the definition lacks",
+                        SWITCH_OFF));
+    }
+}

@@ -1,0 +1,100 @@
+package io.kha.internal.recipe.restore;
+
+import io.kha.Cluster;
+import io.kha.Finding;
+import io.kha.Host;
+import io.kha.Plan;
+import io.kha.Problem;
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.step.Check;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.Optional;
+
+/** Refuses other plans while a restore is under way: they would start members with data of two different times. Tells verify and backups too. */
+public final class RestoreFinished implements MaintenanceStep, Check {
+
+    private static final String COMMITTED = "a restore has put all of etcd's data in place, but has not ended";
+
+    @Override
+    public String id() {
+        return "etcd/whole";
+    }
+
+    @Override
+    public String title() {
+        return "no restore is under way";
+    }
+
+    @Override
+    public List<Host> hosts(Cluster cluster) {
+        return cluster.etcdMembers();
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return RestoreProgress.READS;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        return problem(fleet)
+                .map(found -> Decision.refused(found.where(), found.what(), found.remedy()))
+                .orElseGet(Decision::satisfied);
+    }
+
+    @Override
+    public List<Finding> findings(Fleet fleet) {
+        return problem(fleet).stream()
+                .map(found -> new Finding(Finding.Severity.ERROR, id(), "", found.what(), found.remedy()))
+                .toList();
+    }
+
+    /** Whether a plan was refused for a restore that an ordinary plan can finish, by {@link Restore#finishing}. */
+    public static boolean isDue(Plan plan) {
+        return plan.errors().stream().anyMatch(problem -> problem.what().equals(COMMITTED));
+    }
+
+    /** What to tell somebody who finds etcd stopped, if a restore is the cause. Needs {@link RestoreProgress#READS} of the members. */
+    public static Optional<String> cause(Fleet fleet) {
+        return problem(fleet).map(found -> found.what() + ": " + found.remedy());
+    }
+
+    private static Optional<Problem> problem(Fleet fleet) {
+        var progress = new RestoreProgress(fleet);
+        var kind = progress.latest().map(Restore.Kind::of).orElse(Restore.Kind.RESTORE);
+        if (progress.committed().isPresent()) {
+            return Optional.of(Problem.error(
+                    "etcd",
+                    COMMITTED,
+                    "apply a new plan of kha.plan(cluster), which finishes the work"
+                            + (kind == Restore.Kind.RESTORE
+                                    ? "; or go back to the data from before the restore by kha.undoRestore(cluster)"
+                                    : "")));
+        }
+        if (progress.members().stream()
+                .noneMatch(seen -> seen.get(RestoreProgress.BEGUN).exists())) {
+            return Optional.empty();
+        }
+        if (kind != Restore.Kind.RESTORE) {
+            return Optional.of(Problem.error(
+                    "etcd",
+                    "undoing a restore was begun and has not ended",
+                    "apply the plan of kha.undoRestore(cluster) again"));
+        }
+        var swapped = progress.members().stream()
+                .anyMatch(seen -> RestoreProgress.reached(progress.latest().orElse(""), Restore.Stage.SWAPPED, seen));
+        return Optional.of(Problem.error(
+                "etcd",
+                "a restore was begun and has not ended",
+                "to go on, apply the plan of kha.restore(cluster, backup) again; "
+                        + (swapped
+                                ? "to go back to the data from before the restore"
+                                : "to give the restore up and keep the cluster's own data")
+                        + ", apply the plan of kha.undoRestore(cluster)"));
+    }
+}

@@ -1,0 +1,242 @@
+package io.kha.internal.recipe.restore;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.Kubeadm;
+import io.kha.Loss;
+import io.kha.internal.model.Release;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.binaries.HostUnit;
+import io.kha.internal.recipe.etcdmember.EtcdContainer;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.settings.EncryptionStage;
+import io.kha.internal.recipe.settings.SettingsStep;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.recipe.workloads.Destructive;
+import io.kha.internal.recipe.workloads.Workloads;
+import io.kha.internal.render.EtcdUnit;
+import io.kha.internal.render.KubeadmDocuments;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** One stage of a restore on a host. Each ends on all hosts before the next begins. */
+record RestoreStage(Restore restore, Restore.Stage stage) implements Destructive {
+    @Override
+    public String id() {
+        if (stage == Restore.Stage.SWAPPED) {
+            return RestoreRecipe.swap(restore);
+        }
+        return stage == Restore.Stage.PREPARED && restore.kind() != Restore.Kind.RESTORE
+                ? "restore/checked"
+                : "restore/" + stage.name().toLowerCase(Locale.ROOT);
+    }
+
+    @Override
+    public String title() {
+        var restores = restore.kind() == Restore.Kind.RESTORE;
+        return switch (stage) {
+            case BEGUN, PREPARED ->
+                restores
+                        ? "the backup's data lies beside the member's"
+                        : "the data from before the restore can be used";
+            case STOPPED -> "etcd, the control plane and the kubelet are stopped";
+            case SWAPPED ->
+                restores ? "the member has the backup's data" : "the member has the data from before the restore";
+            case COMMITTED -> "all members have their data, and ordinary plans can finish";
+            case SERVING ->
+                restores ? "the apiserver serves the backup's objects" : "the apiserver serves the former objects";
+            case RESTARTED -> "the system's pods watch the API anew";
+            case DONE -> "the restore has ended";
+        };
+    }
+
+    @Override
+    public List<Loss> losses(Seen seen, Fleet fleet, Workloads workloads) {
+        return stage == Restore.Stage.SWAPPED ? RestoreLosses.of(id(), restore, seen, fleet) : List.of();
+    }
+
+    /** Clients first. flanneld too, whose lease is in etcd. */
+    private static List<String> units(Host host, Cluster cluster) {
+        var units = new ArrayList<String>();
+        HostUnit.programs(host, cluster).forEach(program -> units.add(0, program.unit()));
+        return cluster.binaries().isEmpty() && Where.nodes(cluster).contains(host) ? List.of(Names.KUBELET) : units;
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<>(Roles.reads());
+        reads.addAll(List.of(Restore.NOTE, RestoreProgress.BEGUN));
+        units(scope.host(), scope.cluster()).forEach(unit -> reads.add(new Read.Unit(unit)));
+        if (scope.cluster().etcdMembers().contains(scope.host())) {
+            reads.addAll(EtcdMember.of(scope).reads());
+            reads.addAll(List.of(
+                    EtcdMember.of(scope).healthRead(),
+                    Read.file(RestoreSwap.ETCDUTL),
+                    Read.text(Notes.ETCD_FORMED),
+                    Read.file(EtcdUnit.ENVIRONMENT)));
+            reads.addAll(Restore.reads(scope.cluster()));
+        }
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var progress = new RestoreProgress(fleet);
+        if (stage == Restore.Stage.PREPARED) {
+            var refusal = refusal(progress);
+            if (refusal.isPresent()) {
+                return refusal.get();
+            }
+        }
+        // A host that has no note by now was installed anew, and joins like any bare host.
+        if (stage.compareTo(Restore.Stage.COMMITTED) < 0 && (!restore.swaps() || progress.isCommitted(restore.id()))) {
+            return Decision.satisfied();
+        }
+        if (stage == Restore.Stage.STOPPED && restore.reached(stage, seen)) {
+            return Decision.of("the programs run again, as after a reboot", stop(seen, fleet, false));
+        }
+        var swap = new RestoreSwap(restore, seen, fleet);
+        return restore.upTo(stage, seen, () -> switch (stage) {
+            case BEGUN, PREPARED -> Restore.members(fleet).contains(seen.host()) ? swap.prepare() : List.of();
+            case STOPPED -> stop(seen, fleet, true);
+            case SWAPPED -> Restore.members(fleet).contains(seen.host()) ? swap.swap() : List.of();
+            case COMMITTED -> commit(seen);
+            case SERVING -> serve(seen, fleet);
+            case RESTARTED ->
+                ControlPlane.existing(fleet).equals(Optional.of(seen.host()))
+                        ? List.of(HostScript.of("restore-watchers", restore.id())
+                                .restarting(seen.host(), fleet.cluster())
+                                .attached(Duration.ofMinutes(20), ApiLists.DISTURBED))
+                        : List.of();
+            case DONE -> end(seen, fleet);
+        });
+    }
+
+    private Optional<Decision> refusal(RestoreProgress progress) {
+        var fleet = progress.fleet();
+        var committed = progress.isCommitted(restore.id());
+        // After a restore has ended, an empty folder is the usual reason for the next one.
+        var disks = !committed
+                        && (restore.kind() != Restore.Kind.RESTORE
+                                || progress.unfinished().isPresent())
+                ? progress.diskRefusal()
+                : Optional.<Decision>empty();
+        if (disks.isEmpty() && restore.isVoid(fleet)) {
+            return Optional.of(Decision.refused(
+                    "restore",
+                    "the plan is out of date: a later restore has begun, this one was undone or has gone on, or a member has lost its data",
+                    "make a new plan; kha.plan(cluster) tells which"));
+        }
+        return disks.or(() -> committed
+                        || restore.kind() == Restore.Kind.RESTORE
+                        || progress.members().size()
+                                < fleet.cluster().etcdMembers().size()
+                ? Optional.empty()
+                : UndoObstacles.refusal(restore, fleet));
+    }
+
+    /** Keeps what an ordinary plan needs of the backup. */
+    private List<Op> commit(Seen seen) {
+        var text = restore.backup()
+                .map(backup -> RestoreProgress.committing(
+                        backup.snapshot().sha256(), backup.contents().definedNodes()))
+                .orElse(RestoreProgress.committing("", List.of()));
+        return restore.swaps() || seen.text(RestoreProgress.BEGUN.path()).isEmpty()
+                ? NeededOps.text(seen, RestoreProgress.BEGUN.path(), text)
+                : List.of();
+    }
+
+    private List<Op> end(Seen seen, Fleet fleet) {
+        var ops = new ArrayList<Op>();
+        if (restore.kind() == Restore.Kind.RESTORE) {
+            ops.add(HostScript.of("restore-write")
+                    .defining("etcdctl", new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory()).local())
+                    .attached(Duration.ofMinutes(3), Map.of()));
+        }
+        if (seen.get(RestoreProgress.BEGUN).exists()) {
+            ops.add(new Op.Remove(RestoreProgress.BEGUN.path()));
+        }
+        return ops;
+    }
+
+    private static List<Op> stop(Seen seen, Fleet fleet, boolean first) {
+        var cluster = fleet.cluster();
+        var ops = new ArrayList<Op>();
+        if (cluster.etcdMembers().contains(seen.host())) {
+            ops.addAll(NeededOps.text(seen, RestoreProgress.BEGUN.path(), ""));
+        }
+        // The backup may have Secrets in the clear, or with an earlier key.
+        if (first
+                && !EncryptionStage.masters(cluster).isEmpty()
+                && ControlPlane.existing(fleet)
+                        .or(() -> ControlPlane.firstMaster(fleet))
+                        .equals(Optional.of(seen.host()))) {
+            ops.add(EncryptionStage.REWRITE.begin());
+        }
+        var running = units(seen.host(), cluster).stream()
+                .filter(unit -> Roles.isNode(seen)
+                        && !List.of("inactive", "failed")
+                                .contains(seen.unit(unit).active()))
+                .toList();
+        if (Roles.isMaster(seen) && cluster.binaries().isEmpty() && (first || !running.isEmpty())) {
+            ops.add(HostScript.of("end-control-plane", "kube-scheduler", "kube-controller-manager", "kube-apiserver")
+                    .with(cluster.etcd().isStacked() ? List.of("etcd") : List.of())
+                    .detached(Duration.ofMinutes(5), ApiLists.DISTURBED));
+        }
+        running.forEach(unit -> ops.add(new Op.Unit(unit, Op.Unit.Action.STOP)));
+        if (cluster.etcdMembers().contains(seen.host()) && !cluster.etcd().isStacked()) {
+            if (cluster.etcd().containers(cluster.runtime())) {
+                ops.addAll(
+                        seen.get(EtcdContainer.READ).exists()
+                                ? NeededOps.containerRemoved(EtcdContainer.NAME)
+                                : List.of());
+            } else if (new EtcdMember(cluster, seen.host(), fleet.inventory()).runs(seen)) {
+                ops.add(new Op.Unit(EtcdUnit.NAME, Op.Unit.Action.STOP));
+            }
+        }
+        return ops;
+    }
+
+    /** The restored kubeadm-config may name members that are gone, and the next upgrade would use them (kubernetes#93161). */
+    private List<Op> serve(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var servers = cluster.kubeadm()
+                .extraArgs(Kubeadm.Component.APISERVER)
+                .getOrDefault("etcd-servers", String.join(",", KubeadmDocuments.etcdEndpoints(cluster)));
+        if (!Roles.isMaster(seen)) {
+            return List.of();
+        }
+        if (restore.kind() == Restore.Kind.GIVE_UP) {
+            return List.of(Apiservers.awaitReady(seen.host(), cluster));
+        }
+        var ops = new ArrayList<>(SettingsStep.again(seen));
+        if (!cluster.etcd().isStacked()) {
+            ops.add(HostScript.of("etcd-servers", servers, "down")
+                    .detached(Duration.ofMinutes(10), ApiLists.DISTURBED));
+        }
+        ops.add(Apiservers.awaitReady(seen.host(), cluster));
+        if (Release.of(cluster).stacksEtcd() && ControlPlane.existing(fleet).equals(Optional.of(seen.host()))) {
+            ops.add(SettingsStep.script("restore-config", seen, cluster)
+                    .with(List.of(cluster.etcd().isStacked() ? "local" : "external"))
+                    .attached(Duration.ofMinutes(6), Map.of()));
+        }
+        return ops;
+    }
+}

@@ -1,0 +1,107 @@
+package io.kha.internal.recipe.restore;
+
+import io.kha.Problem;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+
+/** What the plan of a restore, or of undoing one, has to say about the data on the members. */
+public final class RestoreWarnings {
+    private RestoreWarnings() {}
+
+    /** For a plan of undoRestore that has nothing to do. */
+    public static Problem nothingToUndo(Fleet fleet) {
+        return Problem.warning(
+                "restore",
+                new RestoreProgress(fleet).latest().isEmpty()
+                        ? "no member has a note of a restore, so there is nothing to undo"
+                        : "the last restore is undone or given up already",
+                "to go back to another time, use kha.restore(cluster, backup)"
+                        + (new RestoreProgress(fleet).hasFormerAside()
+                                ? "; to undo the restore before that one too, remove " + Restore.NOTE.path()
+                                        + " on all members, and call undoRestore again"
+                                : ""));
+    }
+
+    /** Needs {@link Restore#reads} of the members. */
+    public static List<Problem> of(Restore restore, Fleet fleet) {
+        var progress = new RestoreProgress(fleet);
+        var data = fleet.cluster().etcd().dataDir() + "/";
+        var all = new ArrayList<Problem>();
+        BiConsumer<String, String> warn = (what, remedy) -> all.add(Problem.warning("restore", what, remedy));
+        if (restore.kind() == Restore.Kind.UNDO) {
+            warn.accept(
+                    "etcd's revision goes back, so programs that watch the API see no more changes; kha restarts the nodes' programs and the workloads of kube-system and kube-flannel",
+                    "afterwards restart all other pods that watch the API, such as operators and ingress controllers, and the kubelets of nodes that this plan leaves out");
+        }
+        if (!restore.swaps()) {
+            if (restore.kind() == Restore.Kind.RESTORE) {
+                warn.accept(
+                        "an earlier restore has put its data in place, so this plan only finishes that restore, and keeps what was written since",
+                        "to restore the same backup anew, finish first; if etcd has lost its quorum for good, remove "
+                                + Restore.NOTE.path() + " on all members instead");
+            }
+            return all;
+        }
+        if (restore.kind() == Restore.Kind.UNDO) {
+            warn.accept(
+                    "this plan stops the API, and takes back every change since the restore"
+                            + FormerCluster.of(fleet)
+                                    .map(former -> " of " + Instant.ofEpochSecond(Restore.second(former.id())))
+                                    .orElse(""),
+                    "make a backup first if you need these changes; the restored data stays in " + data
+                            + FormerCluster.UNDONE);
+        }
+        if (restore.kind() == Restore.Kind.RESTORE
+                && !restore.isBegun(progress)
+                && progress.unfinished().isPresent()
+                && progress.hasSwapped()) {
+            warn.accept(
+                    "an earlier restore has not ended, and this plan begins anew: the backup or the members differ, or a member has lost its part",
+                    "if the API has served since, make a backup first; kha.undoRestore(cluster) goes back to the data from before that restore");
+        }
+        for (var folder : List.of(FormerCluster.ASIDE, FormerCluster.UNDONE)) {
+            var hosts = progress.members().stream()
+                    .filter(seen -> progress.has(seen, folder)
+                            && replaced(restore, seen, progress).equals(folder))
+                    .map(Seen::host)
+                    .toList();
+            if (!hosts.isEmpty()) {
+                warn.accept(
+                        "this plan deletes " + data + folder + " on " + hosts
+                                + ", which may be the only copy of the data "
+                                + (folder.equals(FormerCluster.ASIDE)
+                                        ? "from before the last restore"
+                                        : "that an earlier undoRestore took back"),
+                        "copy the folder elsewhere if you need it and kha.snapshots(cluster) has no snapshot of that time"
+                                + (folder.equals(FormerCluster.ASIDE)
+                                        ? "; or go back to that data first, by kha.undoRestore(cluster)"
+                                        : ""));
+            }
+        }
+        return all;
+    }
+
+    /** The folder into which a member's present data moves; empty if it does not. */
+    private static String replaced(Restore restore, Seen seen, RestoreProgress progress) {
+        var fleet = progress.fleet();
+        var former = FormerCluster.of(fleet);
+        if (!progress.has(seen, "member") || restore.reached(Restore.Stage.SWAPPED, seen)) {
+            return "";
+        }
+        return switch (restore.kind()) {
+            case GIVE_UP -> "";
+            case UNDO ->
+                former.filter(noted -> noted.isIn("member", seen, fleet)).isPresent() ? "" : FormerCluster.UNDONE;
+            case RESTORE ->
+                progress.isStopped()
+                                && former.filter(noted -> noted.isIn(FormerCluster.ASIDE, seen, fleet))
+                                        .isPresent()
+                        ? FormerCluster.UNDONE
+                        : FormerCluster.ASIDE;
+        };
+    }
+}

@@ -1,0 +1,48 @@
+package io.kha.internal.recipe.restore;
+
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.List;
+
+/** Waits for the members that a restore had stopped before a new one joins them. {@code EtcdJoined} would take them for lost. */
+final class RestoredQuorumAwaited implements MaintenanceStep {
+    static final String ID = "restore/quorum";
+
+    @Override
+    public String id() {
+        return ID;
+    }
+
+    @Override
+    public String title() {
+        return "the members that have data have a quorum";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of(
+                EtcdMember.of(scope).healthRead(), EtcdMember.of(scope).membersRead(), Read.file(Notes.ETCD_FORMED));
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var members = new RestoreProgress(fleet).members();
+        var member = new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory());
+        var having = members.stream()
+                .filter(each -> each.file(Notes.ETCD_FORMED).exists())
+                .map(Seen::host)
+                .toList();
+        return having.contains(seen.host())
+                        && having.size() < members.size()
+                        && having.size() > members.size() / 2
+                        && !member.healthy(seen)
+                ? Decision.change("a member is to join", member.awaitHealthy())
+                : Decision.satisfied();
+    }
+}

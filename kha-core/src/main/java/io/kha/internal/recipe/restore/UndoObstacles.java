@@ -1,0 +1,134 @@
+package io.kha.internal.recipe.restore;
+
+import io.kha.internal.recipe.etcdmember.EtcdData;
+import io.kha.internal.recipe.etcdmember.EtcdMembership;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.render.EncryptionConfig;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/** Why the data from before a restore cannot be used again. */
+final class UndoObstacles {
+    private static final String OTHER_WAY =
+            "go on with the restore, or restore another backup, by kha.restore(cluster, backup)";
+
+    private UndoObstacles() {}
+
+    /** Whether a member has the data that undoing or giving up goes on with. */
+    static boolean hasData(Restore restore, Seen seen, Fleet fleet) {
+        return restore.kind() == Restore.Kind.GIVE_UP
+                ? new RestoreProgress(fleet).has(seen, "member")
+                : FormerCluster.of(fleet)
+                        .filter(former -> former.isOn(seen, fleet))
+                        .isPresent();
+    }
+
+    /** All reasons at once; empty if there is none. */
+    static Optional<Decision> refusal(Restore restore, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var progress = new RestoreProgress(fleet);
+        var undoes = restore.kind() == Restore.Kind.UNDO;
+        // A restore that has stopped nothing may not have come to its note.
+        var former = FormerCluster.of(fleet).filter(noted -> undoes || progress.isStopped());
+        if (undoes && former.isEmpty()) {
+            return Optional.of(Decision.refused(
+                    "restore",
+                    "no member has " + FormerCluster.READ.path()
+                            + ", which an earlier version of kha did not write, so kha cannot tell whether the data in "
+                            + FormerCluster.ASIDE + " fits",
+                    OTHER_WAY));
+        }
+        var defined = cluster.etcdMembers().stream()
+                .map(host -> EtcdMembership.peer(host, cluster))
+                .toList();
+        var peers = former.map(noted -> noted.all("member")).orElse(List.of());
+        var having = progress.members().stream()
+                .filter(seen -> hasData(restore, seen, fleet))
+                .map(Seen::host)
+                .toList();
+        var unnamed = new ArrayList<>(peers);
+        unnamed.removeAll(defined);
+        cluster.leaving().forEach(host -> unnamed.remove(EtcdMembership.peer(host, cluster)));
+        var reasons = new RestoreReasons();
+        if (!unnamed.isEmpty()) {
+            reasons.add(
+                    "the former etcd has members that the definition lacks: " + String.join(", ", unnamed),
+                    "add these hosts to the definition, or name dead ones in .leaving(..)");
+        }
+        if (having.size() <= peers.size() / 2) {
+            reasons.add(
+                    (having.isEmpty() ? "no member has" : "only " + having + " of " + peers.size() + " members have")
+                            + " the data from before the restore, and etcd needs more than half of its members",
+                    OTHER_WAY);
+        }
+        if (!undoes) {
+            having.forEach(host -> EtcdData.trouble(fleet.seen(host), fleet)
+                    .ifPresent(trouble -> reasons.add("on " + host + " " + trouble.what(), trouble.remedy())));
+        } else {
+            changes(former.orElseThrow(), fleet, reasons);
+            var later = FormerCluster.nodes(fleet).stream()
+                    .filter(host -> !former.orElseThrow().all("node").contains(host.name())
+                            || cluster.etcd().isStacked() && cluster.masters().contains(host) && !having.contains(host))
+                    .toList();
+            var masters = Apiservers.existing(fleet);
+            if (!masters.isEmpty() && later.containsAll(masters)) { // without them, no host would have the keys
+                reasons.add(
+                        "all masters are new since the restore began, and the former data does not know them",
+                        OTHER_WAY);
+            } else if (!later.isEmpty()) {
+                reasons.addWiping(
+                        "these hosts have joined since the restore began, or are masters without the former data: "
+                                + later,
+                        "make these hosts bare first: a worker by resetHosts, a master by installing it anew; or switch such a worker off, and take it out of the definition");
+            }
+        }
+        return reasons.refusal("restore", undoes ? "the restore cannot be undone" : "the restore cannot be given up");
+    }
+
+    private static void changes(FormerCluster former, Fleet fleet, RestoreReasons reasons) {
+        var cluster = fleet.cluster();
+        var missing = former.all("encryption").stream()
+                .filter(name -> !EncryptionConfig.names(cluster).contains(name))
+                .toList();
+        if (!missing.isEmpty()) {
+            reasons.add(
+                    "the former Secrets need encryption keys that the definition lacks: " + String.join(", ", missing),
+                    "add the keys that the cluster had before the restore to encryptionKeys");
+        }
+        var changed = new TreeSet<String>();
+        for (var file : former.all("file")) {
+            var path = file.substring(file.indexOf(' ') + 1);
+            if (Apiservers.existing(fleet).stream()
+                    .anyMatch(master ->
+                            !file.startsWith(fleet.seen(master).file(path).sha256() + " "))) {
+                changed.add(path);
+            }
+        }
+        if (!changed.isEmpty()) {
+            reasons.add("these keys have changed since the restore: " + String.join(", ", changed), OTHER_WAY);
+        }
+        var version = former.all("kubernetes");
+        if (!version.containsAll(FormerCluster.versions(fleet))) {
+            reasons.add(
+                    "the former data is of Kubernetes " + String.join("", version) + ", but the masters run "
+                            + String.join(" and ", FormerCluster.versions(fleet)),
+                    OTHER_WAY);
+        } else if (!version.contains(cluster.kubernetes().toString())) {
+            reasons.add(
+                    "the former data is of Kubernetes " + String.join("", version) + ", but the definition has "
+                            + cluster.kubernetes(),
+                    "define the former version, and upgrade afterwards");
+        }
+        if (!former.all("endpoint").contains(cluster.endpoint().hostPort())) {
+            reasons.add(
+                    "the former data has the endpoint " + String.join("", former.all("endpoint"))
+                            + ", but the definition has " + cluster.endpoint().hostPort(),
+                    "define the former endpoint; if the cluster has moved since, apply that definition first");
+        }
+    }
+}

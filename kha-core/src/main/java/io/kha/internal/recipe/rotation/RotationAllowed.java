@@ -1,0 +1,222 @@
+package io.kha.internal.recipe.rotation;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.Kubeadm;
+import io.kha.Rotation;
+import io.kha.internal.model.Release;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.certificates.KubeadmRenewed;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.pki.CaFiles;
+import io.kha.internal.recipe.settings.ControlPlaneSet;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.recipe.state.RotationNote;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.Content;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Refuses a stage out of turn, and a rotation that would cut a node or a program off. */
+record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements MaintenanceStep {
+    private static final String WHERE = "rotation";
+
+    /** Flags that replace the files which a rotation changes. */
+    private static final Pattern OWN_FILES = Pattern.compile(
+            "(requestheader-)?client-ca-file|root-ca-file|cluster-signing-.*-file|etcd-(ca|cert)file|service-account-.*key-file");
+
+    @Override
+    public String id() {
+        return RotationRecipe.word(stage) + "/allowed";
+    }
+
+    @Override
+    public String title() {
+        return "the cluster allows the stage";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<>(Pending.versionReads());
+        reads.add(Read.text(Notes.RESTORE_BEGUN));
+        reads.addAll(Ownership.READS);
+        reads.addAll(List.of(Read.text(Names.INIT_DOCUMENT), Read.text(Names.JOIN_DOCUMENT)));
+        if (scope.cluster().etcdMembers().contains(scope.host())) {
+            reads.add(EtcdMember.of(scope).membersRead());
+        }
+        postponed(scope.host(), scope.cluster()).forEach(step -> reads.addAll(step.reads(scope)));
+        return scope.host().equals(Fleet.API) ? List.of(ApiLists.NODES) : reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var note = RotationNote.of(fleet);
+        if (seen.host().equals(Fleet.API)) { // a stage that was cut off may have to bring the API back
+            return note.map(RotationNote::done).orElse(true)
+                    ? otherNodes(fleet, note.map(RotationNote::keys).orElse(keys))
+                    : Decision.satisfied();
+        }
+        var foreign = Ownership.refusal(seen.host(), fleet);
+        if (foreign.isPresent()) {
+            return Decision.refused(
+                    foreign.get().where(), foreign.get().what(), foreign.get().remedy());
+        }
+        if (!Ownership.isOurs(seen.host(), fleet)
+                || (Where.nodes(cluster).contains(seen.host()) && !Roles.isNode(seen))) {
+            return Decision.refused(
+                    seen.host().name(),
+                    "the host is not part of the cluster yet",
+                    note.isEmpty()
+                            ? "apply the definition first"
+                            : "leave the host out of the definition until the rotation has ended");
+        }
+        var other = note.stream()
+                .flatMap(now -> now.keys().stream())
+                .filter(key -> new RotatedKey(key).isOtherThanGiven(fleet))
+                .toList();
+        if (!other.isEmpty()) {
+            return Decision.refused(
+                    WHERE,
+                    "the definition gives another authority than the rotation has begun with: " + other,
+                    "end this rotation with the definition of its first stage, then rotate again");
+        }
+        if (note.map(RotationNote::keys).orElse(keys).contains(Rotation.Key.ETCD_CA)
+                && cluster.etcdMembers().contains(seen.host())) {
+            var strangers = new EtcdMember(cluster, seen.host(), fleet.inventory()).strangers(seen);
+            if (strangers.isPresent()) {
+                return strangers.get();
+            }
+        }
+        if (note.isPresent() && !sameKeys(note.get())) {
+            return Decision.refused(
+                    WHERE,
+                    note.get().state() + ", but this call names " + new TreeSet<>(keys),
+                    "all keys of a rotation go through its stages together: "
+                            + note.get().remedy());
+        }
+        if (note.isPresent() && note.get().stage() == stage) {
+            return Decision.satisfied();
+        }
+        if (note.isPresent() && note.get().next() != stage) {
+            return Decision.refused(
+                    WHERE,
+                    note.get().state() + ", so " + stage + " is out of turn",
+                    note.get().remedy());
+        }
+        return note.map(last -> new RotationProven(last.stage()).decide(seen, fleet))
+                .orElseGet(() -> beginning(seen, fleet));
+    }
+
+    private static Stream<Step> postponed(Host host, Cluster cluster) {
+        return KubeadmRenewed.masters(cluster).contains(host)
+                ? Stream.of(new ControlPlaneSet(), new KubeadmRenewed())
+                : Stream.empty();
+    }
+
+    /** A plan that goes on with the first stage shows only the keys that are not made yet. */
+    private boolean sameKeys(RotationNote note) {
+        return keys.isEmpty()
+                || (stage == Rotation.TRUST_BOTH
+                        ? note.keys().containsAll(keys)
+                        : note.keys().equals(keys));
+    }
+
+    private Decision beginning(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var release = Release.of(cluster);
+        if (stage != Rotation.TRUST_BOTH || keys.isEmpty()) {
+            return Decision.refused(
+                    WHERE,
+                    "no rotation is under way; any earlier rotation has ended",
+                    "after DISTRUST_OLD nothing is left to do. A new rotation begins with kha.rotate(cluster, Rotation.TRUST_BOTH, keys), with at least one key");
+        }
+        if (!release.isMaintained() || (keys.contains(Rotation.Key.SERVICE_ACCOUNTS) && !release.bindsTokens())) {
+            return Decision.refused(
+                    WHERE,
+                    "kha rotates authorities from Kubernetes 1.15 on, and service-account keys from 1.21 on",
+                    "upgrade first, or name other keys");
+        }
+        if (Pending.upgrade(fleet)
+                || seen.get(Read.text(Notes.RESTORE_BEGUN)).exists()
+                || postponed(seen.host(), cluster)
+                        .anyMatch(step -> !(step.decide(seen, fleet) instanceof Decision.Satisfied))) {
+            return Decision.refused(
+                    WHERE,
+                    "an upgrade, a restore, a renewal or a change of settings is due, and could not run during the rotation",
+                    "apply that first");
+        }
+        var flags = Stream.of(Kubeadm.Component.values())
+                .flatMap(component -> cluster.kubeadm().extraArgs(component).keySet().stream())
+                .filter(OWN_FILES.asMatchPredicate())
+                .toList();
+        if (!flags.isEmpty()) {
+            return Decision.refused(
+                    WHERE,
+                    "these flags of the definition name files that kha does not rotate: " + String.join(", ", flags),
+                    "apply the definition without these flags first");
+        }
+        return keys.stream()
+                .sorted()
+                .flatMap(key -> new RotatedKey(key).authority().stream())
+                .flatMap(ca -> authority(ca, fleet).stream())
+                .findFirst()
+                .orElse(Decision.satisfied());
+    }
+
+    private static Optional<Decision> authority(CaFiles ca, Fleet fleet) {
+        if (ca.masterWithKey(fleet).isEmpty()) {
+            return Optional.of(Decision.refused(
+                    WHERE,
+                    "no master has " + ca.key(),
+                    "leave this authority out; kha rotates only authorities whose keys the masters have"));
+        }
+        if (ca.present(fleet).size() > 1) {
+            return Optional.of(Decision.refused(
+                    WHERE,
+                    "the masters have different files " + ca.certificate(),
+                    "plan the definition, and mend its errors first"));
+        }
+        return ca.given(fleet.cluster())
+                .filter(given -> Stream.of(
+                                given.certificate(), CaFiles.read(given).certificate())
+                        .anyMatch(text ->
+                                ca.present(fleet).containsKey(Content.of(text).sha256())))
+                .map(given -> Decision.refused(
+                        WHERE,
+                        "the definition gives the authority that is in " + ca.certificate() + " already",
+                        "give the new authority in the definition; or none, and kha makes one"));
+    }
+
+    private static Decision otherNodes(Fleet fleet, Set<Rotation.Key> rotated) {
+        var known = Where.nodes(fleet.cluster()).stream().map(Host::name).collect(Collectors.toSet());
+        var others = ApiLists.items(fleet, ApiLists.NODES).stream()
+                .filter(node -> rotated.contains(Rotation.Key.CLUSTER_CA) || ApiLists.isMaster(node))
+                .map(ApiLists::name)
+                .filter(name -> !known.contains(name))
+                .toList();
+        return others.isEmpty()
+                ? Decision.satisfied()
+                : Decision.refused(
+                        WHERE,
+                        "these nodes are not in the definition, and would lose the API: " + String.join(", ", others),
+                        "drain and delete these nodes, and join them again after the rotation");
+    }
+}

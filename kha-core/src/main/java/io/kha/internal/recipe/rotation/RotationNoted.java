@@ -1,0 +1,44 @@
+package io.kha.internal.recipe.rotation;
+
+import io.kha.Rotation;
+import io.kha.internal.recipe.state.RotationNote;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Notes on a master that a stage begins or has ended.
+ *
+ * @param keys what a rotation that only begins is to replace
+ */
+record RotationNoted(Rotation stage, boolean done, Set<Rotation.Key> keys) implements Step {
+    @Override
+    public String id() {
+        return RotationRecipe.word(stage) + (done ? "/done" : "/begun");
+    }
+
+    @Override
+    public String title() {
+        return "the master has noted the " + (done ? "end" : "beginning") + " of the stage";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of(RotationNote.READ);
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var note = RotationNote.of(fleet);
+        var due = note.map(now -> done ? now.stage() == stage : now.next() == stage && !now.isOver())
+                .orElse(stage == Rotation.TRUST_BOTH && !keys.isEmpty());
+        return Decision.of(
+                "the note is missing",
+                due ? new RotationNote(note.map(RotationNote::keys).orElse(keys), stage, done).write(seen) : List.of());
+    }
+}

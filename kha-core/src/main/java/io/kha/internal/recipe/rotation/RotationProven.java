@@ -1,0 +1,79 @@
+package io.kha.internal.recipe.rotation;
+
+import io.kha.Rotation;
+import io.kha.internal.pki.LeafCheck;
+import io.kha.internal.recipe.certificates.CertificatesCheck;
+import io.kha.internal.recipe.state.RotationNote;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Checks a host's files, whatever the markers say: at the end of a stage, and again before the next, which may come days later. */
+record RotationProven(Rotation stage) implements Step {
+    @Override
+    public String id() {
+        return RotationRecipe.word(stage) + "/proven";
+    }
+
+    @Override
+    public String title() {
+        return "the host's certificates are those of the stage";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<>(CertificatesCheck.readsOf(scope));
+        for (var key : RotationRecipe.ALL) {
+            reads.addAll(List.of(Read.file(key.trusted()), Read.text(key.trusted())));
+            key.temporary()
+                    .forEach(path -> reads.addAll(
+                            path.endsWith(".pem")
+                                    ? List.of(Read.file(path), Read.text(path))
+                                    : List.of(Read.file(path))));
+        }
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var behind = RotationNote.of(fleet).filter(note -> note.stage() == stage && !note.isOver()).stream()
+                .flatMap(note -> note.keys().stream())
+                .flatMap(key -> behind(new RotatedKey(key), seen, fleet))
+                .toList();
+        return behind.isEmpty()
+                ? Decision.satisfied()
+                : Decision.refused(
+                        seen.host().name(),
+                        "these files have not come through the stage " + stage + ": " + String.join(", ", behind),
+                        "remove " + RotationStep.MARKERS + "* on the host, and apply that stage again");
+    }
+
+    private Stream<String> behind(RotatedKey key, Seen seen, Fleet fleet) {
+        var trust = Stream.of(key.trusted())
+                .filter(path -> seen.file(path).exists() && !seen.text(path).equals(key.trustedAfter(stage, fleet)));
+        if (stage != Rotation.ISSUE_NEW || key.authority().isEmpty()) {
+            return trust;
+        }
+        return Stream.concat(
+                trust,
+                CertificatesCheck.paths(seen.host(), fleet.cluster()).stream().filter(path -> {
+                    var leaf = seen.get(new Read.Certificates(path));
+                    return LeafCheck.isLeafOf(leaf, key.before(fleet)) && !LeafCheck.isLeafOf(leaf, key.after(fleet));
+                }));
+    }
+
+    /** Files that the plan is about to write are checked by the apply. */
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        return unknown.why() == UnknownRead.Why.UNSETTLED
+                ? Decision.satisfied()
+                : Step.super.bound(seen, fleet, unknown);
+    }
+}

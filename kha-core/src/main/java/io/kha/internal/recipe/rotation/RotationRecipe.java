@@ -1,0 +1,149 @@
+package io.kha.internal.recipe.rotation;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.Plan;
+import io.kha.PlannedStep;
+import io.kha.Rotation;
+import io.kha.internal.recipe.backup.SnapshotBefore;
+import io.kha.internal.recipe.backup.SnapshotOccasion;
+import io.kha.internal.recipe.base.Order;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.certificates.KubectlUsers;
+import io.kha.internal.recipe.state.RotationNote;
+import io.kha.step.Fleet;
+import io.kha.step.Placement;
+import io.kha.step.Recipe;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The recipes of a rotation's stages. The ids of a plan's steps tell the stage and the keys, so saved stages need no format of their own. */
+public final class RotationRecipe {
+    static final List<RotatedKey> ALL =
+            Stream.of(Rotation.Key.values()).map(RotatedKey::new).toList();
+
+    private RotationRecipe() {}
+
+    public static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Each step ends on all hosts before the next begins. */
+    public static Recipe of(Rotation stage, Rotation.Key... named) {
+        var keys = Set.copyOf(List.of(named));
+        var all = new ArrayList<>(List.of(Placement.on(
+                cluster -> Stream.concat(cluster.hosts().stream(), Stream.of(Fleet.API))
+                        .toList(),
+                new RotationAllowed(stage, keys))));
+        if (stage == Rotation.TRUST_BOTH) {
+            all.addAll(SnapshotBefore.placements(new SnapshotOccasion.BeforeRotation()));
+        }
+        all.add(Placement.on(Cluster::masters, new RotationNoted(stage, false, keys)));
+        all.addAll(work(stage));
+        all.add(Placement.on(Cluster::masters, new RotationNoted(stage, true, keys)));
+        if (stage == Rotation.DISTRUST_OLD) {
+            var markers = Stream.of(Rotation.values())
+                    .flatMap(each -> work(each).stream())
+                    .map(Placement::step)
+                    .filter(RotationStep.class::isInstance)
+                    .map(step -> RotationStep.MARKERS + ((RotationStep) step).name());
+            var files = Stream.concat(ALL.stream().flatMap(key -> key.temporary().stream()), markers)
+                    .distinct()
+                    .toList();
+            all.add(Placement.on(
+                    Cluster::hosts,
+                    new RotationCleared(word(stage) + "/cleared", "the rotation's files are gone", files)));
+            all.add(Placement.on(
+                    Cluster::masters,
+                    new RotationCleared(
+                            word(stage) + "/over", "the rotation's note is gone", List.of(RotationNote.READ.path()))));
+        }
+        return Recipe.of(Order.inTurn(List.of(), all));
+    }
+
+    private static List<Placement> work(Rotation stage) {
+        Function<Cluster, List<Host>> oneMaster = cluster -> cluster.masters().subList(0, 1);
+        var all = new ArrayList<Placement>();
+        if (stage == Rotation.TRUST_BOTH) {
+            ALL.forEach(key -> all.add(Placement.on(
+                    Cluster::masters,
+                    new RotationStep(
+                            stage, key.toString(), "the master has the new key aside", work -> work.make(key)))));
+        }
+        if (stage == Rotation.ISSUE_NEW) {
+            all.add(Placement.on(
+                    Cluster::masters,
+                    new RotationStep(stage, "signing", "the master signs with the new keys", RotationWork::signing)));
+            all.add(Placement.on(
+                    Where::nodes,
+                    new RotationStep(
+                            stage,
+                            "certificates",
+                            "the node has new certificates of kha's",
+                            RotationWork::certificates)));
+        }
+        if (stage == Rotation.DISTRUST_OLD) {
+            all.add(Placement.on(
+                    oneMaster,
+                    new RotationStep(stage, "tokens", "Secrets have tokens of the new key", RotationWork::tokens)));
+        }
+        var state =
+                switch (stage) {
+                    case TRUST_BOTH -> " the old and the new keys";
+                    case ISSUE_NEW -> " what the new keys have signed";
+                    case DISTRUST_OLD -> " only the new keys";
+                };
+        var verb = stage == Rotation.ISSUE_NEW ? " use" : " trust";
+        all.addAll(List.of(
+                Placement.on(
+                                Cluster::etcdMembers,
+                                new RotationStep(stage, "etcd", "etcd's members" + verb + state, RotationWork::etcd))
+                        .rolling(""),
+                Placement.on(
+                                Cluster::masters,
+                                new RotationStep(
+                                        stage,
+                                        "control-plane",
+                                        "the masters" + verb + state,
+                                        RotationWork::controlPlane))
+                        .rolling(""),
+                Placement.on(Cluster::masters, new KubectlUsers()),
+                Placement.on(
+                                Where::nodes,
+                                new RotationStep(stage, "nodes", "the nodes" + verb + state, RotationWork::node))
+                        .rolling(""),
+                Placement.on(Cluster::hosts, new RotationProven(stage)),
+                Placement.on(
+                        oneMaster,
+                        new RotationStep(stage, "objects", "the API publishes" + state, RotationWork::objects)),
+                Placement.on(
+                        oneMaster, new RotationStep(stage, "pods", "the pods" + verb + state, RotationWork::pods))));
+        return all;
+    }
+
+    /** The stage whose recipe or plan has such steps. */
+    public static Optional<Rotation> stage(Collection<String> ids) {
+        return Stream.of(Rotation.values())
+                .filter(stage -> ids.stream().anyMatch(id -> id.startsWith(word(stage) + "/")))
+                .findFirst();
+    }
+
+    /** The recipe that made a plan; empty if the plan is no stage of a rotation. */
+    public static Optional<Recipe> of(Plan plan) {
+        var ids = plan.steps().stream().map(PlannedStep::id).collect(Collectors.toSet());
+        return stage(ids)
+                .map(stage -> of(
+                        stage,
+                        ALL.stream()
+                                .filter(key -> ids.contains(word(stage) + "/" + key))
+                                .map(RotatedKey::key)
+                                .toArray(Rotation.Key[]::new)));
+    }
+}

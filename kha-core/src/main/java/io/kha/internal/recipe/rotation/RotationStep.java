@@ -1,0 +1,62 @@
+package io.kha.internal.recipe.rotation;
+
+import io.kha.Rotation;
+import io.kha.internal.recipe.base.BatchedStep;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.binaries.HostUnit;
+import io.kha.internal.recipe.binaries.UnitCertificates;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.pki.CaFiles;
+import io.kha.internal.recipe.state.RotationNote;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Work of a stage that is done once on a host. A marker file tells the last stage for which it was done. */
+record RotationStep(Rotation stage, String name, String title, Function<RotationWork, List<Op>> work)
+        implements BatchedStep {
+    static final String MARKERS = RotationNote.READ.path() + "-";
+
+    @Override
+    public String id() {
+        return RotationRecipe.word(stage) + "/" + name;
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<>(new RotationProven(stage).reads(scope));
+        reads.addAll(List.of(Read.text(MARKERS + name), RotationWork.UNFINISHED.read()));
+        if (name.equals("etcd")) {
+            reads.addAll(List.of(
+                    EtcdMember.of(scope).membersRead(), EtcdMember.of(scope).healthRead()));
+            reads.addAll(EtcdMember.of(scope).reads());
+        }
+        if (scope.cluster().binaries().isPresent()) {
+            reads.addAll(HostUnit.reads(HostUnit.programs(scope.host(), scope.cluster()), scope));
+        }
+        UnitCertificates.all(scope.host(), scope.cluster()).forEach(leaf -> reads.addAll(leaf.reads()));
+        Stream.of(CaFiles.values()).forEach(ca -> reads.add(Read.file(ca.key())));
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var note = RotationNote.of(fleet).filter(now -> now.stage() == stage && !now.isOver());
+        var marker = NeededOps.text(seen, MARKERS + name, stage + "\n");
+        var ops = note.isEmpty() || marker.isEmpty()
+                ? List.<Op>of()
+                : work.apply(new RotationWork(stage, note.get().keys(), seen, fleet));
+        return ops.isEmpty()
+                ? Decision.satisfied()
+                : Decision.change(
+                        "the stage has not come here yet",
+                        Stream.concat(ops.stream(), marker.stream()).toList());
+    }
+}

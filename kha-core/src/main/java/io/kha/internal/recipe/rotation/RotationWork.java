@@ -1,0 +1,241 @@
+package io.kha.internal.recipe.rotation;
+
+import io.kha.Cluster;
+import io.kha.Rotation;
+import io.kha.internal.model.Release;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.BatchedStep;
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Unfinished;
+import io.kha.internal.recipe.binaries.HostUnit;
+import io.kha.internal.recipe.binaries.KubeconfigsWritten;
+import io.kha.internal.recipe.binaries.UnitCertificates;
+import io.kha.internal.recipe.binaries.UnitHealth;
+import io.kha.internal.recipe.certificates.CertificatesCheck;
+import io.kha.internal.recipe.certificates.KubeletExpired;
+import io.kha.internal.recipe.etcd.EtcdCertificates;
+import io.kha.internal.recipe.etcdmember.EtcdContainer;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.pki.EtcdClientCertificate;
+import io.kha.internal.recipe.pki.LeafFiles;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.EtcdUnit;
+import io.kha.internal.render.Flanneld;
+import io.kha.internal.render.UnitProgram;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What a stage of a rotation does on a host. Each method gives no operations if the keys do not concern its programs. */
+record RotationWork(Rotation stage, Set<Rotation.Key> keys, Seen seen, Fleet fleet) {
+    static final Unfinished UNFINISHED = new Unfinished("rotation");
+
+    private Cluster cluster() {
+        return fleet.cluster();
+    }
+
+    private boolean issues() {
+        return stage == Rotation.ISSUE_NEW;
+    }
+
+    private Stream<RotatedKey> rotated() {
+        return keys.stream().sorted().map(RotatedKey::new);
+    }
+
+    private List<Op> trust(Stream<RotatedKey> which) {
+        return which.flatMap(key -> key.trust(stage, seen, fleet).stream())
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    private List<Op> issue(List<LeafFiles> leaves) {
+        return leaves.stream()
+                .filter(leaf ->
+                        issues() && rotated().anyMatch(key -> key.authority().equals(Optional.of(leaf.ca()))))
+                .flatMap(leaf -> leaf.ops(seen, fleet).stream())
+                .toList();
+    }
+
+    List<Op> make(RotatedKey key) {
+        return keys.contains(key.key()) && !key.isMade(seen) ? key.make(seen, fleet) : List.of();
+    }
+
+    List<Op> signing() {
+        return rotated().flatMap(key -> key.sign(seen, fleet).stream()).toList();
+    }
+
+    /** The certificates that kha issues, except those of etcd's members. */
+    List<Op> certificates() {
+        var leaves = new ArrayList<>(
+                cluster().binaries().isPresent() ? UnitCertificates.own(seen.host(), cluster()) : List.<LeafFiles>of());
+        if (cluster().masters().contains(seen.host()) && !cluster().etcd().isStacked()) {
+            leaves.add(EtcdClientCertificate.LEAF);
+        }
+        return issue(leaves);
+    }
+
+    /** etcd reads its authority when it starts, and its certificates for every connection. */
+    List<Op> etcd() {
+        if (!keys.contains(Rotation.Key.ETCD_CA)) {
+            return List.of();
+        }
+        var member = new EtcdMember(cluster(), seen.host(), fleet.inventory());
+        var ops = trust(Stream.of(new RotatedKey(Rotation.Key.ETCD_CA)));
+        if (cluster().etcd().isStacked()) {
+            return stackedEtcd(member, ops);
+        }
+        ops.addAll(issue(EtcdCertificates.leaves(seen.host())));
+        if (!issues()) {
+            ops.addAll(0, member.awaitOthers(seen));
+            ops.add(
+                    cluster().etcd().containers(cluster().runtime())
+                            ? new Op.Exec(
+                                    List.of("docker", "restart", EtcdContainer.NAME),
+                                    null,
+                                    null,
+                                    Duration.ofMinutes(2),
+                                    Map.of())
+                            : new Op.Unit(EtcdUnit.NAME, Op.Unit.Action.RESTART));
+        }
+        ops.add(member.awaitHealthy());
+        return ops;
+    }
+
+    /** The apiserver beside a stacked member restarts with it. */
+    private List<Op> stackedEtcd(EtcdMember member, List<Op> ops) {
+        ops.add(run(renewing(script("rotate-etcd")), Duration.ofMinutes(10)));
+        ops.add(member.awaitHealthy());
+        if (issues()) {
+            return ops;
+        }
+        // Only a running member can ask the others. After an interruption it may be down, and then its restart costs no
+        // quorum.
+        var all = new ArrayList<>(
+                seen.get(UNFINISHED.read()).exists() && !member.mayServe(seen)
+                        ? List.<Op>of()
+                        : member.awaitOthers(seen));
+        all.addAll(Apiservers.restart(
+                seen, fleet, UNFINISHED, Apiservers.awaitOthers(seen.host(), fleet), ops.toArray(Op[]::new)));
+        return all;
+    }
+
+    private HostScript renewing(HostScript script) {
+        return script.defining(
+                "renew", List.of(Release.of(cluster()).renewCertificate().split(" ")));
+    }
+
+    List<Op> controlPlane() {
+        var ops = trust(issues() ? Stream.empty() : rotated());
+        var programs = UnitProgram.CONTROL_PLANE.subList(
+                0,
+                keys.contains(Rotation.Key.CLUSTER_CA)
+                        ? 3
+                        : keys.contains(Rotation.Key.FRONT_PROXY_CA)
+                                        || (issues() && keys.contains(Rotation.Key.SERVICE_ACCOUNTS))
+                                ? 2
+                                : 1);
+        if (cluster().binaries().isPresent()) {
+            ops.addAll(restart(programs));
+        } else {
+            var script = script("rotate-control-plane")
+                    .with(programs.stream().map(UnitProgram::toString).toList());
+            ops.add(run(renewing(script), Duration.ofMinutes(20)));
+        }
+        return Apiservers.restart(
+                seen, fleet, UNFINISHED, Apiservers.awaitOthers(seen.host(), fleet), ops.toArray(Op[]::new));
+    }
+
+    /** A kubelet that starts also fetches new tokens for its pods. */
+    List<Op> node() {
+        var ops = trust(cluster().masters().contains(seen.host()) ? Stream.empty() : rotated());
+        if (keys.contains(Rotation.Key.ETCD_CA) && Flanneld.isUsed(cluster())) {
+            ops.addAll(restart(List.of(UnitProgram.FLANNELD)));
+        }
+        if (!keys.contains(Rotation.Key.CLUSTER_CA) && !(issues() && keys.contains(Rotation.Key.SERVICE_ACCOUNTS))) {
+            return ops;
+        }
+        if (cluster().binaries().isPresent()) {
+            ops.addAll(restart(UnitProgram.NODE));
+            ops.add(new UnitHealth(UnitProgram.KUBELET, seen.host(), cluster()).awaitNode());
+            return ops;
+        }
+        if (issues() && keys.contains(Rotation.Key.CLUSTER_CA)) {
+            ops.add(KubeletExpired.client(seen.host(), fleet));
+            if (seen.file("/var/lib/kubelet/pki/kubelet-server-current.pem").exists()) {
+                ops.add(KubeletExpired.server(seen.host(), fleet));
+            }
+        }
+        ops.add(run(script("rotate-kubelet"), Duration.ofMinutes(10)));
+        return ops;
+    }
+
+    /** A Secret has one valid token at a time, so these change only when the old key ends. */
+    List<Op> tokens() {
+        return keys.contains(Rotation.Key.SERVICE_ACCOUNTS)
+                ? List.of(script("rotate-tokens").detached(Duration.ofHours(1), Map.of()))
+                : List.of();
+    }
+
+    /** What the API tells of authorities. */
+    List<Op> objects() {
+        return issues() || Collections.disjoint(keys, Set.of(Rotation.Key.CLUSTER_CA, Rotation.Key.FRONT_PROXY_CA))
+                ? List.of()
+                : List.of(run(script("rotate-objects"), Duration.ofHours(1)));
+    }
+
+    /** Most programs read the authority only when they start, and some also their token. */
+    List<Op> pods() {
+        return !keys.contains(issues() ? Rotation.Key.SERVICE_ACCOUNTS : Rotation.Key.CLUSTER_CA)
+                ? List.of()
+                : List.of(HostScript.of(
+                                "restart-workloads",
+                                RotationStep.MARKERS + RotationRecipe.word(stage),
+                                String.valueOf(BatchedStep.batch(cluster())),
+                                String.valueOf(
+                                        cluster().maintenance().drainTimeout().toSeconds()))
+                        .restarting(seen.host(), cluster())
+                        .detached(Duration.ofHours(24), ApiLists.DISTURBED));
+    }
+
+    private List<Op> restart(List<UnitProgram> programs) {
+        var ops = new ArrayList<>(
+                keys.contains(Rotation.Key.CLUSTER_CA)
+                        ? KubeconfigsWritten.all(seen.host(), cluster())
+                        : List.<Op>of());
+        for (var unit : HostUnit.of(programs, seen.host(), fleet)) {
+            var restart = List.of(
+                    new Op.Unit(unit.program().unit(), Op.Unit.Action.RESTART),
+                    unit.health().await());
+            HostUnit.ops(List.of(unit), seen, true).stream()
+                    .filter(op -> !restart.contains(op))
+                    .forEach(ops::add);
+            ops.addAll(restart);
+        }
+        return ops;
+    }
+
+    private HostScript script(String name) {
+        return HostScript.of(
+                        name,
+                        RotationRecipe.word(stage),
+                        rotated().map(RotatedKey::toString).collect(Collectors.joining(",")))
+                .restarting(seen.host(), cluster());
+    }
+
+    private Op run(HostScript script, Duration limit) {
+        var changed = Stream.<Read<?>>concat(
+                CertificatesCheck.paths(seen.host(), cluster()).stream().map(Read.Certificates::new),
+                Stream.of(Roles.ADMIN));
+        return script.detached(limit, ApiLists.disturbedAnd(changed.toList()));
+    }
+}

@@ -1,0 +1,80 @@
+package io.kha.internal.recipe.runtime;
+
+import io.kha.Cluster;
+import io.kha.Kubeadm;
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.PasswordFiles;
+import io.kha.internal.recipe.base.Unfinished;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.LoginFiles;
+import io.kha.step.Decision;
+import io.kha.step.Seen;
+import io.kha.transport.Engine;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The logins for Docker, which keeps none itself: the kubelet and the program docker send them with each pull. */
+public record DockerLogins(Cluster cluster) {
+    /** For kha's and kubeadm's pulls; ops.sh and run.sh name its folder. While it exists, the kubelet's file is kha's too. */
+    private static final String CLIENT = "/etc/kha/docker/config.json";
+
+    private static final Unfinished UNFINISHED = new Unfinished("docker-logins");
+
+    private boolean isDocker() {
+        return cluster.runtime().engine() == Engine.DOCKER;
+    }
+
+    private String kubelet() {
+        var folder =
+                cluster.kubeadm().extraArgs(Kubeadm.Component.KUBELET).getOrDefault("root-dir", "/var/lib/kubelet");
+        return ("/" + folder + "/config.json").replaceAll("/+", "/");
+    }
+
+    public List<Read<?>> reads() {
+        return isDocker() ? List.of(Read.file(CLIENT), Read.file(kubelet()), UNFINISHED.read()) : List.of();
+    }
+
+    public Optional<Decision> refusal(Seen seen) {
+        return isDocker()
+                        && !cluster.images().logins().isEmpty()
+                        && seen.file(kubelet()).exists()
+                        && !seen.file(CLIENT).exists()
+                ? Optional.of(Decision.refused(
+                        seen.host().name(),
+                        kubelet() + " is not kha's, and the definition's logins would replace it",
+                        "add its logins to the definition, and remove the file"))
+                : Optional.empty();
+    }
+
+    public List<Op> ops(Seen seen) {
+        if (!isDocker()) {
+            return List.of();
+        }
+        var ops = new ArrayList<Op>();
+        if (cluster.images().logins().isEmpty()) {
+            ops.addAll(removed(seen));
+        } else {
+            var text = LoginFiles.docker(cluster.images().logins(), PasswordFiles.salt(seen));
+            Stream.of(CLIENT, kubelet()).forEach(path -> ops.addAll(PasswordFiles.written(seen, path, text)));
+        }
+        if (!seen.get(Roles.KUBELET).exists()
+                || (ops.isEmpty() && !seen.get(UNFINISHED.read()).exists())) {
+            return ops;
+        }
+        // a kubelet keeps what it has read for five minutes
+        ops.add(HostScript.of("restart-running", Names.KUBELET).attached(Duration.ofMinutes(5), Map.of()));
+        return UNFINISHED.around(ops);
+    }
+
+    public List<Op> removed(Seen seen) {
+        return seen.file(CLIENT).exists() ? NeededOps.removed(seen, kubelet(), CLIENT) : List.of();
+    }
+}

@@ -1,0 +1,163 @@
+package io.kha.internal.recipe.runtime;
+
+import io.kha.Cluster;
+import io.kha.internal.recipe.base.Distribution;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.base.OsRelease;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.ContainerdConfig;
+import io.kha.internal.render.ContainerdRegistries;
+import io.kha.internal.render.DockerSettings;
+import io.kha.internal.render.RegistryHosts;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.Engine;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Writes the mirrors of registries into the container runtime's settings, before {@code runtime/ready} installs or starts the runtime. So a
+ * new host starts with its mirrors. {@link MirrorsUsed} tells a runtime that runs already.
+ */
+public final class ImageMirrors implements Step {
+
+    private static final String CONFIGURATION = ContainerdConfig.PATH;
+
+    @Override
+    public String id() {
+        return "images/mirrors";
+    }
+
+    @Override
+    public String title() {
+        return "the container runtime knows the mirrors of registries";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var cluster = scope.cluster();
+        if (cluster.images().mirrors().isEmpty()) {
+            return List.of();
+        }
+        if (cluster.runtime().engine() == Engine.DOCKER) {
+            return List.of(Read.text(DockerSettings.PATH), MirrorsUsed.DOCKER);
+        }
+        var reads = new ArrayList<Read<?>>(OsRelease.READS);
+        reads.addAll(List.of(
+                Read.text(CONFIGURATION),
+                RuntimeCheck.CONTAINERD,
+                Roles.KUBELET,
+                new Read.Unit(cluster.runtime().unit())));
+        cluster.images()
+                .mirrors()
+                .keySet()
+                .forEach(registry -> reads.add(Read.text(RegistryHosts.path(ContainerdRegistries.FOLDER, registry))));
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        if (cluster.images().mirrors().isEmpty()) {
+            return Decision.satisfied();
+        }
+        var docker = cluster.runtime().engine() == Engine.DOCKER;
+        return notRegular(seen, docker ? DockerSettings.PATH : CONFIGURATION)
+                .orElseGet(() -> docker ? docker(seen, cluster) : containerd(seen, cluster));
+    }
+
+    static Optional<Decision> notRegular(Seen seen, String path) {
+        var file = seen.get(Read.text(path));
+        return file.exists() && !file.isFile()
+                ? Optional.of(Decision.refused(
+                        seen.host().name(),
+                        path + " is not a regular file, and kha would overwrite the link",
+                        "replace the link by a regular file with the same content"))
+                : Optional.empty();
+    }
+
+    /** The mirrors of Docker Hub, the only registry for which Docker has some. */
+    static List<String> ofDockerHub(Cluster cluster) {
+        return cluster.images().mirrors().values().stream()
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static Decision docker(Seen seen, Cluster cluster) {
+        var mirrors = ofDockerHub(cluster);
+        var settings = DockerSettings.read(seen.text(DockerSettings.PATH));
+        if (settings.isEmpty()) {
+            return notJson(seen);
+        }
+        var now = settings.get().mirrors();
+        var used = MirrorsUsed.usedByDocker(seen).orElse(now);
+        if (now.equals(mirrors) || now.isEmpty() && used.equals(mirrors)) {
+            return Decision.satisfied();
+        }
+        return now.isEmpty() && !used.isEmpty()
+                ? Decision.refused(
+                        seen.host().name(),
+                        "Docker has the mirrors " + String.join(", ", used) + " from a flag, and would not start if "
+                                + DockerSettings.PATH + " had some too",
+                        "remove --registry-mirror from Docker's unit or its environment file, restart Docker, and plan again")
+                : Decision.change(
+                        "the mirrors are missing or differ",
+                        NeededOps.rewritten(
+                                seen, DockerSettings.PATH, settings.get().with(mirrors)));
+    }
+
+    /** The refusal to change settings that Docker itself would refuse. */
+    public static Decision notJson(Seen seen) {
+        return Decision.refused(
+                seen.host().name(),
+                DockerSettings.PATH + " is not valid JSON, so Docker would not start with it",
+                "correct the file, then plan again");
+    }
+
+    private static Decision containerd(Seen seen, Cluster cluster) {
+        var text = seen.text(CONFIGURATION);
+        var effective = seen.get(RuntimeCheck.CONTAINERD).out();
+        if (effective.isEmpty() && Distribution.of(seen).isDebianUpTo(11)
+                || effective.contains("io.containerd.grpc.v1.cri") && !effective.contains("config_path")) {
+            return Decision.refused(
+                    seen.host().name(),
+                    (effective.isEmpty() ? "the distribution's containerd" : "containerd")
+                            + " is older than 1.5, the first version that reads mirrors from "
+                            + ContainerdRegistries.FOLDER,
+                    "install containerd 1.5 or later on the host, or remove the mirrors from the definition");
+        }
+        var ops = new ArrayList<Op>();
+        var named = ContainerdRegistries.folder(text).or(() -> ContainerdRegistries.folder(effective));
+        var folder = named.orElse(ContainerdRegistries.FOLDER);
+        cluster.images().mirrors().forEach((registry, mirrors) -> {
+            var path = RegistryHosts.path(folder, registry);
+            var merged = RegistryHosts.merge(seen.text(path), mirrors);
+            if (!merged.equals(seen.text(path))) {
+                ops.add(NeededOps.rewritten(seen, path, merged));
+            }
+        });
+        if (named.isEmpty() && !RuntimeReady.hasNoConfiguration(seen, cluster)) {
+            var other = ContainerdRegistries.otherWay(text);
+            if (other.isPresent()) {
+                return Decision.refused(
+                        seen.host().name(),
+                        CONFIGURATION + " has " + other.get() + ", and containerd takes no other mirrors beside it",
+                        "move these settings to files in " + ContainerdRegistries.FOLDER
+                                + " (containerd's documentation: registry configuration), and remove them from "
+                                + CONFIGURATION);
+            }
+            if (seen.unit(cluster.runtime().unit()).isActive()) {
+                ops.addAll(NeededOps.text(seen, Notes.CONTAINERD_UNREAD, ""));
+            }
+            ops.add(NeededOps.rewritten(seen, CONFIGURATION, ContainerdRegistries.named(text)));
+        }
+        return Decision.of("mirrors are missing or differ", ops);
+    }
+}

@@ -1,0 +1,100 @@
+package io.kha.internal.recipe.runtime;
+
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.DockerSettings;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.CommandAnswer;
+import io.kha.transport.Engine;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Makes a running container runtime use the mirrors that {@link ImageMirrors} has written, one host at a time. containerd is restarted if
+ * its own configuration has changed; pods go on running. Docker reads its mirrors again without a restart, except old versions.
+ */
+public final class MirrorsUsed implements Step {
+    /** Prints Docker's version and the mirrors it uses. */
+    static final Read.Command DOCKER =
+            Read.command("docker", "info", "--format", "{{.ServerVersion}} {{json .RegistryConfig.Mirrors}}");
+
+    @Override
+    public String id() {
+        return "images/mirrors-used";
+    }
+
+    @Override
+    public String title() {
+        return "the container runtime uses the mirrors of registries";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        if (scope.cluster().images().mirrors().isEmpty()) {
+            return List.of();
+        }
+        return scope.cluster().runtime().engine() == Engine.DOCKER
+                ? List.of(DOCKER, Roles.KUBELET, Read.file(Notes.ETCD_FORMED))
+                : List.of(Read.text(Notes.CONTAINERD_UNREAD));
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        if (cluster.images().mirrors().isEmpty()) {
+            return Decision.satisfied();
+        }
+        if (cluster.runtime().engine() == Engine.DOCKER) {
+            return docker(seen, ImageMirrors.ofDockerHub(cluster));
+        }
+        return seen.get(Read.text(Notes.CONTAINERD_UNREAD)).exists()
+                ? Decision.change(
+                        "containerd runs with its earlier configuration",
+                        new Op.Unit(cluster.runtime().unit(), Op.Unit.Action.RESTART),
+                        new Op.Remove(Notes.CONTAINERD_UNREAD))
+                : Decision.satisfied();
+    }
+
+    /** The mirrors that Docker uses; empty if Docker does not run. */
+    static Optional<List<String>> usedByDocker(Seen seen) {
+        var said = seen.get(DOCKER);
+        var words = said.out().strip().split(" ", 2);
+        return said.ok() && words.length == 2 ? Optional.of(DockerSettings.mirrors(words[1])) : Optional.empty();
+    }
+
+    private static Decision docker(Seen seen, List<String> wanted) {
+        var used = usedByDocker(seen);
+        if (used.isEmpty() || used.get().equals(wanted)) {
+            return Decision.satisfied(); // a Docker that does not run reads the file when it starts
+        }
+        var version = seen.get(DOCKER).out().split(" ")[0];
+        var old = version.startsWith("1.") || version.startsWith("17.");
+        if (old
+                && (seen.get(Roles.KUBELET).exists()
+                        || seen.file(Notes.ETCD_FORMED).exists())) {
+            return Decision.refused(
+                    seen.host().name(),
+                    "Docker " + version
+                            + " reads its mirrors only when it starts, and a restart stops the host's containers",
+                    "drain the node, write \"registry-mirrors\": " + DockerSettings.json(wanted) + " into "
+                            + DockerSettings.PATH + ", run `systemctl restart docker`, and plan again");
+        }
+        var answer = new CommandAnswer(0, version + " " + DockerSettings.json(wanted) + "\n", "");
+        return Decision.change(
+                "Docker uses other mirrors",
+                new Op.Exec(
+                        List.of("systemctl", old ? "restart" : "reload", "docker.service"),
+                        null,
+                        null,
+                        Duration.ofMinutes(2),
+                        Map.of(DOCKER, answer)));
+    }
+}

@@ -1,0 +1,161 @@
+package io.kha.internal.recipe.runtime;
+
+import io.kha.Cluster;
+import io.kha.internal.recipe.base.Distribution;
+import io.kha.internal.recipe.base.HostFiles;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.ContainerdConfig;
+import io.kha.internal.render.KubeadmDocuments;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.transport.Engine;
+import io.kha.transport.Read;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Refuses a host whose container runtime the kubelet cannot use in its version or configuration. */
+public final class RuntimeCheck {
+    public static final Read.Command CONTAINERD = Read.command("containerd", "config", "dump");
+    static final Read.Command DOCKER_OLDEST =
+            Read.command("docker", "version", "--format", "{{.Server.MinAPIVersion}}");
+
+    /** The minor version of Docker's API that dockershim uses at least. dockershim does not negotiate. */
+    private static final int DOCKERSHIM = 41;
+
+    private static final String PLUGINS = "/opt/cni/bin"; // the folder of all CNI plugins, from kha and from networks
+    private static final Pattern LOOKED_IN = Pattern.compile("(?m)^\\s*bin_dirs?\\s*=\\s*(.*/cni.*)$");
+    private static final Pattern DISABLED = Pattern.compile("(?m)^\\s*disabled_plugins\\s*=\\s*\\[([^]]*)]");
+    private static final Pattern CRI =
+            Pattern.compile("[\"'](io\\.containerd\\.(grpc\\.v1\\.)?)?cri(\\.v1\\.\\w+)?[\"']");
+    private static final Pattern VERSION_3_OR_LATER = Pattern.compile("(?m)^version\\s*=\\s*([3-9]|\\d{2})");
+    private static final Pattern API = Pattern.compile("1\\.(\\d{1,4})");
+
+    private RuntimeCheck() {}
+
+    static Optional<Decision> refusal(Seen seen, Fleet fleet) {
+        if (!Where.nodes(fleet.cluster()).contains(seen.host())) {
+            return Optional.empty(); // no kubelet runs there
+        }
+        if (fleet.cluster().runtime().engine() == Engine.DOCKER) {
+            return docker(seen);
+        }
+        if (Pending.moveToContainerd(seen, fleet.cluster())) {
+            return version(seen, fleet.cluster()); // the node gets kha's configuration
+        }
+        return seen.get(Roles.KUBELET).exists() // a node already works with its runtime
+                ? pluginFolder(seen)
+                : disabled(seen).or(() -> version(seen, fleet.cluster())).or(() -> pluginFolder(seen));
+    }
+
+    private static Optional<Decision> docker(Seen seen) {
+        var oldest = API.matcher(seen.get(DOCKER_OLDEST).out().strip());
+        return oldest.matches() && Integer.parseInt(oldest.group(1)) > DOCKERSHIM
+                ? Optional.of(Decision.refused(
+                        seen.host().name(),
+                        "Docker accepts only clients of API " + oldest.group()
+                                + " and newer, but the kubelet uses an older one",
+                        "set \"min-api-version\": \"1.24\" in /etc/docker/daemon.json, restart Docker, and plan again"))
+                : Optional.empty();
+    }
+
+    /** Refuses a containerd whose cri plugin is disabled, as in Docker's own package of containerd. */
+    private static Optional<Decision> disabled(Seen seen) {
+        var file = HostFiles.of(seen).getOrDefault(ContainerdConfig.PATH, "");
+        var said = seen.get(CONTAINERD);
+        var inFile = DISABLED.matcher(file);
+        var inAll = DISABLED.matcher(said.ok() ? said.out() : file);
+        if (!inAll.find() || !CRI.matcher(inAll.group(1)).find()) {
+            return Optional.empty();
+        }
+        var where = inFile.find()
+                ? ContainerdConfig.PATH + ", line "
+                        + (file.substring(0, file.indexOf("disabled", inFile.start())) + ".")
+                                .lines()
+                                .count()
+                : "a file that " + ContainerdConfig.PATH + " imports";
+        return Optional.of(Decision.refused(
+                seen.host().name(),
+                "containerd's plugin cri is disabled (" + where + "), but the kubelet needs it",
+                "remove \"cri\" from disabled_plugins there, run `systemctl restart containerd`, and plan again"));
+    }
+
+    /**
+     * Refuses a containerd whose CRI version does not fit the kubelet. containerd has v1 from 1.6 on and v1alpha2 up to 1.7; kubelets use
+     * only v1 from 1.26 on, and only v1alpha2 up to 1.22.
+     */
+    public static Optional<Decision> version(Seen seen, Cluster cluster) {
+        var kubernetes = cluster.kubernetes();
+        var dump = seen.get(CONTAINERD).out();
+        var which = dump.isEmpty() ? "the distribution's containerd" : "containerd";
+        if (kubernetes.atLeast(1, 26)
+                && (dump.contains("io.containerd.grpc.v1.cri") && !dump.contains("enable_unprivileged_ports")
+                        || dump.isEmpty() && Distribution.of(seen).isDebianUpTo(11))) {
+            return Optional.of(
+                    Decision.refused(
+                            seen.host().name(),
+                            which + " is older than 1.6, the minimum for Kubernetes 1.26 and later",
+                            "install containerd 1.6 or later on the host, for example from the distribution's backports or docker.com, and plan again"));
+        }
+        if (KubeadmDocuments.runtimeTellsDriver(cluster)
+                && (dump.contains("io.containerd.grpc.v1.cri") && !isVersion2(seen)
+                        || dump.isEmpty() && Distribution.of(seen).isDebianUpTo(13))) { // Debian 13 has containerd 1.7
+            return Optional.of(Decision.refused(
+                    seen.host().name(),
+                    which + " is older than 2.0 and cannot report its cgroup driver, which Kubernetes " + kubernetes
+                            + " needs",
+                    "install containerd 2.0 or later on the host, and plan again"));
+        }
+        if (!kubernetes.atLeast(1, 23) && isVersion2(seen)) {
+            return Optional.of(Decision.refused(
+                    seen.host().name(),
+                    "containerd is 2.0 or later, which kubelets up to 1.22 cannot use",
+                    "install containerd 1.7 on the host, or use Kubernetes 1.23 or later"));
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Whether containerd is 2.0 or later, which shows in the dumped configuration: its format version is 3, or 4 from containerd 2.3 on,
+     * whatever the file has.
+     */
+    static boolean isVersion2(Seen seen) {
+        return VERSION_3_OR_LATER.matcher(seen.get(CONTAINERD).out()).find();
+    }
+
+    /**
+     * The text with containerd's effective setting. From 2.0 on the dump can show a default although a file in an older format says
+     * something else (containerd#11747), so then the file counts.
+     */
+    static String configured(Seen seen, Pattern what) {
+        var file = seen.text(ContainerdConfig.PATH);
+        return isVersion2(seen) && what.matcher(file).find()
+                ? file
+                : seen.get(CONTAINERD).out();
+    }
+
+    /** Whether the program docker has its own package, as in Debian from 13 on. */
+    static boolean dockerIsSeparate(Seen seen) {
+        return Distribution.of(seen).isDebianItself() && !Distribution.of(seen).isDebianUpTo(12);
+    }
+
+    /** Refuses a containerd that looks for CNI plugins in another folder. With Docker the kubelet finds them. */
+    private static Optional<Decision> pluginFolder(Seen seen) {
+        var all = LOOKED_IN
+                .matcher(configured(seen, LOOKED_IN))
+                .results()
+                .map(m -> m.group(1).strip())
+                .toList();
+        return all.isEmpty() || all.stream().anyMatch(l -> l.contains(PLUGINS))
+                ? Optional.empty()
+                : Optional.of(Decision.refused(
+                        seen.host().name(),
+                        "containerd looks for CNI plugins only in " + String.join(", ", all) + ", but they are in "
+                                + PLUGINS + ", so no pod would start",
+                        "set bin_dir = \"" + PLUGINS + "\" in the cni section of the CRI plugin in "
+                                + ContainerdConfig.PATH
+                                + " (Debian's file has another folder), restart containerd, and plan again"));
+    }
+}

@@ -1,0 +1,219 @@
+package io.kha.internal.recipe.runtime;
+
+import io.kha.Cluster;
+import io.kha.internal.recipe.base.CommandOutput;
+import io.kha.internal.recipe.base.Distribution;
+import io.kha.internal.recipe.base.HostFiles;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.OsRelease;
+import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.ContainerdConfig;
+import io.kha.internal.render.KubeadmDocuments;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.CommandAnswer;
+import io.kha.transport.Content;
+import io.kha.transport.Engine;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/** Installs and starts the container runtime. An existing runtime keeps its configuration. */
+public final class RuntimeReady implements Step {
+    public static final Read.Command DOCKER_DRIVER = Read.command("docker", "info", "--format", "{{.CgroupDriver}}");
+    /** A drop-in that makes Docker 29 and later accept the kubelet, which uses an older API. */
+    private static final String OLD_CLIENTS = "/etc/systemd/system/docker.service.d/kha-old-clients.conf";
+
+    /** The package of the program docker, on distributions where docker.io does not contain it. */
+    private static final Read.Package CLIENT = new Read.Package("docker-cli");
+
+    private static final Pattern DRIVER = Pattern.compile("(?m)^\\s*SystemdCgroup\\s*=\\s*(true|false)\\b");
+
+    @Override
+    public String id() {
+        return "runtime/ready";
+    }
+
+    @Override
+    public String title() {
+        return "the container runtime runs";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<Read<?>>(
+                List.of(new Read.Unit(scope.cluster().runtime().unit()), driver(scope.cluster())));
+        reads.add(Roles.KUBELET);
+        reads.addAll(OsRelease.READS);
+        Distribution.reads(needed(scope.cluster()).stream()).forEach(reads::add);
+        reads.add(HostFiles.READ);
+        reads.addAll(
+                scope.cluster().runtime().engine() == Engine.DOCKER
+                        ? List.of(RuntimeCheck.DOCKER_OLDEST, Read.text(OLD_CLIENTS), CLIENT)
+                        : List.of(Read.text(ContainerdConfig.PATH)));
+        return reads;
+    }
+
+    public static Read.Command driver(Cluster cluster) {
+        return cluster.runtime().engine() == Engine.DOCKER ? DOCKER_DRIVER : RuntimeCheck.CONTAINERD;
+    }
+
+    /** The runtime's cgroup driver, {@code systemd} or {@code cgroupfs}, which the kubelet must share. */
+    public static String cgroupDriver(Seen seen, Cluster cluster) {
+        if (cluster.runtime().engine() == Engine.CONTAINERD) {
+            var configured = ContainerdConfig.driver(seen.text(ContainerdConfig.PATH));
+            if (configured.isPresent()) { // containerd reports the driver only after a restart
+                return configured.get();
+            }
+        }
+        var said = CommandOutput.of(seen, driver(cluster));
+        if (!reportsDriver(seen, cluster)) {
+            throw CommandOutput.unknown(seen, driver(cluster));
+        }
+        return cluster.runtime().engine() == Engine.DOCKER
+                ? said.strip()
+                : DRIVER.matcher(RuntimeCheck.configured(seen, DRIVER))
+                                .results()
+                                .anyMatch(driver -> driver.group(1).equals("true"))
+                        ? "systemd"
+                        : "cgroupfs";
+    }
+
+    /**
+     * Whether the runtime reports its cgroup driver. From Docker 23 on, `docker info` succeeds without a daemon, but with an empty answer.
+     */
+    public static boolean reportsDriver(Seen seen, Cluster cluster) {
+        var said = seen.get(driver(cluster));
+        return said.ok()
+                && !(cluster.runtime().engine() == Engine.DOCKER && said.out().isBlank());
+    }
+
+    /**
+     * Refuses a host whose cgroup driver differs from the cluster's. The kubelet would not start, because its configuration has the first
+     * master's driver.
+     */
+    public static Optional<Decision> otherDriver(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var master = ControlPlane.existing(fleet)
+                .filter(m -> !m.equals(seen.host())
+                        && !cluster.kubeadm().kubelet().containsKey("cgroupDriver")
+                        && !kubeletAsksRuntime(seen, cluster)
+                        && reportsDriver(fleet.seen(m), cluster)
+                        && reportsDriver(seen, cluster)); // without an answer the host is checked again before it joins
+        return master.filter(m -> !cgroupDriver(seen, cluster).equals(cgroupDriver(fleet.seen(m), cluster)))
+                .map(
+                        m -> Decision.refused(
+                                seen.host().name(),
+                                "the container runtime has the cgroup driver " + cgroupDriver(seen, cluster) + ", but "
+                                        + m + " has " + cgroupDriver(fleet.seen(m), cluster)
+                                        + ", so the kubelet would not start",
+                                "use the same driver on both hosts: in Docker set \"exec-opts\": [\"native.cgroupdriver=systemd\"] in daemon.json, in"
+                                        + " containerd set SystemdCgroup = true in its configuration, then restart the runtime"));
+    }
+
+    /** Whether the kubelet asks the runtime for the driver and ignores its own configuration (KEP-4033). */
+    public static boolean kubeletAsksRuntime(Seen seen, Cluster cluster) {
+        return cluster.runtime().engine() == Engine.CONTAINERD
+                && (KubeadmDocuments.runtimeTellsDriver(cluster)
+                        || cluster.kubernetes().atLeast(1, 31) && RuntimeCheck.isVersion2(seen));
+    }
+
+    /**
+     * Whether containerd has no configuration file and no kubelet uses it yet. This also happens when the file that kha wrote was lost.
+     */
+    static boolean hasNoConfiguration(Seen seen, Cluster cluster) {
+        return cluster.runtime().engine() == Engine.CONTAINERD
+                && !seen.get(Read.text(ContainerdConfig.PATH)).exists()
+                && !seen.get(Roles.KUBELET).exists();
+    }
+
+    /** Whether a new runtime gets the cgroup driver systemd: the cluster's driver counts, else Kubernetes' recommendation. */
+    private static boolean usesSystemdDriver(Fleet fleet) {
+        return ControlPlane.existing(fleet)
+                .filter(m -> reportsDriver(fleet.seen(m), fleet.cluster()))
+                .map(m -> cgroupDriver(fleet.seen(m), fleet.cluster()).equals("systemd"))
+                .orElse(true);
+    }
+
+    /**
+     * Packages that a runtime needs but its package only recommends: CA certificates to trust registries, and for Docker the loader of
+     * AppArmor profiles.
+     */
+    private static List<String> needed(Cluster cluster) {
+        return cluster.runtime().engine() == Engine.DOCKER
+                ? List.of("ca-certificates", "apparmor")
+                : List.of("ca-certificates");
+    }
+
+    /** The packages that are missing, as Debian calls them. */
+    private static Set<String> packages(Seen seen, Cluster cluster) {
+        var docker = cluster.runtime().engine() == Engine.DOCKER;
+        var there = seen.unit(cluster.runtime().unit()).exists();
+        var names = new TreeSet<String>();
+        if (docker
+                && RuntimeCheck.dockerIsSeparate(seen)
+                && !seen.get(CLIENT).installed()
+                && (!there || seen.get(DOCKER_DRIVER).exit() == CommandAnswer.NO_PROGRAM)) {
+            names.add(CLIENT.name());
+        }
+        if (!there) {
+            names.add(docker ? "docker.io" : "containerd");
+            var distribution = Distribution.of(seen);
+            needed(cluster).stream().filter(p -> !distribution.has(seen, p)).forEach(names::add);
+        }
+        return names;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var runtime = fleet.cluster().runtime();
+        var unit = seen.unit(runtime.unit());
+        var refusal = RuntimeCheck.refusal(seen, fleet);
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        var unconfigured = hasNoConfiguration(seen, fleet.cluster());
+        var packages = packages(seen, fleet.cluster());
+        if (packages.isEmpty() && unit.isActive() && unit.enabled().equals("enabled") && !unconfigured) {
+            return Decision.satisfied();
+        }
+        var ops = new ArrayList<Op>();
+        if (unconfigured) {
+            var archived = fleet.inventory().archives().stream().flatMap(archive -> archive.images().stream());
+            var text = ContainerdConfig.text(usesSystemdDriver(fleet), fleet.cluster(), archived);
+            ops.add(new Op.WriteFile(ContainerdConfig.PATH, "0644", NeededOps.ROOT, Content.of(text)));
+        }
+        if (!unit.exists() && runtime.engine() == Engine.DOCKER) {
+            ops.addAll(NeededOps.text(seen, OLD_CLIENTS, "[Service]\nEnvironment=DOCKER_MIN_API_VERSION=1.24\n"));
+        }
+        if (!packages.isEmpty()) {
+            var distribution = Distribution.of(seen);
+            ops.addAll(distribution.containerRepository(
+                    HostFiles.of(seen).keySet(),
+                    fleet.cluster().system().repositories().keySet()));
+            ops.add(distribution.install(packages));
+        }
+        ops.addAll(NeededOps.unmasked(seen, runtime.unit()));
+        ops.add(new Op.Unit(runtime.unit(), Op.Unit.Action.ENABLE));
+        ops.add(new Op.Unit(
+                runtime.unit(), unit.exists() && unconfigured ? Op.Unit.Action.RESTART : Op.Unit.Action.START));
+        return Decision.change(
+                !unit.exists()
+                        ? "the runtime is not installed"
+                        : !packages.isEmpty()
+                                ? "missing: " + String.join(", ", packages)
+                                : unconfigured
+                                        ? "the runtime has no configuration"
+                                        : "the runtime does not run, or does not start at boot",
+                ops);
+    }
+}

@@ -1,0 +1,122 @@
+package io.kha.internal.recipe.settings;
+
+import io.kha.Kubeadm;
+import io.kha.internal.adoption.StaticPod;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.kubeadm.SettingNotes;
+import io.kha.internal.recipe.pki.EncryptionFile;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.upgrade.ControlPlaneUpgraded;
+import io.kha.internal.render.EncryptionConfig;
+import io.kha.internal.render.KubeadmDocuments;
+import io.kha.internal.render.SettingGroup;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.transport.Op;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Has kubeadm write the manifests of changed programs and the apiserver's certificate, one master at a time. */
+public final class ControlPlaneSet extends SettingsStep {
+    public ControlPlaneSet() {
+        super(
+                SettingGroup.APISERVER,
+                SettingGroup.CONTROLLER_MANAGER,
+                SettingGroup.SCHEDULER,
+                SettingGroup.CERTIFICATE_NAMES);
+    }
+
+    @Override
+    public String id() {
+        return "settings/control-plane";
+    }
+
+    @Override
+    public String title() {
+        return "the control plane has its settings";
+    }
+
+    private static List<SettingGroup> programs(List<SettingGroup> due) {
+        return due.stream()
+                .map(group -> group == SettingGroup.CERTIFICATE_NAMES ? SettingGroup.APISERVER : group)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    @Override
+    Optional<Decision> refusal(List<SettingGroup> due, Seen seen, Fleet fleet) {
+        var port = String.valueOf(fleet.cluster().kubeadm().bindPort());
+        if (!fleet.cluster()
+                .kubeadm()
+                .extraArgs(Kubeadm.Component.APISERVER)
+                .getOrDefault("secure-port", port)
+                .equals(port)) {
+            return Optional.of(Decision.refused(
+                    "kubeadm",
+                    "the apiserver's flag secure-port differs from bindPort, which a running cluster keeps",
+                    "remove the flag"));
+        }
+        var kept = KubeadmDocuments.flags(fleet.cluster(), seen.host(), Kubeadm.Component.APISERVER)
+                .containsKey(EncryptionConfig.FLAG);
+        return kept
+                ? Optional.empty()
+                : EncryptionFile.inUse(seen, fleet.cluster())
+                        .filter(path -> !path.equals(EncryptionConfig.PATH))
+                        .map(path -> EncryptionFile.foreign(seen, path));
+    }
+
+    @Override
+    List<Op> before(List<SettingGroup> due, Seen seen, Fleet fleet) {
+        var ops = new ArrayList<Op>();
+        var repository = SettingNotes.wanted(fleet).lines(SettingGroup.DNS);
+        if (!SettingNotes.inForce(SettingGroup.DNS, seen, fleet)
+                .orElse(repository)
+                .equals(repository)) {
+            ops.add(script("pull-images", seen, fleet.cluster())
+                    .with(List.of(fleet.cluster().runtime().toString()))
+                    .detached(Duration.ofMinutes(30), Map.of()));
+        }
+        for (var program : programs(due)) {
+            var flags = fleet.cluster().kubeadm().extraArgs(Kubeadm.Component.valueOf(program.name()));
+            if (!flags.isEmpty()
+                    && due.contains(program)
+                    && ControlPlane.existing(fleet).equals(Optional.of(seen.host()))) {
+                ops.add(ControlPlaneUpgraded.flagCheck("kube-" + program, flags, fleet.cluster()));
+            }
+        }
+        if (programs(due).contains(SettingGroup.APISERVER)) {
+            ops.addAll(Apiservers.awaitOthers(seen.host(), fleet));
+        }
+        return ops;
+    }
+
+    @Override
+    List<Op> work(List<SettingGroup> due, Seen seen, Fleet fleet) {
+        var ops = new ArrayList<Op>();
+        if (due.contains(SettingGroup.CERTIFICATE_NAMES)) {
+            // Nodes use the former endpoint until their turn.
+            var names = Stream.concat(
+                            fleet.cluster().kubeadm().certSans().stream(), EndpointMoved.addressesInUse(fleet))
+                    .toArray(String[]::new);
+            ops.add(script("set-names", seen, fleet.cluster().with(c -> c.kubeadm(k -> k.certSans(names))))
+                    .attached(Duration.ofMinutes(3), Map.of()));
+        }
+        var programs = programs(due).stream().map(program -> "kube-" + program).toList();
+        // kubeadm-config has to agree with the manifest of an apiserver that is left alone.
+        Predicate<String> running = programs(due).contains(SettingGroup.APISERVER)
+                ? flag -> true
+                : StaticPod.of(seen, "kube-apiserver").flags()::containsKey;
+        ops.add(script("set-control-plane", seen, fleet.cluster(), running)
+                .with(programs)
+                .detached(Duration.ofMinutes(30), ApiLists.LEASES));
+        return ops;
+    }
+}

@@ -1,0 +1,172 @@
+package io.kha.internal.recipe.settings;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Settled;
+import io.kha.internal.recipe.base.Unfinished;
+import io.kha.internal.recipe.kubeadm.SettingNotes;
+import io.kha.internal.recipe.pki.EncryptionFile;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.EncryptionConfig;
+import io.kha.internal.render.SettingGroup;
+import io.kha.internal.render.UnitProgram;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Changes the keys for Secrets. Each stage ends on all masters before the next begins, so every apiserver can read every Secret at each moment. */
+public enum EncryptionStage implements MaintenanceStep {
+    KEYS("encryption/keys", "the apiserver has the definition's keys and no other"),
+    FIRST("encryption/first", "the apiserver encrypts with the first key"),
+    REWRITTEN("encryption/rewritten", "all Secrets are encrypted with the first key");
+
+    public static final Unfinished REWRITE = new Unfinished("secrets");
+
+    private final String id;
+    private final String title;
+
+    EncryptionStage(String id, String title) {
+        this.id = id;
+        this.title = title;
+    }
+
+    public static List<Host> masters(Cluster cluster) {
+        return cluster.kubeadm().encryptionKeys().isEmpty() ? List.of() : cluster.masters();
+    }
+
+    @Override
+    public String id() {
+        return id;
+    }
+
+    @Override
+    public String title() {
+        return title;
+    }
+
+    private Unfinished restart() {
+        return new Unfinished(id.replace('/', '-'));
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of(
+                EncryptionFile.READ, KEYS.restart().read(), FIRST.restart().read(), REWRITE.read());
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var decision =
+                switch (this) {
+                    case KEYS -> keys(seen, fleet);
+                    case FIRST -> first(seen, fleet);
+                    case REWRITTEN ->
+                        Decision.of(
+                                "the first key has changed",
+                                seen.get(REWRITE.read()).exists()
+                                        ? List.of(
+                                                rewrite(seen, fleet),
+                                                new Op.Remove(REWRITE.read().path()))
+                                        : List.of());
+                };
+        return decision instanceof Decision.Change && !ControlPlane.allAnswer(fleet)
+                ? ControlPlane.needsAll("a change of encryption keys")
+                : decision;
+    }
+
+    private Decision keys(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var defined = EncryptionConfig.names(cluster);
+        var has = EncryptionFile.names(seen, cluster);
+        if (has.isEmpty()) {
+            return Decision.refused(
+                    seen.host().name(), EncryptionConfig.PATH + " has no keys", "copy the file from another master");
+        }
+        var dropped = has.stream().filter(name -> !defined.contains(name)).toList();
+        // An apiserver whose restart is open may still encrypt with another key than its file says.
+        if (dropped.contains(has.get(0))
+                || (!dropped.isEmpty() && seen.get(FIRST.restart().read()).exists())) {
+            return Decision.refused(
+                    "kubeadm.encryptionKeys",
+                    "the definition drops " + String.join(", ", dropped) + ", with which apiservers still encrypt",
+                    "keep that key in encryptionKeys, behind the key that is to encrypt; drop it in a later apply");
+        }
+        var ops = new ArrayList<Op>();
+        // A restore can bring Secrets of any key back, so no earlier rewrite counts.
+        if (!dropped.isEmpty() && isFirstMaster(seen, fleet)) {
+            ops.add(rewrite(seen, fleet));
+        }
+        ops.addAll(change(has.get(0), seen, fleet));
+        return Decision.of("the keys are " + words(has) + ", not " + words(defined), ops);
+    }
+
+    private static String words(List<String> names) {
+        return names.stream()
+                .filter(name -> !name.equals(EncryptionConfig.PLAIN))
+                .toList()
+                .toString();
+    }
+
+    private Decision first(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var first = EncryptionConfig.names(cluster).get(0);
+        var ops = new ArrayList<>(change(first, seen, fleet));
+        if (ops.isEmpty()) {
+            return Decision.satisfied();
+        }
+        if (cluster.binaries().isEmpty()
+                && Roles.isNode(seen)
+                && SettingNotes.inForce(SettingGroup.APISERVER, seen, fleet).isEmpty()
+                && Settled.unlessPending(
+                                () -> EncryptionFile.inUse(seen, cluster).isEmpty())
+                        .orElse(false)) {
+            return Decision.refused(
+                    seen.host().name(),
+                    "the apiserver cannot be given the keys, because its settings are unknown",
+                    "plan again when the API answers and no upgrade is due");
+        }
+        if (isFirstMaster(seen, fleet)) {
+            ops.add(0, REWRITE.begin());
+        }
+        return Decision.change(first + " does not encrypt yet", ops);
+    }
+
+    private static boolean isFirstMaster(Seen seen, Fleet fleet) {
+        return ControlPlane.existing(fleet).equals(Optional.of(seen.host()));
+    }
+
+    private List<Op> change(String first, Seen seen, Fleet fleet) {
+        var ops = new ArrayList<>(EncryptionFile.write(first, seen, fleet.cluster()));
+        var interrupted = seen.get(restart().read()).exists();
+        if (!Roles.isMaster(seen) || (ops.isEmpty() && !interrupted)) {
+            return ops;
+        }
+        ops.add(
+                fleet.cluster().binaries().isPresent()
+                        ? new Op.Unit(UnitProgram.APISERVER.unit(), Op.Unit.Action.RESTART)
+                        : HostScript.of("restart-pod", "kube-apiserver")
+                                .restarting(seen.host(), fleet.cluster())
+                                .detached(Duration.ofMinutes(10), ApiLists.LEASES));
+        return Apiservers.restart(
+                seen, fleet, restart(), Apiservers.awaitOthers(seen.host(), fleet), ops.toArray(Op[]::new));
+    }
+
+    private static Op rewrite(Seen seen, Fleet fleet) {
+        return HostScript.of("rewrite-secrets", Names.apiserver(seen.host(), fleet.cluster()))
+                .detached(Duration.ofHours(6), Map.of());
+    }
+}

@@ -1,0 +1,97 @@
+package io.kha.internal.recipe.settings;
+
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.BatchedStep;
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.endpoint.EndpointReached;
+import io.kha.internal.recipe.endpoint.KeepalivedRuns;
+import io.kha.internal.recipe.kubeadm.SettingNotes;
+import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.Keepalived;
+import io.kha.internal.render.SettingGroup;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.transport.Op;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Points a node's kubeconfigs at another endpoint, while the former endpoint still answers. */
+public final class EndpointMoved extends SettingsStep implements BatchedStep {
+    public EndpointMoved() {
+        super(SettingGroup.ENDPOINT);
+    }
+
+    @Override
+    public String id() {
+        return "settings/endpoint";
+    }
+
+    @Override
+    public String title() {
+        return "the node uses the endpoint";
+    }
+
+    private static Stream<String> inUse(Seen seen, Fleet fleet) {
+        return SettingNotes.inForce(SettingGroup.ENDPOINT, seen, fleet).stream()
+                .flatMap(Set::stream)
+                .map(line -> line.substring(line.indexOf('=') + 1));
+    }
+
+    /** The addresses at which nodes look for the API. */
+    static Stream<String> addressesInUse(Fleet fleet) {
+        return fleet.answering(Where.nodes(fleet.cluster())).stream()
+                .map(fleet::seen)
+                .filter(Roles::isNode)
+                .flatMap(seen -> inUse(seen, fleet))
+                .map(endpoint -> endpoint.replaceAll("\\[|]?:\\d+$", ""))
+                .distinct()
+                .sorted();
+    }
+
+    @Override
+    Optional<Decision> refusal(List<SettingGroup> due, Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        if (!seen.host().equals(ControlPlane.existing(fleet).orElse(null))) {
+            return Optional.empty();
+        }
+        if (!Where.nodes(cluster).stream().allMatch(fleet::answers)
+                || !cluster.leaving().isEmpty()) {
+            return Optional.of(Decision.refused(
+                    "endpoint",
+                    "a move of the endpoint needs all nodes, and some do not answer or are leaving",
+                    "make these hosts reachable, or take them out first"));
+        }
+        var keepalived = seen.text(KeepalivedRuns.config(seen));
+        return inUse(seen, fleet)
+                .filter(former -> Keepalived.ours(keepalived)
+                        && Keepalived.has(keepalived, former.replaceAll("\\[|]?:\\d+$", "")))
+                .filter(former -> cluster.endpoint()
+                        .vip()
+                        .filter(vip -> former.endsWith(":" + vip.port()))
+                        .isEmpty())
+                .findFirst()
+                .map(former -> Decision.refused(
+                        "endpoint",
+                        "the VIP " + former + " can only move to another VIP with the same port",
+                        "change the VIP's address alone"));
+    }
+
+    @Override
+    List<Op> before(List<SettingGroup> due, Seen seen, Fleet fleet) {
+        return List.of(EndpointReached.await(fleet.cluster()));
+    }
+
+    @Override
+    List<Op> work(List<SettingGroup> due, Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        return List.of(HostScript.of("set-endpoint", cluster.endpoint().hostPort())
+                .restarting(seen.host(), cluster)
+                .detached(Duration.ofMinutes(20), ApiLists.disturbedAnd(List.of(Roles.ADMIN))));
+    }
+}

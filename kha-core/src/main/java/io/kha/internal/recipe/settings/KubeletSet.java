@@ -1,0 +1,69 @@
+package io.kha.internal.recipe.settings;
+
+import io.kha.Kubeadm;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.BatchedStep;
+import io.kha.internal.recipe.kubeadm.SettingNotes;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.KubeadmDocuments;
+import io.kha.internal.render.SettingGroup;
+import io.kha.internal.render.SettingLines;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.transport.Op;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Restarts kubelets with other fields or flags. Masters come first, and write the ConfigMap from which all nodes take the fields. */
+public final class KubeletSet extends SettingsStep implements BatchedStep {
+    public KubeletSet() {
+        super(SettingGroup.KUBELET, SettingGroup.KUBELET_FLAGS);
+    }
+
+    @Override
+    public String id() {
+        return "settings/kubelet";
+    }
+
+    @Override
+    public String title() {
+        return "the kubelet has its settings";
+    }
+
+    @Override
+    List<Op> before(List<SettingGroup> due, Seen seen, Fleet fleet) {
+        var ops = new ArrayList<Op>();
+        if (due.contains(SettingGroup.KUBELET)) {
+            ops.addAll(checkFields(
+                    "KubeletConfiguration", fleet.cluster().kubeadm().kubelet(), seen, fleet));
+        }
+        if (Roles.isMaster(seen)) {
+            ops.addAll(Apiservers.awaitOthers(seen.host(), fleet));
+        }
+        return ops;
+    }
+
+    @Override
+    List<Op> work(List<SettingGroup> due, Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var fields = !due.contains(SettingGroup.KUBELET)
+                ? "keep"
+                : cluster.masters().contains(seen.host()) ? "upload" : "download";
+        var former = SettingNotes.inForce(SettingGroup.KUBELET_FLAGS, seen, fleet).orElse(Set.of()).stream()
+                .map(SettingLines::name)
+                .sorted()
+                .collect(Collectors.joining(" "));
+        var flags = KubeadmDocuments.flags(cluster, seen.host(), Kubeadm.Component.KUBELET).entrySet().stream()
+                .filter(flag -> due.contains(SettingGroup.KUBELET_FLAGS))
+                .map(flag -> "--" + flag)
+                .toList();
+        return List.of(script("set-kubelet", seen, cluster)
+                .with(List.of(fields, former))
+                .with(flags)
+                .detached(Duration.ofMinutes(15), ApiLists.DISTURBED));
+    }
+}

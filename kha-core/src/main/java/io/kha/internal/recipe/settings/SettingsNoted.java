@@ -1,0 +1,46 @@
+package io.kha.internal.recipe.settings;
+
+import io.kha.Host;
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.recipe.kubeadm.SettingNotes;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.List;
+
+/** Gives a host that is about to join the masters' notes: the founder's document no longer tells those groups. */
+public final class SettingsNoted implements MaintenanceStep {
+    @Override
+    public String id() {
+        return "settings/noted";
+    }
+
+    @Override
+    public String title() {
+        return "a joining host has noted its settings";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return SettingNotes.reads(scope);
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var masters = Roles.isNode(seen) ? List.<Host>of() : Apiservers.existing(fleet);
+        return Decision.of(
+                "settings have changed since the cluster was made",
+                SettingNotes.groups(seen.host(), fleet.cluster()).stream()
+                        .filter(group ->
+                                masters.stream().anyMatch(master -> SettingNotes.isNoted(group, fleet.seen(master))))
+                        .flatMap(group ->
+                                SettingNotes.write(
+                                        group, SettingNotes.wanted(fleet).lines(group), seen)
+                                        .stream())
+                        .toList());
+    }
+}

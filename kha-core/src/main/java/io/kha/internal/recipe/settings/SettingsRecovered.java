@@ -1,0 +1,121 @@
+package io.kha.internal.recipe.settings;
+
+import io.kha.internal.model.Release;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.recipe.kubeadm.KubeadmInit;
+import io.kha.internal.recipe.kubeadm.KubeadmRun;
+import io.kha.internal.recipe.kubeadm.SettingNotes;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.KubeadmSettings;
+import io.kha.internal.render.SettingGroup;
+import io.kha.internal.render.SettingLines;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Where the founder is gone, takes the settings in force from kubeadm's ConfigMaps, before a change overwrites those. */
+public final class SettingsRecovered implements MaintenanceStep {
+    /** What kubeadm and kha add to the definition's settings. */
+    private static final List<String> ADDED = List.of(
+            "--authorization-mode=Node,RBAC",
+            "--shutdown-delay-duration=5s",
+            "imageRepository=registry.k8s.io",
+            "imageRepository=k8s.gcr.io");
+
+    @Override
+    public String id() {
+        return "settings/recovered";
+    }
+
+    @Override
+    public String title() {
+        return "the node has noted the settings in force";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return SettingNotes.reads(scope);
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        if (!Roles.isNode(seen)
+                || !ControlPlane.allAnswer(fleet)
+                || ControlPlane.existing(fleet).isEmpty()
+                || KubeadmInit.founder(fleet).isPresent()
+                || Pending.upgrade(fleet)
+                || !fleet.answers(Fleet.API)) {
+            return Decision.satisfied();
+        }
+        var text = String.join(
+                "\n---\n",
+                stored(fleet, "kubeadm-config", "ClusterConfiguration"),
+                stored(fleet, Release.of(cluster).kubeletConfigMap(), "kubelet"),
+                stored(fleet, "kube-proxy", "config.conf"));
+        var lasting = cluster.masters().contains(seen.host())
+                ? KubeadmSettings.changed(text, cluster, seen.host())
+                : List.<String>of();
+        if (!lasting.isEmpty()) {
+            return KubeadmRun.settingsRefusal(seen, lasting, "the ConfigMap kubeadm-config");
+        }
+        return SettingLines.in(text, cluster)
+                .filter(stored -> !stored.lines(SettingGroup.ENDPOINT).isEmpty())
+                .map(stored -> Decision.of(
+                        "the founder is gone, and kubeadm's ConfigMaps differ from the definition",
+                        notes(stored, seen, fleet)))
+                .orElse(Decision.satisfied());
+    }
+
+    /** The same plan may bring the API back; the next plan then compares. */
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        return unknown.host().equals(Fleet.API)
+                ? Decision.satisfied()
+                : MaintenanceStep.super.bound(seen, fleet, unknown);
+    }
+
+    private static String stored(Fleet fleet, String configMap, String key) {
+        return ApiLists.object(fleet, new Read.Api("/api/v1/namespaces/kube-system/configmaps/" + configMap))
+                .map(map -> map.path("data").path(key).asText())
+                .orElse("");
+    }
+
+    private static List<Op> notes(SettingLines stored, Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var definition = SettingNotes.wanted(fleet);
+        var ops = new ArrayList<Op>();
+        for (var group : SettingNotes.groups(seen.host(), cluster)) {
+            var wanted = definition.lines(group);
+            var named = wanted.stream().map(SettingLines::name).toList();
+            // These two ConfigMaps have every default, so only fields that the definition names can be compared.
+            var filled = group == SettingGroup.KUBELET || group == SettingGroup.KUBE_PROXY;
+            var lines = stored.lines(group).stream()
+                    .filter(line -> named.contains(SettingLines.name(line))
+                            || (!ADDED.contains(line) && (!filled || line.startsWith("imageRepository="))))
+                    .collect(Collectors.toSet());
+            if (group == SettingGroup.KUBELET
+                    && lines.equals(wanted)
+                    && Apiservers.existing(fleet).stream()
+                            .anyMatch(master -> SettingNotes.isNoted(group, fleet.seen(master)))) {
+                lines = Set.of("fields from before the host's absence");
+            }
+            if (group != SettingGroup.KUBELET_FLAGS && !SettingNotes.isNoted(group, seen) && !lines.equals(wanted)) {
+                ops.addAll(SettingNotes.write(group, lines, seen));
+            }
+        }
+        return ops;
+    }
+}

@@ -1,0 +1,159 @@
+package io.kha.internal.recipe.settings;
+
+import io.kha.Cluster;
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.recipe.base.Unfinished;
+import io.kha.internal.recipe.kubeadm.SettingNotes;
+import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.KubeadmDocuments;
+import io.kha.internal.render.SettingGroup;
+import io.kha.internal.render.SettingLines;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Puts changed groups of settings in force on a node of kubeadm, and notes them there. */
+public abstract class SettingsStep implements MaintenanceStep {
+    private static final Pattern DRIVER = Pattern.compile("(?m)^cgroupDriver: \"?(\\w+)");
+    private static final Pattern LASTING = Pattern.compile(
+            "--(service-cluster-ip-range|cluster-cidr|cluster-domain|hostname-override|advertise-address|etcd-prefix)\\b|\\bclusterDomain\\b");
+    private final List<SettingGroup> groups;
+
+    SettingsStep(SettingGroup... groups) {
+        this.groups = List.of(groups);
+    }
+
+    /** The work for the groups that are due. After an interruption it is done again from the start. */
+    abstract List<Op> work(List<SettingGroup> due, Seen seen, Fleet fleet);
+
+    /** What has to hold first. */
+    List<Op> before(List<SettingGroup> due, Seen seen, Fleet fleet) {
+        return List.of();
+    }
+
+    Optional<Decision> refusal(List<SettingGroup> due, Seen seen, Fleet fleet) {
+        return Optional.empty();
+    }
+
+    /** Has a master do its changes again, because a restore brings kubeadm's earlier ConfigMaps back. */
+    public static List<Op> again(Seen master) {
+        return Stream.of(SettingGroup.values())
+                .filter(group -> group != SettingGroup.ENDPOINT
+                        && group != SettingGroup.KUBELET_FLAGS
+                        && SettingNotes.isNoted(group, master))
+                .map(group -> unfinished(group).begin())
+                .toList();
+    }
+
+    /** Has the first master ask kubeadm whether it knows the definition's fields of a kind of document. kubeadm would drop others. */
+    static List<Op> checkFields(String kind, Map<String, Object> fields, Seen seen, Fleet fleet) {
+        return fields.isEmpty() || !ControlPlane.existing(fleet).equals(Optional.of(seen.host()))
+                ? List.of()
+                : List.of(script("check-fields", seen, fleet.cluster())
+                        .with(List.of(kind))
+                        .attached(Duration.ofMinutes(2), Map.of()));
+    }
+
+    private static Unfinished unfinished(SettingGroup group) {
+        return new Unfinished("settings-" + group);
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<>(Roles.reads());
+        reads.addAll(SettingNotes.reads(scope));
+        groups.forEach(group -> reads.add(unfinished(group).read()));
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        if (!Roles.isNode(seen)) {
+            return Decision.satisfied();
+        }
+        var wanted = SettingNotes.wanted(fleet);
+        var reasons = new EnumMap<SettingGroup, String>(SettingGroup.class);
+        for (var group : groups) {
+            var changed = SettingNotes.inForce(group, seen, fleet)
+                    .map(was -> String.join(", ", SettingLines.changed(was, wanted.lines(group))))
+                    .filter(names -> !names.isEmpty());
+            unfinished(group).or(seen, changed).ifPresent(reason -> reasons.put(group, group + " (" + reason + ")"));
+        }
+        if (reasons.isEmpty()) {
+            return Decision.satisfied();
+        }
+        var due = List.copyOf(reasons.keySet());
+        var reason = "changes of " + String.join(", ", reasons.values());
+        var lasting = LASTING.matcher(reason)
+                .results()
+                .map(MatchResult::group)
+                .distinct()
+                .toList();
+        if (!lasting.isEmpty()) {
+            return Decision.refused(
+                    "kubeadm",
+                    "the definition changes a network, a domain or a name that a running cluster keeps: "
+                            + String.join(", ", lasting),
+                    "keep these flags and fields as they were");
+        }
+        if (!ControlPlane.allAnswer(fleet)) {
+            return ControlPlane.needsAll("a change of settings");
+        }
+        if (Pending.upgrade(fleet)) {
+            return Decision.refused(
+                    "kubernetes",
+                    "the definition has another version together with " + reason,
+                    "apply the settings and the version one after the other");
+        }
+        return refusal(due, seen, fleet).orElseGet(() -> Decision.change(reason, ops(due, wanted, seen, fleet)));
+    }
+
+    private List<Op> ops(List<SettingGroup> due, SettingLines wanted, Seen seen, Fleet fleet) {
+        List<Op> ops = new ArrayList<>(work(due, seen, fleet));
+        var works = !ops.isEmpty();
+        for (var group : due) {
+            ops.addAll(SettingNotes.write(group, wanted.lines(group), seen));
+        }
+        var interrupted = due.stream()
+                .anyMatch(group -> seen.get(unfinished(group).read()).exists());
+        for (var group : due) {
+            ops = works || interrupted ? unfinished(group).around(ops) : ops;
+        }
+        return Stream.concat(before(due, seen, fleet).stream(), ops.stream()).toList();
+    }
+
+    /** A script in which {@code phase} runs a phase of {@code kubeadm init} with the documents of a definition. */
+    public static HostScript script(String name, Seen seen, Cluster cluster) {
+        return script(name, seen, cluster, flag -> true);
+    }
+
+    /** The same with only those of kha's default flags that the apiserver runs with. */
+    public static HostScript script(String name, Seen seen, Cluster cluster, Predicate<String> running) {
+        var driver = DRIVER.matcher(seen.text("/var/lib/kubelet/config.yaml"))
+                .results()
+                .map(found -> found.group(1))
+                .findFirst()
+                .orElse("");
+        return HostScript.of(name)
+                .restarting(seen.host(), cluster)
+                .defining(
+                        "documents",
+                        List.of("printf", "%s", KubeadmDocuments.init(cluster, seen.host(), driver, running)));
+    }
+}

@@ -1,0 +1,59 @@
+package io.kha.internal.recipe.state;
+
+import io.kha.Host;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.transport.Read;
+import io.kha.transport.RunState;
+import java.util.Optional;
+
+/** Finds the masters that have a control plane, and the master that makes the first. */
+public final class ControlPlane {
+
+    public static final Decision UPGRADE_NEEDS_ALL = ControlPlane.needsAll("an upgrade");
+
+    private ControlPlane() {}
+
+    /** Whether every master answers. A master that does not answer may have files or a control plane that no other has. */
+    public static boolean allAnswer(Fleet fleet) {
+        return fleet.cluster().masters().stream().allMatch(fleet::answers);
+    }
+
+    /** A master that has a control plane. */
+    public static Optional<Host> existing(Fleet fleet) {
+        return fleet.answering(fleet.cluster().masters()).stream()
+                .filter(m -> Roles.isMaster(fleet.seen(m)))
+                .findFirst();
+    }
+
+    /** A host that proves that the cluster exists: a master with a control plane, or a member of an existing etcd. */
+    public static Optional<Host> existingCluster(Fleet fleet) {
+        return existing(fleet).or(() -> existingEtcd(fleet));
+    }
+
+    /** An etcd member that still holds the data of a cluster, even if all masters were reset or replaced. */
+    public static Optional<Host> existingEtcd(Fleet fleet) {
+        return fleet.answering(fleet.cluster().etcdMembers()).stream()
+                .filter(m -> fleet.seen(m).file(Notes.ETCD_FORMED).exists())
+                .findFirst();
+    }
+
+    /** The master that makes the first control plane: the one that has started to, else the first that answers. */
+    public static Optional<Host> firstMaster(Fleet fleet) {
+        var answering = fleet.answering(fleet.cluster().masters());
+        return answering.stream()
+                .filter(m -> fleet.seen(m).get(new Read.Run(Names.INIT_RUN)).status() != RunState.Status.ABSENT)
+                .findFirst()
+                .or(() -> answering.stream().findFirst());
+    }
+
+    /** The refusal of work that would leave a master behind. */
+    public static Decision needsAll(String work) {
+        return Decision.refused(
+                "control plane",
+                work + " needs all masters, and some do not answer",
+                "make these masters reachable, or name dead ones in .leaving(..)");
+    }
+}

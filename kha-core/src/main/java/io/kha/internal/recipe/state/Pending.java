@@ -1,0 +1,129 @@
+package io.kha.internal.recipe.state;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.Programs;
+import io.kha.internal.model.Release;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.base.Settled;
+import io.kha.internal.recipe.base.Unfinished;
+import io.kha.internal.render.UnitProgram;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.transport.Content;
+import io.kha.transport.Engine;
+import io.kha.transport.FileState;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Compares what a host runs with the definition, for steps that behave differently while an upgrade or a move is pending. */
+public final class Pending {
+
+    public static final Unfinished UPGRADE = new Unfinished("control-plane");
+
+    public static final List<Read.File> MANIFESTS = Stream.of(
+                    "kube-apiserver", "kube-controller-manager", "kube-scheduler")
+            .map(Apiservers::manifest)
+            .toList();
+
+    static final Pattern IMAGE_VERSION = Pattern.compile("(?m)^\\s*image: \\S+/kube-[a-z-]+:v(1\\.[\\w.-]+)$");
+
+    static final Pattern UNIT_VERSION = Pattern.compile("(?m)^Description=\\S+ (\\d\\S+)$");
+
+    public static final List<Read.File> DOCUMENTS =
+            List.of(Read.text(Names.INIT_DOCUMENT), Read.text(Names.JOIN_DOCUMENT));
+
+    /** The name of the last update that the host has had. */
+    public static final Read.File LAST_UPDATE = Read.text(Notes.UPDATED);
+
+    private Pending() {}
+
+    /** Whether kha upgrades such a cluster: only with programs that kha brings. */
+    static boolean isUpgradable(Cluster cluster) {
+        return Release.of(cluster).isMaintained() && !(cluster.programs() instanceof Programs.Present);
+    }
+
+    /** The masters that kubeadm can upgrade. */
+    public static List<Host> upgradableMasters(Cluster cluster) {
+        return Pending.isUpgradable(cluster) && cluster.binaries().isEmpty() ? cluster.masters() : List.of();
+    }
+
+    /** The version of a master's control plane, if that is not the definition's. */
+    public static Optional<String> manifestVersion(Seen seen, Cluster cluster) {
+        return Pending.MANIFESTS.stream()
+                .filter(file -> Roles.isMaster(seen))
+                .flatMap(file ->
+                        Pending.IMAGE_VERSION.matcher(seen.text(file.path())).results())
+                .map(found -> found.group(1))
+                .filter(version -> !version.equals(cluster.kubernetes().toString()))
+                .findFirst();
+    }
+
+    /** The version in a host's unit, if that is not the definition's. */
+    public static Optional<String> unitVersion(UnitProgram program, Seen seen, Cluster cluster) {
+        if (!program.hosts(cluster).contains(seen.host())) {
+            return Optional.empty();
+        }
+        return Settled.get(seen, Read.text(program.unitPath()))
+                .map(FileState::text)
+                .flatMap(text -> Pending.UNIT_VERSION.matcher(text).results().findFirst())
+                .map(found -> found.group(1))
+                .filter(version -> !version.equals(program.version(cluster)));
+    }
+
+    /** The version that a master of either kind runs, if that is not the definition's. */
+    public static Optional<String> runningVersion(Seen seen, Cluster cluster) {
+        return cluster.binaries().isPresent()
+                ? Pending.unitVersion(UnitProgram.APISERVER, seen, cluster)
+                : Pending.manifestVersion(seen, cluster);
+    }
+
+    /** The reads for {@link #runningVersion}. */
+    public static List<Read<?>> versionReads() {
+        return Stream.of(Roles.reads(), Pending.MANIFESTS, List.of(Read.text(UnitProgram.APISERVER.unitPath())))
+                .<Read<?>>flatMap(List::stream)
+                .toList();
+    }
+
+    /** Whether a master's control plane has another version than the definition. */
+    public static boolean upgrade(Fleet fleet) {
+        var masters = fleet.cluster().binaries().isPresent()
+                ? fleet.cluster().masters()
+                : Pending.upgradableMasters(fleet.cluster());
+        return fleet.answering(masters).stream().anyMatch(m -> Pending.runningVersion(fleet.seen(m), fleet.cluster())
+                .isPresent());
+    }
+
+    public static List<Read.File> documents(Seen seen) {
+        return Roles.isMaster(seen) ? Pending.DOCUMENTS : Pending.DOCUMENTS.subList(1, 2);
+    }
+
+    /** Whether kubeadm's document on a node names Docker, and the definition containerd. */
+    public static boolean moveToContainerd(Seen seen, Cluster cluster) {
+        return cluster.runtime().engine() == Engine.CONTAINERD
+                && cluster.binaries().isEmpty()
+                && Roles.isNode(seen)
+                && Pending.documents(seen).stream()
+                        .anyMatch(file -> seen.text(file.path()).contains("/dockershim.sock"));
+    }
+
+    /** The name of the update that the host has not had yet. */
+    public static Optional<String> hostUpdate(Seen seen, Cluster cluster) {
+        return cluster.maintenance().hostUpdate().filter(name -> !seen.text(Pending.LAST_UPDATE.path())
+                .equals(name + "\n"));
+    }
+
+    /** Notes on a host that it has had an update. */
+    public static List<Op> hostUpdateDone(Cluster cluster) {
+        return cluster.maintenance().hostUpdate().stream()
+                .<Op>map(name ->
+                        new Op.WriteFile(Pending.LAST_UPDATE.path(), "0644", NeededOps.ROOT, Content.of(name + "\n")))
+                .toList();
+    }
+}

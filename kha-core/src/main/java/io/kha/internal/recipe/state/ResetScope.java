@@ -1,0 +1,117 @@
+package io.kha.internal.recipe.state;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.PlannedStep;
+import io.kha.Problem;
+import io.kha.internal.model.Shown;
+import io.kha.internal.recipe.base.CommandOutput;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.render.Templates;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * What a host says about the paths that a reset deletes: mounts that are in the way, and what would stay. The functions in {@code
+ * reset-scope.sh} find that out, for the plan and again for the reset.
+ *
+ * @param lines each a word and a path
+ */
+public record ResetScope(Host host, List<String> lines) {
+    public static final String FUNCTIONS = Templates.text("scripts/reset-scope.sh");
+
+    private static final Set<String> STEPS = Set.of(Names.DESTROY_STEP, "reset/host", "leaving/reset");
+
+    public static Read.Command read(Cluster cluster) {
+        return Read.command(
+                "bash",
+                "-c",
+                "set -euo pipefail; export LC_ALL=C\n" + FUNCTIONS + "survey \"$1\"",
+                "reset-scope",
+                cluster.etcd().dataDir());
+    }
+
+    public static ResetScope of(Seen seen, Cluster cluster) {
+        return new ResetScope(
+                seen.host(), CommandOutput.of(seen, read(cluster)).lines().toList());
+    }
+
+    /** The paths of one kind; empty if there are none. */
+    private Optional<String> paths(String kind) {
+        return lines.stream()
+                .filter(line -> line.startsWith(kind + " "))
+                .map(line -> Shown.visible(line.substring(kind.length() + 1)))
+                .reduce((a, b) -> a + ", " + b);
+    }
+
+    /** Whether the host was a member of etcd, and the member's data is not in its folder. */
+    public boolean lacksData() {
+        return paths("absent").isPresent();
+    }
+
+    /** The mount points of etcd's folder that /etc/fstab has and that are not mounted; empty unless the member's data is missing. */
+    public Optional<String> unmounted() {
+        return paths("unmounted");
+    }
+
+    public Optional<Decision> refusal() {
+        return paths("mount")
+                .map(
+                        paths -> Decision.refused(
+                                host.name(),
+                                "the reset would delete files on what is mounted at " + paths,
+                                "unmount that on the host (umount --lazy, if it is in use), then plan again; all files on it stay, also those of the cluster"))
+                .or(
+                        () -> paths("through")
+                                .map(
+                                        link -> Decision.refused(
+                                                host.name(),
+                                                "the reset would delete files on another mount, to which the link "
+                                                        + link + " leads",
+                                                "remove the link on the host, then plan again; the cluster's keys stay on that mount until you delete them")))
+                .or(
+                        () -> unmounted()
+                                .map(
+                                        paths -> Decision.refused(
+                                                host.name(),
+                                                "the reset cannot delete etcd's data, because the disk that /etc/fstab has for "
+                                                        + paths + " is not mounted",
+                                                "mount the disk, then plan again; if the disk is lost or is to keep the data, remove its line from /etc/fstab instead")));
+    }
+
+    /** Warns of what the planned resets leave on their hosts. */
+    public static List<Problem> warnings(Fleet fleet, List<PlannedStep> steps) {
+        var names = steps.stream()
+                .filter(step -> STEPS.contains(step.id()))
+                .map(PlannedStep::host)
+                .collect(Collectors.toSet());
+        var warnings = new ArrayList<Problem>();
+        for (var host : Where.withLeaving(fleet.cluster())) {
+            if (names.contains(host.name())) {
+                var scope = of(fleet.seen(host), fleet.cluster());
+                scope.paths("absent")
+                        .ifPresent(
+                                folder -> warnings.add(
+                                        Problem.warning(
+                                                host.name(),
+                                                "etcd's data is not in " + folder
+                                                        + ", so the reset does not delete it; it may be on a disk that is not mounted",
+                                                "if there is such a disk, mount it and plan again, or erase it yourself: it has the cluster's Secrets")));
+                scope.paths("link")
+                        .ifPresent(links -> warnings.add(Problem.warning(
+                                host.name(),
+                                "the reset removes the links " + links + ", but not the folders that they lead to",
+                                "delete the cluster's keys and data in these folders yourself after the reset")));
+            }
+        }
+        return warnings;
+    }
+}

@@ -1,0 +1,56 @@
+package io.kha.internal.recipe.state;
+
+import io.kha.internal.model.Release;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.render.Kubeconfig;
+import io.kha.step.Seen;
+import io.kha.transport.FileState;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Tells from its files whether a host is a node, and whether it is a master. It is the same with and without kubeadm. */
+public final class Roles {
+
+    public static final Read.File ADMIN = Read.secret(Kubeconfig.ADMIN);
+
+    public static final Read.File KUBELET = Read.file("/etc/kubernetes/kubelet.conf");
+
+    /** The kubeconfig of {@code system:masters} that {@code kubeadm init} writes, see {@link Release#leavesSuperAdmin}. */
+    public static final Read.File SUPER_ADMIN = Read.file("/etc/kubernetes/super-admin.conf");
+
+    /** The state of a kubeconfig after kubeadm has written it. No step reads its content. */
+    public static final FileState WRITTEN =
+            new FileState(FileState.Kind.FILE, "0600", NeededOps.ROOT, 0, "", null, null);
+
+    private static final List<String> MARKS = List.of(Notes.MASTER, Notes.WORKER);
+
+    private Roles() {}
+
+    /** The reads for {@link #isNode} and {@link #isMaster}. */
+    public static List<Read<?>> reads() {
+        return Stream.<Read<?>>concat(Roles.MARKS.stream().map(Read::file), Stream.of(Roles.KUBELET))
+                .toList();
+    }
+
+    /** Whether kha has made the host a node and the host was not reset since. */
+    public static boolean isNode(Seen seen) {
+        return seen.get(Roles.KUBELET).exists()
+                && Roles.MARKS.stream().anyMatch(mark -> seen.file(mark).exists());
+    }
+
+    /** Removes old markers, which must not count for a new run that is interrupted. */
+    public static List<Op> withoutMarks(Seen seen) {
+        return Roles.MARKS.stream()
+                .filter(each -> seen.file(each).exists())
+                .<Op>map(Op.Remove::new)
+                .toList();
+    }
+
+    /** Whether kha has made the host a master and the host was not reset since. */
+    public static boolean isMaster(Seen seen) {
+        return seen.file(Notes.MASTER).exists() && seen.get(KUBELET).exists();
+    }
+}

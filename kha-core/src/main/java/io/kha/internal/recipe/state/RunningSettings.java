@@ -1,0 +1,156 @@
+package io.kha.internal.recipe.state;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.Kubeadm;
+import io.kha.internal.adoption.Documents;
+import io.kha.internal.adoption.StaticPod;
+import io.kha.internal.model.Ip;
+import io.kha.internal.model.Release;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.render.BridgeCni;
+import io.kha.internal.render.EncryptionConfig;
+import io.kha.internal.render.UnitFiles;
+import io.kha.internal.render.UnitProgram;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The settings that a master runs with, from its own files. A definition may be older or newer than the cluster. */
+public record RunningSettings(Seen master, Cluster cluster) {
+    private static final String APISERVER = "kube-apiserver";
+    private static final String MANAGER = "kube-controller-manager";
+    private static final Read.File KUBELET = Read.text("/var/lib/kubelet/config.yaml");
+    private static final Read.File ENVIRONMENT = Read.text("/etc/kubernetes/apiserver");
+    private static final Read.File NOTES = Read.text(Notes.MASTER);
+    private static final Read.File BRIDGE = Read.file(BridgeCni.PATH);
+    private static final Pattern SERVER = Pattern.compile("(?m)^ *server: \"?https://([^\\s\"/]+)");
+
+    public static List<Read<?>> reads() {
+        var reads = new ArrayList<>(Pending.versionReads());
+        reads.addAll(List.of(KUBELET, ENVIRONMENT, NOTES, BRIDGE, Roles.ADMIN));
+        return reads;
+    }
+
+    /** Only a master from binaries has notes in its marker file. */
+    public boolean binaries() {
+        return !master.text(NOTES.path()).isEmpty();
+    }
+
+    /** Whether the master has an apiserver's flags at all. */
+    public boolean known() {
+        return !apiserver().isEmpty();
+    }
+
+    /** The text with the apiserver's flags. */
+    public String apiserver() {
+        return binaries()
+                ? master.text(UnitProgram.APISERVER.unitPath()) + master.text(ENVIRONMENT.path())
+                : master.text(Apiservers.manifest(APISERVER).path());
+    }
+
+    private Optional<String> flag(String program, String name) {
+        if (!binaries()) {
+            return Optional.ofNullable(StaticPod.of(master, program).flags().get(name));
+        }
+        // A value that systemd needs quoted is only recognized if the definition has it too.
+        return Optional.ofNullable(
+                        cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER).get(name))
+                .filter(value -> UnitFiles.has(apiserver(), "--" + name + "=" + value, cluster))
+                .or(() -> first(Pattern.compile("--" + name + "=([^\\s\"']+)"), apiserver()));
+    }
+
+    private static Optional<String> first(Pattern pattern, String text) {
+        return pattern.matcher(text).results().map(found -> found.group(1)).findFirst();
+    }
+
+    private Optional<String> noted(String setting) {
+        return first(Pattern.compile("(?m)^" + setting + "=(.+)$"), master.text(NOTES.path()));
+    }
+
+    /** Where the host has the file with which the apiserver decrypts. */
+    public Optional<String> encryptionFile() {
+        return flag(APISERVER, EncryptionConfig.FLAG)
+                .or(() -> flag(APISERVER, "experimental-" + EncryptionConfig.FLAG))
+                .filter(path -> !path.isEmpty())
+                .map(path -> binaries() ? path : StaticPod.of(master, APISERVER).onHost(path));
+    }
+
+    /** What the keys of Kubernetes' objects begin with in etcd. */
+    public String etcdPrefix() {
+        return ("/" + flag(APISERVER, "etcd-prefix").orElse("registry"))
+                .replaceAll("/+", "/")
+                .replaceFirst("/$", "");
+    }
+
+    public String version() {
+        return Pending.runningVersion(master, cluster)
+                .orElse(cluster.kubernetes().toString());
+    }
+
+    public String endpoint() {
+        // The kubeconfigs of early releases of kubeadm name the master itself.
+        var admin = Optional.ofNullable(master.get(Roles.ADMIN).secret())
+                .filter(any -> Release.of(cluster).joins());
+        return noted("endpoint")
+                .or(() -> admin.flatMap(file -> first(SERVER, file.revealText())))
+                .orElse(cluster.endpoint().hostPort());
+    }
+
+    public String serviceSubnet() {
+        return subnet(
+                noted("serviceSubnet"),
+                APISERVER,
+                Kubeadm.Component.APISERVER,
+                "service-cluster-ip-range",
+                cluster.serviceSubnet());
+    }
+
+    /** As {@link Cni#toString}. A host tells only whether it has kha's bridge; other networks are objects in the snapshot. */
+    public String network() {
+        var notes = noted("network").map(text -> text.split(" ", -1));
+        var defined = cluster.network().toString().split(" ", -1)[0];
+        var kind = master.get(BRIDGE).exists()
+                ? "bridge"
+                : notes.map(words -> words[0])
+                        .filter(noted ->
+                                !noted.equalsIgnoreCase(cluster.network().kind().name()))
+                        .orElse(cluster.network().kind() == Cni.Kind.BRIDGE ? "none" : defined);
+        return kind + " "
+                + subnet(
+                        notes.map(words -> words[1]),
+                        MANAGER,
+                        Kubeadm.Component.CONTROLLER_MANAGER,
+                        "cluster-cidr",
+                        cluster.network().podSubnet());
+    }
+
+    /** A flag that the definition overrides with the same value says nothing about the setting behind it. */
+    private String subnet(
+            Optional<String> noted, String program, Kubeadm.Component component, String name, String defined) {
+        return (binaries()
+                        ? noted
+                        : flag(program, name)
+                                .filter(value -> !value.equals(
+                                        cluster.kubeadm().extraArgs(component).get(name))))
+                .filter(value -> !Ip.canonicalNetwork(value).equals(Ip.canonicalNetwork(defined)))
+                .map(Ip::canonicalNetwork)
+                .orElse(defined);
+    }
+
+    public String dnsDomain() {
+        return noted("dnsDomain")
+                .or(() -> Documents.all(master.text(KUBELET.path())).stream()
+                        .map(document -> document.path("clusterDomain"))
+                        .filter(JsonNode::isTextual)
+                        .map(JsonNode::asText)
+                        .filter(domain ->
+                                !domain.equals(cluster.kubeadm().kubelet().get("clusterDomain")))
+                        .findFirst())
+                .orElse(cluster.dnsDomain());
+    }
+}

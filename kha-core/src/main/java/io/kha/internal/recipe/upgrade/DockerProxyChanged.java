@@ -1,0 +1,93 @@
+package io.kha.internal.recipe.upgrade;
+
+import io.kha.Cluster;
+import io.kha.internal.model.Release;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.runtime.RuntimeAccess;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.transport.Engine;
+import io.kha.transport.Op;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Gives the Docker of a drained node another proxy. Unlike containerd, Docker stops its containers when it restarts. */
+public final class DockerProxyChanged extends DrainingStep {
+    public DockerProxyChanged() {
+        super("docker-proxy");
+    }
+
+    @Override
+    public String id() {
+        return "runtime/docker-proxy";
+    }
+
+    @Override
+    public String title() {
+        return "Docker runs with the definition's proxy";
+    }
+
+    /** Whether this step restarts a host's runtime, and not {@link RuntimeAccessSet}. */
+    static boolean drains(Seen seen, Cluster cluster) {
+        return cluster.runtime().engine() == Engine.DOCKER
+                && Release.of(cluster).isMaintained()
+                && Roles.isNode(seen);
+    }
+
+    @Override
+    Optional<String> reason(Seen seen, Fleet fleet) {
+        var access = RuntimeAccess.of(fleet.cluster());
+        return drains(seen, fleet.cluster()) && !access.ops(seen).isEmpty()
+                ? Optional.of(access.reason())
+                : Optional.empty();
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        return reason(seen, fleet)
+                .flatMap(due -> quorumRefusal(seen, fleet))
+                .orElseGet(() -> super.decide(seen, fleet));
+    }
+
+    @Override
+    List<Op> work(Seen seen, Fleet fleet) {
+        return reason(seen, fleet).isEmpty()
+                ? List.of()
+                : keepingQuorum(seen, fleet, RuntimeAccess.of(fleet.cluster()).ops(seen));
+    }
+
+    /** The member of etcd that a restart of the host's runtime stops. */
+    private static Optional<EtcdMember> member(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        return (cluster.etcd().containers(cluster.runtime()) || cluster.etcd().isStacked())
+                        && cluster.etcdMembers().contains(seen.host())
+                        && seen.file(Notes.ETCD_FORMED).exists()
+                ? Optional.of(new EtcdMember(cluster, seen.host(), fleet.inventory()))
+                : Optional.empty();
+    }
+
+    static Optional<Decision> quorumRefusal(Seen seen, Fleet fleet) {
+        var members = fleet.cluster().etcdMembers();
+        return member(seen, fleet)
+                .flatMap(member -> fleet.answering(members).size() < members.size()
+                        ? Optional.of(Decision.refused(
+                                "etcd",
+                                "a restart of Docker stops a member, and some members do not answer",
+                                "make these members reachable, or replace them before the proxy changes"))
+                        : member.strangers(seen));
+    }
+
+    /** A restart of the runtime, with the waits for etcd around it. */
+    static List<Op> keepingQuorum(Seen seen, Fleet fleet, List<Op> restart) {
+        var ops = new ArrayList<>(restart);
+        member(seen, fleet).ifPresent(member -> {
+            ops.addAll(0, member.awaitOthers(seen));
+            ops.add(member.awaitHealthy());
+        });
+        return ops;
+    }
+}

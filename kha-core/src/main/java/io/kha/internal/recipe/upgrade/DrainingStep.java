@@ -1,0 +1,110 @@
+package io.kha.internal.recipe.upgrade;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.Loss;
+import io.kha.internal.model.Release;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.BatchedStep;
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Unfinished;
+import io.kha.internal.recipe.binaries.ProgramsPlaced;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.recipe.workloads.Destructive;
+import io.kha.internal.recipe.workloads.Workloads;
+import io.kha.internal.render.UnitProgram;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Work on a host while its node is drained: masters and etcd members one at a time, then a first worker, then workers in batches. */
+public abstract class DrainingStep implements BatchedStep, Destructive {
+    private final Unfinished unfinished;
+
+    DrainingStep(String work) {
+        unfinished = new Unfinished(work);
+    }
+
+    /** Why the host needs the work; empty if it does not. */
+    abstract Optional<String> reason(Seen seen, Fleet fleet);
+
+    /** The work. After an interruption it is done again from the start. */
+    abstract List<Op> work(Seen seen, Fleet fleet);
+
+    /** All hosts in the order of their turns. */
+    public static List<Host> hosts(Cluster cluster) {
+        return Release.of(cluster).isMaintained() ? cluster.hosts() : List.of();
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<>(Roles.reads());
+        reads.add(unfinished.read());
+        return reads;
+    }
+
+    final Optional<String> due(Seen seen, Fleet fleet) {
+        return unfinished.or(seen, reason(seen, fleet));
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var reason = due(seen, fleet);
+        if (reason.isEmpty()) {
+            return Decision.satisfied();
+        }
+        var host = seen.host();
+        var cluster = fleet.cluster();
+        var ops = new ArrayList<>(work(seen, fleet));
+        if (Roles.isNode(seen)) {
+            ops.add(0, drain(host, cluster));
+            ops.add(HostScript.of(
+                            "uncordon",
+                            host.name(),
+                            cluster.endpoint().hostPort(),
+                            cluster.runtime().toString())
+                    .defining(
+                            "kubelet",
+                            List.of(
+                                    "command",
+                                    cluster.binaries().isEmpty()
+                                            ? "kubelet"
+                                            : ProgramsPlaced.path(UnitProgram.KUBELET, cluster, fleet.inventory())))
+                    .attached(Duration.ofMinutes(13), ApiLists.DISTURBED));
+        }
+        if (Roles.isMaster(seen)) {
+            ops.addAll(0, Apiservers.awaitOthers(host, fleet));
+            ops.add(Apiservers.awaitReady(host, cluster));
+        }
+        return Decision.change(reason.get(), unfinished.around(ops));
+    }
+
+    @Override
+    public final boolean drains() {
+        return true;
+    }
+
+    @Override
+    public final List<Loss> losses(Seen seen, Fleet fleet, Workloads workloads) {
+        return Roles.isNode(seen) ? workloads.evicted(id(), seen.host()) : List.of();
+    }
+
+    public static Op drain(Host node, Cluster cluster) {
+        var time = cluster.maintenance().drainTimeout();
+        return HostScript.of(
+                        "drain",
+                        node.name(),
+                        cluster.endpoint().hostPort(),
+                        String.valueOf(time.toSeconds()),
+                        Release.of(cluster).previous().evictions())
+                .detached(time.plusMinutes(6), ApiLists.DISTURBED);
+    }
+}

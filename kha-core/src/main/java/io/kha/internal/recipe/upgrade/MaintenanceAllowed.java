@@ -1,0 +1,128 @@
+package io.kha.internal.recipe.upgrade;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.recipe.identity.Leaving;
+import io.kha.internal.recipe.pki.EncryptionFile;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.workloads.Budgets;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Refuses, before anything starts, what only the API shows: budgets that never allow a drain, masters that an upgrade leaves behind, wrong leaving hosts. */
+public final class MaintenanceAllowed implements MaintenanceStep {
+    private final List<DrainingStep> steps;
+    private final Function<Cluster, List<Host>> leaving;
+
+    public MaintenanceAllowed(List<DrainingStep> steps, Function<Cluster, List<Host>> leaving) {
+        this.steps = steps;
+        this.leaving = leaving;
+    }
+
+    @Override
+    public String id() {
+        return "maintenance/allowed";
+    }
+
+    @Override
+    public String title() {
+        return "the cluster allows the maintenance";
+    }
+
+    /** None: most plans drain nothing. */
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of();
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var going = leaving.apply(cluster);
+        if (going.stream().anyMatch(cluster.masters()::contains) && going.containsAll(Apiservers.existing(fleet))) {
+            return Decision.refused(
+                    "masters",
+                    "no master with a control plane would be left",
+                    "leave a master out; resetCluster destroys the whole cluster");
+        }
+        if (!fleet.answers(Fleet.API)) {
+            return Decision.satisfied(); // the same plan may bring the API back
+        }
+        var upgrade = !steps.isEmpty() && Pending.upgrade(fleet);
+        if (upgrade) {
+            RemovedApis.reads(fleet).forEach(seen::get); // for the plan's warnings
+        }
+        var drained = Stream.concat(
+                        going.stream().filter(host -> Leaving.runsPods(host, fleet)),
+                        fleet.answering(DrainingStep.hosts(cluster)).stream()
+                                .filter(host -> steps.stream().anyMatch(step -> step.due(fleet.seen(host), fleet)
+                                        .isPresent())))
+                .map(Host::name)
+                .collect(Collectors.toSet());
+        return (upgrade || (!steps.isEmpty() && EncryptionFile.isOutdated(fleet))
+                        ? masterLeftBehind(fleet, upgrade ? "an upgrade" : "a change of encryption keys")
+                        : Optional.<Decision>empty())
+                .or(() -> wrongHost(fleet))
+                .or(() -> drained.isEmpty() ? Optional.empty() : Budgets.refusal(fleet, drained))
+                .orElseGet(Decision::satisfied);
+    }
+
+    private static Optional<Decision> masterLeftBehind(Fleet fleet, String work) {
+
+        var known = Stream.concat(Apiservers.existing(fleet).stream(), Leaving.deadNodes(fleet))
+                .map(Host::name)
+                .toList();
+        return ApiLists.items(fleet, ApiLists.NODES).stream()
+                .filter(ApiLists::isMaster)
+                .map(ApiLists::name)
+                .filter(name -> !known.contains(name))
+                .findFirst()
+                .map(
+                        name -> Decision.refused(
+                                name,
+                                work + " needs all masters, and this master would stay behind",
+                                "apply the definition with the master in .leaving(..) first; a dead master can leave in the same apply"));
+    }
+
+    private static Optional<Decision> wrongHost(Fleet fleet) {
+        for (var host : fleet.cluster().leaving()) {
+            for (var node : ApiLists.items(fleet, ApiLists.NODES)) {
+                var name = ApiLists.name(node);
+                if (name.equals(host.name()) && !fleet.answers(host) && isReady(node)) {
+                    return Optional.of(
+                            Decision.refused(
+                                    name,
+                                    "the leaving host does not answer, but its node is Ready",
+                                    "make the host reachable; or switch the host off, and plan again when the node is not Ready, after a minute"));
+                }
+                if (ApiLists.addresses(node).contains(host.address()) != name.equals(host.name())) {
+                    return Optional.of(
+                            Decision.refused(
+                                    "leaving",
+                                    "the node " + name + " has the addresses " + ApiLists.addresses(node)
+                                            + ", but the leaving host is " + host + " at " + host.address(),
+                                    "give the leaving host its node's name and address: Host.of(name, address), in YAML {name: .., address: ..}"));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isReady(JsonNode node) {
+        return node.at("/status/conditions").findParents("type").stream()
+                .anyMatch(c -> c.path("type").asText().equals("Ready")
+                        && c.path("status").asText().equals("True"));
+    }
+}

@@ -1,0 +1,82 @@
+package io.kha.internal.recipe.upgrade;
+
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.host.NewHostUpdated;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.transport.Op;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Updates the packages of drained hosts, and reboots those that need it. Kubernetes' own packages are held. */
+public final class RollingHostUpdate extends DrainingStep {
+
+    private static final String REBOOT = "reboot-if-needed";
+
+    public RollingHostUpdate() {
+        super("update");
+    }
+
+    @Override
+    public String id() {
+        return "upgrade/host";
+    }
+
+    @Override
+    public String title() {
+        return "the host has had the definition's update";
+    }
+
+    /** Whether an operation may reboot its host, so that a broken connection is expected. */
+    public static boolean reboots(Op.Exec exec) {
+        return exec.argv().indexOf(REBOOT) == 2;
+    }
+
+    @Override
+    Optional<String> reason(Seen seen, Fleet fleet) {
+        return Pending.hostUpdate(seen, fleet.cluster()).map("the host has not had the update "::concat);
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var members = fleet.cluster().etcdMembers();
+        if (!members.contains(seen.host()) || reason(seen, fleet).isEmpty()) {
+            return super.decide(seen, fleet);
+        }
+        return fleet.answering(members).size() < members.size()
+                ? Decision.refused(
+                        "etcd",
+                        "an update may reboot members, and some members do not answer",
+                        "make these members reachable, or replace them before the update")
+                : new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory())
+                        .strangers(seen)
+                        .orElseGet(() -> super.decide(seen, fleet));
+    }
+
+    @Override
+    List<Op> work(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var name = Pending.hostUpdate(seen, cluster);
+        var member = new EtcdMember(cluster, seen.host(), fleet.inventory());
+        var votes = cluster.etcdMembers().contains(seen.host());
+        var ops = new ArrayList<Op>();
+        if (name.isPresent()) {
+            var others = votes ? member.awaitOthers(seen) : List.<Op>of();
+            ops.addAll(others); // an update of Docker restarts a member too
+            ops.add(NewHostUpdated.update(seen));
+            ops.addAll(others);
+            ops.add(HostScript.of(REBOOT, name.get()).attached(Duration.ofMinutes(3), Map.of()));
+            ops.addAll(Pending.hostUpdateDone(cluster));
+        }
+        if (votes) {
+            ops.add(member.awaitHealthy());
+        }
+        return ops;
+    }
+}

@@ -1,0 +1,61 @@
+package io.kha.internal.recipe.upgrade;
+
+import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.runtime.DockerLogins;
+import io.kha.internal.recipe.runtime.RuntimeAccess;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Gives the container runtime the definition's proxy and logins, or takes them away.
+ *
+ * @param inUse whether the step is for nodes and etcd members, which go one at a time, or for new hosts
+ */
+public record RuntimeAccessSet(boolean inUse) implements MaintenanceStep {
+    @Override
+    public String id() {
+        return inUse ? "runtime/access-changed" : "runtime/access";
+    }
+
+    @Override
+    public String title() {
+        return "images are pulled with the definition's proxy and logins";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<>(RuntimeAccess.of(scope.cluster()).reads());
+        reads.addAll(new DockerLogins(scope.cluster()).reads());
+        reads.addAll(Roles.reads());
+        reads.add(Read.file(Notes.ETCD_FORMED));
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        if (inUse
+                        != (seen.get(Roles.KUBELET).exists()
+                                || seen.file(Notes.ETCD_FORMED).exists())
+                || Pending.moveToContainerd(seen, cluster)) {
+            return Decision.satisfied();
+        }
+        var access = RuntimeAccess.of(cluster);
+        var logins = new DockerLogins(cluster);
+        var ops = new ArrayList<>(logins.ops(seen));
+        var refusal = access.refusal(seen).or(() -> logins.refusal(seen));
+        if (!DockerProxyChanged.drains(seen, cluster) && !access.ops(seen).isEmpty()) {
+            refusal = refusal.or(() -> DockerProxyChanged.quorumRefusal(seen, fleet));
+            ops.addAll(DockerProxyChanged.keepingQuorum(seen, fleet, access.ops(seen)));
+        }
+        return refusal.orElseGet(() -> Decision.of(access.reason(), ops));
+    }
+}

@@ -1,0 +1,21 @@
+package io.kha.internal.recipe.workloads;
+
+import io.kha.Loss;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import java.util.List;
+
+/** A step that can destroy something, and tells the plan what. */
+public interface Destructive extends Step {
+    /**
+     * What the step destroys. Only asked if the step has something to do on the host. The answers are those from before the apply, without
+     * the changes of earlier steps.
+     */
+    List<Loss> losses(Seen seen, Fleet fleet, Workloads workloads);
+
+    /** Whether the step evicts pods, which may then move to a node that is drained later. */
+    default boolean drains() {
+        return false;
+    }
+}

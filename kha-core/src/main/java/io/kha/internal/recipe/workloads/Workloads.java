@@ -1,0 +1,131 @@
+package io.kha.internal.recipe.workloads;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Host;
+import io.kha.Loss;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.step.Fleet;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the pods and volumes that are lost with a node. Each list of the API is read once, for all nodes, and only when it is needed. */
+public final class Workloads {
+    private static final Read.Api PODS = new Read.Api("/api/v1/pods");
+
+    private final Fleet fleet;
+
+    @Nullable
+    private Map<String, List<JsonNode>> byNode;
+
+    public Workloads(Fleet fleet) {
+        this.fleet = fleet;
+    }
+
+    /** What is lost when the pods of a node are evicted or deleted. */
+    public List<Loss> evicted(String step, Host node) {
+        return orUnknown(step, List.of(node), () -> {
+            var losses = new ArrayList<Loss>();
+            var withData = new TreeMap<String, Set<String>>();
+            for (var pod : pods(node.name())) {
+                var namespace = pod.at("/metadata/namespace").asText();
+                var controller = controller(pod);
+                if (controller.isEmpty()) {
+                    losses.add(Loss.of(
+                            Loss.POD,
+                            node.name(),
+                            namespace + "/" + ApiLists.name(pod),
+                            step,
+                            "the pod is deleted" + (hasEmptyDir(pod) ? " with the data in its emptyDir volumes" : "")
+                                    + ", and no controller creates it again"));
+                } else if (hasEmptyDir(pod)
+                        && !namespace.equals("kube-system")) { // add-ons keep only temporary files there
+                    withData.computeIfAbsent(namespace + "/" + controller.get(), name -> new TreeSet<>())
+                            .add(ApiLists.name(pod));
+                }
+            }
+            withData.forEach((name, pods) -> losses.add(Loss.of(
+                    Loss.EMPTY_DIR,
+                    node.name(),
+                    name,
+                    step,
+                    "the data in the emptyDir volumes of " + String.join(", ", pods) + " is deleted")));
+            return losses;
+        });
+    }
+
+    /** The volumes that the cluster loses when these nodes are removed. */
+    public List<Loss> volumes(String step, List<Host> nodes) {
+        return nodes.isEmpty()
+                ? List.of()
+                : orUnknown(step, nodes, () -> new LocalVolumes(fleet, nodes, this::pods).losses(step));
+    }
+
+    private static List<Loss> orUnknown(String step, List<Host> nodes, Supplier<List<Loss>> losses) {
+        try {
+            return losses.get();
+        } catch (UnknownRead u) {
+            if (u.why() == UnknownRead.Why.UNASKED) {
+                throw u;
+            }
+            return nodes.stream()
+                    .map(
+                            node -> Loss.of(
+                                    Loss.UNKNOWN,
+                                    node.name(),
+                                    node.name(),
+                                    step,
+                                    "the Kubernetes API does not answer, so the plan cannot name the pods and local data that are lost on this node"))
+                    .toList();
+        }
+    }
+
+    private List<JsonNode> pods(String node) {
+        if (byNode == null) {
+            byNode = ApiLists.items(fleet, PODS).stream()
+                    .filter(Workloads::isEvicted)
+                    .collect(Collectors.groupingBy(
+                            pod -> pod.at("/spec/nodeName").asText()));
+        }
+        return byNode.getOrDefault(node, List.of());
+    }
+
+    /** The same choice as in drain.sh. */
+    private static boolean isEvicted(JsonNode pod) {
+        return !pod.path("metadata").hasNonNull("deletionTimestamp")
+                && !pod.at("/metadata/annotations").has("kubernetes.io/config.mirror")
+                && !Set.of("Succeeded", "Failed")
+                        .contains(pod.at("/status/phase").asText())
+                && pod.at("/metadata/ownerReferences").findValuesAsText("kind").stream()
+                        .noneMatch(kind -> kind.contains("DaemonSet"));
+    }
+
+    private static boolean hasEmptyDir(JsonNode pod) {
+        return pod.at("/spec/volumes").findValue("emptyDir") != null;
+    }
+
+    /** The kind and name of a pod's controller, in a form that outlasts a rollout of a Deployment and the next run of a CronJob. */
+    private static Optional<String> controller(JsonNode pod) {
+        for (var owner : pod.at("/metadata/ownerReferences")) {
+            if (owner.path("controller").asBoolean()) {
+                var kind = owner.path("kind").asText();
+                var name = owner.path("name").asText();
+                var hash = "-" + pod.at("/metadata/labels/pod-template-hash").asText();
+                return Optional.of(
+                        kind.equals("ReplicaSet") && name.endsWith(hash)
+                                ? "Deployment/" + name.substring(0, name.length() - hash.length())
+                                : kind + "/" + (kind.equals("Job") ? name.replaceFirst("-\\d{8,}$", "-*") : name));
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,29 @@
+package io.kha.internal.recipe.etcd;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.kha.Finding;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A finding says when one more loss would stop etcd. */
+class EtcdCheckTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        0 | 0 |
+        1 | 1 |
+        3 | 3 |
+        4 | 5 |
+        0 | 1 | 0 of 1 members are known to be healthy, and etcd needs 1
+        2 | 3 | 2 of 3 members are known to be healthy, and etcd needs 2; if the others are down, one more failure stops etcd and the API
+        1 | 3 | 1 of 3 members are known to be healthy, and etcd needs 2
+        3 | 4 | 3 of 4 members are known to be healthy, and etcd needs 3; if the others are down, one more failure stops etcd and the API
+        3 | 5 | 3 of 5 members are known to be healthy, and etcd needs 3; if the others are down, one more failure stops etcd and the API
+        """)
+    void margin(int healthy, int members, String what) {
+        assertEquals(
+                Optional.ofNullable(what),
+                EtcdCheck.margin(healthy, members, "").map(Finding::what));
+    }
+}

@@ -1,0 +1,106 @@
+package io.kha.internal.recipe.host;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.Endpoint;
+import io.kha.Kha;
+import io.kha.Programs;
+import io.kha.testing.Daemon;
+import io.kha.testing.Program;
+import io.kha.testing.SimulatedFleet;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A firewall between masters is told of in the plan. */
+class ClosedPortsTest {
+    @Test
+    void aPlanNamesTheHostBehindAFirewall() {
+        var cluster = Cluster.of("one", c -> c.kubernetes("1.36.2")
+                .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
+                .endpoint(Endpoint.vip("10.0.0.80"))
+                .network(Cni.bridge("10.244.0.0/16"))
+                .programs(Programs.apt(a -> a.uri("https://mirror.example.org/"))));
+        var fleet = SimulatedFleet.of(cluster);
+        fleet.program(
+                "bash",
+                (host, argv, input) ->
+                        Program.ok(host.address().equals("10.0.0.3") ? "" : "10.0.0.3 2379\n10.0.0.3 6443\n"));
+        try (var kha = Kha.over(fleet, o -> o.executor(Runnable::run))) {
+            assertEquals(
+                    List.of(
+                            "ip-10-0-0-3: TCP ports 2379, 6443 of this host do not answer ip-10-0-0-1, ip-10-0-0-2, so a"
+                                    + " firewall drops the packets: open these ports, and the others that kha needs, between"
+                                    + " masters and etcd members"),
+                    warnings(kha, cluster));
+            var opened = fleet.host("ip-10-0-0-3"); // by kha, in this plan
+            opened.write("/etc/systemd/system/firewalld.service", "[Service]\nExecStart=/usr/sbin/firewalld\n");
+            fleet.daemon("firewalld", (host, launch) -> Daemon.State.ACTIVE);
+            opened.write("/usr/sbin/firewalld", "0755", "root:root", new byte[0]);
+            opened.start("firewalld.service");
+            assertEquals(List.of(), warnings(kha, cluster));
+        }
+    }
+
+    private static List<String> warnings(Kha kha, Cluster cluster) {
+        return kha.plan(cluster).problems().stream()
+                .map(Object::toString)
+                .filter(problem -> !problem.contains("kha-k8s"))
+                .toList();
+    }
+
+    @Test
+    void aPortWithoutAListenerIsOpenAndOneThatSaysNothingIsNot(@TempDir Path folder) throws Exception {
+        var here = InetAddress.getLoopbackAddress();
+        var fillers = new ArrayList<Socket>();
+        try (var listener = new ServerSocket(0, 9, here);
+                var silent = new ServerSocket(0, 1, here)) {
+            int none;
+            try (var free = new ServerSocket(0, 1, here)) {
+                none = free.getLocalPort();
+            }
+            fill(silent, fillers);
+            var ports = new ArrayList<String>();
+            for (int port : new int[] {listener.getLocalPort(), none, silent.getLocalPort()}) {
+                ports.addAll(List.of("127.0.0.1", String.valueOf(port)));
+            }
+            var mark = folder.resolve("mark");
+            assertEquals("127.0.0.1 " + silent.getLocalPort() + "\n", asked(mark, ports));
+            Files.createFile(mark);
+            assertEquals("", asked(mark, ports));
+        } finally {
+            for (var filler : fillers) {
+                filler.close();
+            }
+        }
+    }
+
+    private static String asked(Path mark, List<String> ports) throws Exception {
+        var argv = ClosedPorts.read(mark.toString(), ports).argv();
+        var process = new ProcessBuilder(argv).redirectErrorStream(true).start();
+        return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+
+    /** Until the kernel leaves connections to it without an answer. */
+    private static void fill(ServerSocket silent, List<Socket> fillers) throws Exception {
+        while (true) {
+            var filler = new Socket();
+            fillers.add(filler);
+            try {
+                filler.connect(silent.getLocalSocketAddress(), 300);
+            } catch (SocketTimeoutException e) {
+                return;
+            }
+        }
+    }
+}
