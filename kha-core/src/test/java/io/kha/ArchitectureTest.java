@@ -21,6 +21,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What holds for all of the code. */
 class ArchitectureTest {
@@ -176,10 +178,11 @@ class ArchitectureTest {
                 .check(CLASSES);
     }
 
-    @Test
-    void classesAreShort() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"kha-core", "kha-k8s", "kha-ssh"})
+    void classesAreShort(String module) throws IOException {
         var longer = new ArrayList<String>();
-        try (Stream<Path> files = Files.walk(Path.of("src/main"))) {
+        try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main"))) {
             for (var file : files.filter(f -> f.toString().endsWith(".java")).toList()) {
                 try (var lines = Files.lines(file)) {
                     var count = lines.filter(line -> !line.matches("\\s*(|/?\\*.*|//.*|import .*)"))
