@@ -8,6 +8,7 @@ import io.kha.k8s.internal.application.Revisions;
 import io.kha.k8s.internal.application.Rolled;
 import io.kha.k8s.internal.application.Rollout;
 import io.kha.k8s.internal.application.Workload;
+import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.cluster.NodesPart;
 import io.kha.k8s.internal.cluster.NodesReady;
 import io.kha.k8s.internal.json.Doc;
@@ -82,8 +83,8 @@ public final class Application {
     /** Returns the application of a Deployment or ReplicationController that is in the cluster already, or of one among several in a manifest. */
     public static Application named(ApiClient client, String namespace, String deployment) {
         var api = new Api(client);
-        var path = "/apis/" + Revisions.group(api.version(), "Deployment") + "/namespaces/" + namespace
-                + "/deployments/" + deployment;
+        var path = "/apis/" + new ApiRelease(api.version()).deployments() + "/namespaces/" + namespace + "/deployments/"
+                + deployment;
         if (api.object(path).isEmpty()) {
             var controller = "/api/v1/namespaces/" + namespace + "/replicationcontrollers/" + deployment;
             if (api.object(controller).isPresent()) {

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 
 /**
  * What differs between releases of Kubernetes on hosts and for kubeadm. Each line names the minor version that changed something, so "what
- * changed in 1.11?" is a search in this file. What differs in the API is in kha-k8s ({@code OlderApi}).
+ * changed in 1.11?" is a search in this file. What differs in the API is in kha-k8s ({@code ApiRelease}).
  */
 public record Release(Version version) {
     /** The oldest minor version that kha installs. */

@@ -1,6 +1,7 @@
 package io.kha.k8s.internal.application;
 
 import io.kha.Version;
+import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.Desired;
 import io.kha.k8s.internal.objects.Kinds;
@@ -60,7 +61,7 @@ public record Deployed(List<Workload> workloads, List<String> notes, List<Doc> o
 
     /** The request that makes an object as it should be. */
     public static Op op(Api api, Version version, Desired desired) {
-        return version.atLeast(1, 16)
+        return new ApiRelease(version).hasServerSideApply()
                 ? desired.apply()
                 : desired.before116(api.object(desired.path()).isPresent());
     }

@@ -2,7 +2,7 @@ package io.kha.k8s.internal.application;
 
 import com.google.gson.JsonObject;
 import io.kha.KhaException;
-import io.kha.Version;
+import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.transport.Content;
@@ -16,16 +16,11 @@ public final class Revisions {
 
     private Revisions() {}
 
-    /** The API group and version that has Deployments, or ReplicaSets. */
-    public static String group(Version kubernetes, String kind) {
-        return kubernetes.atLeast(1, 9) ? "apps/v1" : kind.equals("Deployment") ? "apps/v1beta1" : "extensions/v1beta1";
-    }
-
     /** The change to the pods that a Deployment had before its last rollout. */
     public static Op.Api back(Api api, Workload deployment, Doc now) {
         var current = revision(now);
         var before = api
-                .list("/apis/" + group(api.version(), "ReplicaSet") + "/namespaces/" + deployment.namespace()
+                .list("/apis/" + new ApiRelease(api.version()).replicaSets() + "/namespaces/" + deployment.namespace()
                         + "/replicasets")
                 .stream()
                 .filter(set -> set.at("metadata", "ownerReferences").items().stream()

@@ -3,6 +3,7 @@ package io.kha.k8s.internal.application;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.kha.Version;
+import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.Doc;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,13 +94,14 @@ record ZeroDowntime(Doc deployment, List<String> notes) {
         if (!fields.has("lifecycle")) {
             fields.add("lifecycle", new JsonObject());
         }
-        var slept = version.atLeast(1, 30)
+        var hook = new ApiRelease(version).hasSleepHook();
+        var slept = hook
                 ? Map.of("sleep", Map.of("seconds", SECONDS))
                 : Map.of("exec", Map.of("command", List.of("sleep", String.valueOf(SECONDS))));
         fields.getAsJsonObject("lifecycle").add("preStop", json(slept));
         notes.add("preStop set: the container " + container.text("name") + " answers for " + SECONDS
                 + " more seconds when its pod ends"
-                + (version.atLeast(1, 30) ? "" : " (the image needs the program sleep)"));
+                + (hook ? "" : " (the image needs the program sleep)"));
     }
 
     private static JsonElement json(Object tree) {

@@ -69,7 +69,7 @@ public final class OlderApi {
 
     private static String translated(String text, List<Name> names, Cluster cluster) {
         for (var name : names) {
-            if (!cluster.kubernetes().atLeast(1, name.since())) {
+            if (!ApiRelease.of(cluster).since(name.since())) {
                 text = name.in(text);
             }
         }
@@ -77,7 +77,7 @@ public final class OlderApi {
     }
 
     private static boolean older(Cluster cluster) {
-        return !cluster.kubernetes().atLeast(1, 14);
+        return !ApiRelease.of(cluster).hasTodaysNames();
     }
 
     @SuppressWarnings("unchecked") // a translated read has the same answer

@@ -2,6 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Binaries;
 import io.kha.Cluster;
+import io.kha.k8s.internal.client.ApiRelease;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +20,7 @@ final class Addons {
     /** The values are checked names and addresses, without quotes or blanks. */
     static String manifest(Cluster cluster) {
         var rights = text("kubelet-client.yaml");
-        var old = !cluster.kubernetes().atLeast(1, 11); // see OlderApi
+        var old = !ApiRelease.of(cluster).hasCoreDns(); // see OlderApi
         return !hasDns(cluster)
                 ? rights
                 : rights + "---\n"
@@ -33,7 +34,7 @@ final class Addons {
 
     /** Newer versions need EndpointSlices of v1. Mirrors have the image without its folder, where kubeadm looks for it. */
     private static String image(Cluster cluster) {
-        var slices = cluster.kubernetes().atLeast(1, 21);
+        var slices = ApiRelease.of(cluster).hasEndpointSlices();
         var repository = cluster.images()
                 .repository()
                 .filter(r -> !List.of("registry.k8s.io", "k8s.gcr.io").contains(r))

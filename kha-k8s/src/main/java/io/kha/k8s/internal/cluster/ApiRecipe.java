@@ -3,6 +3,7 @@ package io.kha.k8s.internal.cluster;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Host;
+import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.client.OlderApi;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
@@ -72,7 +73,7 @@ public final class ApiRecipe {
 
     /** kubeadm makes one pod of kube-dns, and from 1.11 on two of CoreDNS. */
     private static List<Host> withOneDnsPod(Cluster cluster) {
-        return cluster.kubernetes().atLeast(1, 11) ? List.of() : withSeveralNodes(cluster);
+        return ApiRelease.of(cluster).hasCoreDns() ? List.of() : withSeveralNodes(cluster);
     }
 
     private static List<Host> withFlannel(Cluster cluster) {

@@ -2,6 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.ArrayList;
@@ -49,21 +50,18 @@ final class EndpointAnswers extends ApiCheck {
     }
 
     static String endpoint(Cluster cluster) {
-        return "https://" + cluster.endpoint().hostPort() + health(cluster);
+        return "https://" + cluster.endpoint().hostPort()
+                + ApiRelease.of(cluster).readiness();
     }
 
     static String own(Host master, Cluster cluster) {
-        return server(master, cluster) + health(cluster);
+        return server(master, cluster) + ApiRelease.of(cluster).readiness();
     }
 
     /** A master's own apiserver, as a URL has it. */
     static String server(Host master, Cluster cluster) {
         var address = master.address().contains(":") ? "[" + master.address() + "]" : master.address();
         return "https://" + address + ":" + cluster.kubeadm().bindPort();
-    }
-
-    private static String health(Cluster cluster) {
-        return cluster.kubernetes().atLeast(1, 16) ? "/readyz" : "/healthz";
     }
 
     private static String words(int status, String body) {

@@ -1,6 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
+import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.step.Seen;
 import java.time.Instant;
@@ -15,7 +16,7 @@ final class Heartbeats {
     private Heartbeats() {}
 
     static String path(Cluster cluster) {
-        return cluster.kubernetes().atLeast(1, 14) ? LEASES : NodesReady.NODES;
+        return ApiRelease.of(cluster).kubeletsHaveLeases() ? LEASES : NodesReady.NODES;
     }
 
     static Instant newest(Seen api, Cluster cluster) {

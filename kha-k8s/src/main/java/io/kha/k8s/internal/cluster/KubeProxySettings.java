@@ -3,6 +3,7 @@ package io.kha.k8s.internal.cluster;
 import com.google.gson.Gson;
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.ClusterApi;
@@ -27,7 +28,7 @@ final class KubeProxySettings extends ApiStep {
 
     /** Where the step is needed. */
     static List<Host> where(Cluster cluster) {
-        return cluster.kubernetes().atLeast(1, 9)
+        return ApiRelease.of(cluster).kubeadmConfiguresKubeProxy()
                         || cluster.kubeadm().kubeProxy().isEmpty()
                 ? List.of()
                 : List.of(Fleet.API);

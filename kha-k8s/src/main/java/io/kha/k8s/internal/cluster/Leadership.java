@@ -1,6 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
+import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.step.Seen;
 import java.time.Duration;
@@ -21,14 +22,15 @@ record Leadership(String holder, Duration duration, Instant acquired, Instant re
 
     /** Where it is kept: a Lease from Kubernetes 1.20 on, an annotation of Endpoints before. */
     static String path(String component, Cluster cluster) {
-        return leases(cluster)
+        return ApiRelease.of(cluster).leadersHaveLeases()
                 ? "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/" + component
                 : "/api/v1/namespaces/kube-system/endpoints/" + component;
     }
 
     static Leadership of(String component, Seen api, Cluster cluster) {
         var object = Doc.object(api, path(component, cluster)).orElse(Doc.NOTHING);
-        var record = leases(cluster)
+        var leases = ApiRelease.of(cluster).leadersHaveLeases();
+        var record = leases
                 ? object.at("spec")
                 : Doc.parse(object.text("metadata", "annotations", "control-plane.alpha.kubernetes.io/leader"));
         return new Leadership(
@@ -36,7 +38,7 @@ record Leadership(String holder, Duration duration, Instant acquired, Instant re
                 Duration.ofSeconds(record.number("leaseDurationSeconds")),
                 Doc.instant(record.text("acquireTime")),
                 Doc.instant(record.text("renewTime")),
-                (int) record.number(leases(cluster) ? "leaseTransitions" : "leaderTransitions"));
+                (int) record.number(leases ? "leaseTransitions" : "leaderTransitions"));
     }
 
     /** The host's name in the identity. */
@@ -53,9 +55,5 @@ record Leadership(String holder, Duration duration, Instant acquired, Instant re
     /** Whether a lease that was last renewed this long ago has expired. */
     boolean lapsed(Duration silent) {
         return silent.compareTo(duration.plus(SLACK)) > 0;
-    }
-
-    private static boolean leases(Cluster cluster) {
-        return cluster.kubernetes().atLeast(1, 20);
     }
 }

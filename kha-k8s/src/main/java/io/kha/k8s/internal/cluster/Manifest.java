@@ -1,6 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
+import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.Desired;
 import io.kha.k8s.internal.objects.Kinds;
@@ -109,7 +110,7 @@ final class Manifest extends ApiStep {
     }
 
     static Op op(Cluster cluster, Desired desired, boolean exists) {
-        return cluster.kubernetes().atLeast(1, 16) ? desired.apply() : desired.before116(exists);
+        return ApiRelease.of(cluster).hasServerSideApply() ? desired.apply() : desired.before116(exists);
     }
 
     private List<Desired> desired(Cluster cluster) {

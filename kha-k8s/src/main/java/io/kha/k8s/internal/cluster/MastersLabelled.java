@@ -1,7 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
-import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
@@ -33,14 +33,11 @@ final class MastersLabelled extends ApiStep {
         return List.of(new Read.Api(NodesReady.NODES));
     }
 
-    private static String label(Cluster cluster) {
-        return "node-role.kubernetes.io/" + (cluster.kubernetes().atLeast(1, 20) ? "control-plane" : "master");
-    }
-
     @Override
     Decision decideOnAnswers(Seen seen, Fleet fleet) {
+        var label = ApiRelease.of(fleet.cluster()).masterLabel();
         var without = Doc.list(seen, NodesReady.NODES).stream()
-                .filter(node -> !node.at("metadata", "labels").texts().containsKey(label(fleet.cluster())))
+                .filter(node -> !node.at("metadata", "labels").texts().containsKey(label))
                 .map(Doc::name)
                 .toList();
         return Decision.of("the label is missing", ops(fleet, without::contains));
@@ -52,14 +49,13 @@ final class MastersLabelled extends ApiStep {
     }
 
     private static List<Op> ops(Fleet fleet, Predicate<String> which) {
-        var body = Doc.of(Map.of("metadata", Map.of("labels", Map.of(label(fleet.cluster()), ""))));
+        var label = ApiRelease.of(fleet.cluster()).masterLabel();
+        var body = Doc.of(Map.of("metadata", Map.of("labels", Map.of(label, ""))));
         return fleet.cluster().masters().stream()
                 .map(Host::name)
                 .filter(which)
                 .<Op>map(name -> ObjectOps.merge(
-                        "label " + name + " as " + label(fleet.cluster()),
-                        NodesReady.NODES + "/" + name,
-                        Content.of(body.toString())))
+                        "label " + name + " as " + label, NodesReady.NODES + "/" + name, Content.of(body.toString())))
                 .toList();
     }
 }

@@ -2,6 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -35,7 +36,7 @@ public final class NodesReady extends AwaitReady {
         if (cluster.binaries().isPresent()) {
             return "apply the cluster; if the host was a node before, run `systemctl restart kubelet` there";
         }
-        return cluster.kubernetes().atLeast(1, 15)
+        return ApiRelease.of(cluster).resetSkipsPhases()
                 ? JOIN
                 : JOIN.replaceFirst(" -f --skip[^`]*", "").replaceFirst("; a reset.*", "");
     }

@@ -2,7 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.k8s.internal.application.Revisions;
+import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.client.Wait;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.Desired;
@@ -75,7 +75,7 @@ public final class SmokeApplication extends ApiStep {
     }
 
     private List<Desired> desired(Cluster cluster) {
-        var apps = Revisions.group(cluster.kubernetes(), "Deployment");
+        var apps = ApiRelease.of(cluster).deployments();
         return Desired.of(MANIFEST.formatted(apps, Doc.of(image), port, nodePort));
     }
 
