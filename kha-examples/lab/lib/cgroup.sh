@@ -31,6 +31,20 @@ cgroup_prefer() {
     [ ! -e "$1/cpu.weight" ] || echo 1600 >"$1/cpu.weight"
 }
 
+# What `lab exec` runs is in a cgroup beside the lab's, so that `lab down` does not end it.
+cgroup_of_exec=$lab_name.exec
+
+# cgroup_prefer_caller: gives the calling shell the same weight as the hosts have together. Other hierarchies keep it where it is.
+cgroup_prefer_caller() {
+    local root
+    for root in $(cgroup_roots); do
+        [ -e "$root/$lab_name/cpu.shares" ] || [ -e "$root/$lab_name/cpu.weight" ] || continue
+        mkdir -p "$root/$cgroup_of_exec"
+        cgroup_prefer "$root/$cgroup_of_exec"
+        echo "$BASHPID" >"$root/$cgroup_of_exec/cgroup.procs"
+    done
+}
+
 # The one hierarchy that is asked who lives there. The freezer comes first: no systemd of this machine moves processes in it.
 cgroup_watched() {
     local roots wanted; roots=$(cgroup_roots)
@@ -69,6 +83,7 @@ cgroup_remove() {
     local root
     for root in $(cgroup_roots); do
         [ ! -d "$root/$lab_name/${1:-}" ] || find "$root/$lab_name/${1:-}" -depth -type d -exec rmdir {} + 2>/dev/null || true
+        [ -n "${1:-}" ] || rmdir "$root/$cgroup_of_exec" 2>/dev/null || true
     done
 }
 
