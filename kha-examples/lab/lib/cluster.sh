@@ -13,7 +13,7 @@ machine_packages=(systemd-container debootstrap debian-archive-keyring iproute2 
 prepare() {
     locked 8 "$lab_cache/lock"
     need "${machine_packages[@]}"
-    kubernetes_find "$1"
+    if [[ $1 =~ ^v?1\.[0-9]+$ ]]; then kubernetes_of_minor "${1#v}"; else kubernetes_find "$1"; fi
     runtime=$2
     [ -n "$runtime" ] || { if at_least "$version" 1.24; then runtime=containerd; else runtime=docker; fi; }
     [ "$family" != redhat ] || need rpm createrepo-c

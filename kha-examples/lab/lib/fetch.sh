@@ -11,12 +11,32 @@ cached_versions() {
     for folder in "$(version_folder '')"*; do ! has_programs "$folder" || echo "${folder##*/v}"; done
 }
 
+archive_url() { echo "$lab_mirror/v$1/kubernetes-server-linux-amd64.tar.gz"; }
+reachable() { curl -fsSL --head --connect-timeout 10 --max-time 30 -o /dev/null "$1"; }
+
+# newest_of MINOR: of the versions on standard input; nothing if none is of it.
+newest_of() { awk -v minor="$1." 'index($0, minor) == 1' | sort -V | tail -n 1; }
+
+# kubernetes_of_minor MINOR: the newest release of it in the cache, else among the official archives, else on conda-forge. Leaves $version.
+kubernetes_of_minor() {
+    version=$(cached_versions | newest_of "$1")
+    [ -z "$version" ] || return 0
+    version=$(known_versions | newest_of "$1")
+    need curl
+    if [ -n "$version" ] && reachable "$(archive_url "$version")"; then kubernetes_fetch
+    elif conda_takes "$1"; then kubernetes_from_conda "$1"
+    else
+        fail "no release of Kubernetes $1 can be had: the cache has none, no archive with a known digest is in reach, and micromamba is missing or finds none" \
+            "Give a folder with its server programs: --kubernetes FOLDER"
+    fi
+}
+
 # kubernetes_fetch: the programs of $version into the cache, from the official archive or from conda-forge. Where neither has the version,
 # another one is taken, which changes $version.
 kubernetes_fetch() {
     local digest url reason archive
     digest=$(known_digest "$version")
-    url=$lab_mirror/v$version/kubernetes-server-linux-amd64.tar.gz
+    url=$(archive_url "$version")
     if [ -z "$digest" ]; then
         if conda_takes "$version"; then kubernetes_from_conda "$version"; return; fi
         fail "Kubernetes $version is not in the cache, and the lab knows no digest for its archive, so it will not fetch it" \
@@ -24,7 +44,7 @@ kubernetes_fetch() {
             "or take a version that the lab knows: $(known_versions | paste -sd' '), or with micromamba one that conda-forge has"
     fi
     need curl
-    if ! reason=$(curl -fsSL --head --connect-timeout 10 --max-time 30 -o /dev/null "$url" 2>&1); then
+    if ! reason=$(reachable "$url" 2>&1); then
         say "$url is out of reach ($reason)"
         kubernetes_instead
         return
