@@ -9,6 +9,7 @@ import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Progress;
 import io.kha.Timeline;
+import io.kha.Version;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
@@ -59,6 +61,15 @@ abstract class OnTheLab {
     /** A file of this test's own, in a folder for its user only. */
     Path file(String name) {
         return folder.resolve(name);
+    }
+
+    /** This lab with the programs, images and packages of another release, which its cache must have. */
+    static Lab labAt(Version version) {
+        var first = Lab.ofThisProcess();
+        var env = new HashMap<>(first.env());
+        env.replaceAll((name, value) -> value.replace(first.version().toString(), version.toString())
+                .replace("1." + first.version().minor() + "/", "1." + version.minor() + "/"));
+        return new Lab(env);
     }
 
     /** Brings the cluster to where it should be, from wherever it is. */

@@ -14,7 +14,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -74,10 +73,7 @@ class UpgradeTest extends OnTheLab {
     private static Cluster after(int upgrades) {
         var first = Lab.ofThisProcess();
         var version = Version.parse((first.version() + " " + first.get("KHA_LAB_UPGRADES")).split(" ", -1)[upgrades]);
-        var env = new HashMap<>(first.env());
-        env.replaceAll((name, value) -> value.replace(first.version().toString(), version.toString())
-                .replace("1." + first.version().minor() + "/", "1." + version.minor() + "/"));
-        var lab = new Lab(env);
+        var lab = labAt(version);
         if (BINARIES) {
             return lab.fromBinaries();
         }
