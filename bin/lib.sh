@@ -1,3 +1,4 @@
+# shellcheck shell=bash disable=SC2034 # its variables are for the scripts that source it
 # Sourced by the scripts beside it: where things are, and how they are built.
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 lab=$root/kha-examples/lab/lab
@@ -28,6 +29,20 @@ have_java() {
   command -v mvn >/dev/null || die "no Maven found: install version 3.8 or later (Debian: apt-get install maven)"
 }
 
+# Installs those of Debian's packages that are missing. No service starts by that, unless the machine has a policy of its own.
+install_packages() (
+  local package missing=() policy=/usr/sbin/policy-rc.d
+  for package; do dpkg -s "$package" >/dev/null 2>&1 || missing+=("$package"); done
+  [ ${#missing[@]} -gt 0 ] || return 0
+  if [ ! -e $policy ]; then
+    trap 'rm -f /usr/sbin/policy-rc.d' EXIT
+    printf '#!/bin/sh\nexit 101\n' >$policy
+    chmod +x $policy
+  fi
+  apt-get -qq update
+  DEBIAN_FRONTEND=noninteractive apt-get -qq install -y --no-install-recommends "${missing[@]}"
+)
+
 # Builds kha, and with `tests` the tests, unless all is older than the last build that ended well. Maven compiles the modules that changed.
 # Leaves the class path in $classpath.
 build() { # [tests]
@@ -55,6 +70,9 @@ build_ended() { for kind; do cp -p "$root/target/begun" "$root/target/built-$kin
 
 # Brings the newest Kubernetes that can be had into the lab's cache, and prints its version. It is the one that the quickstart takes.
 newest_release() { "$lab" programs; }
+
+# Brings a release of the minor version before this one into the lab's cache, and prints its version. Fails if none can be had.
+release_before() { "$lab" programs "1.$(($(cut -d. -f2 <<<"$1") - 1))"; }
 
 # Whether the lab can have exactly this version. Where an archive is out of reach, the lab by itself would take another.
 can_have() { [ "$("$lab" programs "$1")" = "$1" ]; }
