@@ -1,0 +1,223 @@
+package io.kha.examples;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import io.kha.Backup;
+import io.kha.Binaries;
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.ContainerRuntime;
+import io.kha.Drill;
+import io.kha.Endpoint;
+import io.kha.Etcd;
+import io.kha.Host;
+import io.kha.HttpProxy;
+import io.kha.Kha;
+import io.kha.Outcome;
+import io.kha.Plan;
+import io.kha.Programs;
+import io.kha.Rotation;
+import io.kha.Secret;
+import io.kha.testing.Executed;
+import io.kha.testing.Fault;
+import io.kha.testing.SimulatedFleet;
+import io.kha.testing.SimulatedHost;
+import io.kha.transport.Op;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * The steps and the written files of every layout and operation, on simulated hosts. To save time, a plan is applied only if a later one
+ * needs its result.
+ */
+final class SampleOperations {
+    private static final Host MASTER = Host.of("master", "10.0.0.11");
+    private static final Host WORKER = Host.of("worker", "10.0.0.21");
+    private static final Host SPARE = Host.of("spare", "10.0.0.22");
+    private static final Secret PASSWORD = Secret.of("the-password");
+    private static final String KEY =
+            "-----BEGIN PGP PUBLIC KEY BLOCK-----\n\nmQEN\n-----END PGP PUBLIC KEY BLOCK-----\n";
+    private static final String PROGRAMS =
+            "kubeadm kubelet kubectl kube-apiserver kube-controller-manager kube-scheduler kube-proxy"
+                    + " flanneld etcd etcdctl etcdutl cni/bridge cni/host-local cni/loopback cni/portmap";
+
+    /** The titles of the steps, by id. */
+    final Map<String, String> steps = new TreeMap<>();
+
+    /** The paths of the written files, each with a step that writes it. */
+    final Map<String, String> files = new TreeMap<>();
+
+    private final Path folder;
+    private final Cluster packaged;
+
+    private SampleOperations(Path folder) throws IOException {
+        this.folder = folder;
+        Files.createDirectory(folder.resolve("cni"));
+        for (var program : PROGRAMS.split(" ")) {
+            Files.writeString(folder.resolve(program), "#!/bin/sh\n# " + program + "\n");
+        }
+        var key = Files.writeString(folder.resolve("kubernetes.asc"), KEY);
+        packaged = Cluster.of("sample", c -> c.kubernetes("1.36.2")
+                .masters(MASTER)
+                .workers(WORKER)
+                .etcd(Etcd.external().programs(folder))
+                .endpoint(Endpoint.vip("10.0.0.10"))
+                .network(Cni.bridge("10.244.0.0/16"))
+                .programs(Programs.apt(
+                        a -> a.uri("https://packages.example.org/k8s").key(key))));
+    }
+
+    /** Plans all operations. Programs and a backup are written into the folder. */
+    static SampleOperations in(Path folder) throws IOException {
+        var sample = new SampleOperations(folder);
+        sample.newClusters();
+        sample.runningCluster();
+        sample.drill();
+        return sample;
+    }
+
+    private void newClusters() {
+        var restricted = packaged.with(c -> c.system(s -> s.proxy(HttpProxy.at("http://proxy.example.org:3128")
+                        .user("kha")
+                        .password(PASSWORD)))
+                .images(i -> i.mirror("docker.io", "https://mirror.example.org")
+                        .login("registry.example.org", "kha", PASSWORD)));
+        planOn(restricted.with(c -> c.kubeadm(k -> k.kubectlUsers("root"))), SampleOperations::setUpByOthers);
+        planOn(packaged.with(c -> c.system(s -> s.selinuxPermissive())), SampleOperations::rocky);
+        planOn(
+                restricted.with(c -> c.kubernetes("1.20.2")
+                        .runtime(ContainerRuntime.docker())
+                        .etcd(Etcd.external())),
+                host -> {});
+        planOn(packaged.with(c -> c.etcd(Etcd.stacked())), host -> {});
+        planOn(packaged.with(c -> c.programs(Programs.folder(folder)).binaries(Binaries.units())), host -> {});
+        for (var version : List.of("1.7.0", "1.36.2")) {
+            planOn(
+                    packaged.with(c -> c.kubernetes(version)
+                            .programs(Programs.folder(folder))
+                            .etcd(Etcd.external())),
+                    host -> {});
+        }
+        planOn(
+                packaged.with(c -> c.kubernetes("1.7.0")
+                        .programs(Programs.folder(folder))
+                        .etcd(Etcd.external())
+                        .network(Cni.flannel("10.244.0.0/16"))
+                        .binaries(Binaries.units().environmentFiles().flanneld("0.14.0"))),
+                host -> {});
+    }
+
+    private static void rocky(SimulatedHost host) {
+        host.write("/etc/os-release", "ID=\"rocky\"\nID_LIKE=\"rhel centos fedora\"\nVERSION_ID=\"9.6\"\n");
+        host.write("/sys/fs/selinux/enforce", "1");
+        host.write("/etc/selinux/config", "SELINUX=enforcing\n");
+        host.write("/usr/lib/systemd/system/NetworkManager.service", "[Service]\nExecStart=/usr/bin/true\n");
+        host.start("NetworkManager.service");
+    }
+
+    private static void setUpByOthers(SimulatedHost host) {
+        host.write("/etc/fstab", "/swap none swap sw 0 0\n");
+        host.write("/proc/swaps", "Filename Type Size Used Priority\n/swap file 1024 0 -2\n/other file 1024 0 -3\n");
+        host.write("/etc/sysctl.d/99-hardening.conf", "net.ipv4.ip_forward = 0\n");
+        host.write("/etc/hosts", "# manage_etc_hosts\n");
+        host.write("/etc/cloud/templates/hosts.debian.tmpl", "127.0.0.1 localhost\n");
+    }
+
+    private void runningCluster() {
+        var fleet = fleet();
+        try (var kha = over(fleet)) {
+            apply(kha, kha.plan(packaged));
+            add(kha.plan(packaged.with(c -> c.kubernetes("1.37.0"))));
+            add(kha.plan(packaged.with(c -> c.maintenance(m -> m.hostUpdate("first")))));
+            add(kha.plan(packaged.with(c -> c.endpoint(Endpoint.vip("10.0.0.9")))));
+            add(kha.plan(packaged.with(c -> c.workers(SPARE).leaving(List.of(WORKER)))));
+            add(kha.plan(packaged.with(c -> c.workers(SPARE))));
+            add(kha.plan(packaged.with(c -> c.kubeadm(k -> k.encryptionKeys(Secret.of("A".repeat(43) + "="))
+                    .auditPolicy("{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}")))));
+            add(kha.resetHosts(packaged, WORKER.name()));
+            add(kha.resetCluster(packaged));
+            restore(kha, fleet, packaged);
+            rotate(kha, packaged);
+            fleet.hosts().forEach(fleet::crash);
+            fleet.advance(Duration.ofDays(400));
+            fleet.hosts().forEach(fleet::boot);
+            add(kha.plan(packaged));
+        }
+    }
+
+    private void restore(Kha kha, SimulatedFleet fleet, Cluster cluster) {
+        var backup = Backup.at(folder.resolve("sample.backup"));
+        kha.backup(cluster, backup);
+        try (var onBareHosts = over(fleet())) {
+            add(onBareHosts.restore(cluster, backup));
+        }
+        fleet.failAt(
+                point -> point.op() instanceof Op.Exec exec && exec.argv().contains("restore-swap"),
+                Fault.exit(1, "interrupted"));
+        assertInstanceOf(Outcome.Failed.class, kha.apply(add(kha.restore(cluster, backup))));
+        add(kha.undoRestore(cluster));
+        apply(kha, kha.restore(cluster, backup));
+        add(kha.undoRestore(cluster));
+    }
+
+    private void rotate(Kha kha, Cluster cluster) {
+        for (var stage : Rotation.values()) {
+            apply(kha, kha.rotate(cluster, stage, Rotation.Key.values()));
+        }
+    }
+
+    /** A drill has no plan, so its files are taken from what the hosts are asked to do. */
+    private void drill() {
+        var cluster = packaged.with(c -> c.masters(MASTER, SPARE)
+                .workers(List.of())
+                .etcd(Etcd.external().members(MASTER).programs(folder)));
+        var fleet = fleet();
+        try (var kha = over(fleet)) {
+            apply(kha, kha.plan(cluster));
+            fleet.forget();
+            kha.run(kha.drill(cluster, o -> o.parts(Drill.KEEPALIVED))).orThrow();
+        }
+        fleet.log().stream()
+                .map(Executed::what)
+                .filter(what -> what.startsWith("write "))
+                .forEach(what -> files.putIfAbsent(what.split(" ", -1)[1], "the drill"));
+    }
+
+    private static SimulatedFleet fleet() {
+        return SimulatedFleet.of(List.of(MASTER, WORKER, SPARE));
+    }
+
+    private static Kha over(SimulatedFleet fleet) {
+        return Kha.over(fleet, o -> o.executor(Runnable::run));
+    }
+
+    private void planOn(Cluster cluster, Consumer<SimulatedHost> prepare) {
+        var fleet = fleet();
+        fleet.hosts().forEach(prepare);
+        try (var kha = over(fleet)) {
+            add(kha.plan(cluster));
+        }
+    }
+
+    private void apply(Kha kha, Plan plan) {
+        kha.apply(add(plan)).orThrow();
+    }
+
+    private Plan add(Plan plan) {
+        assertEquals(List.of(), plan.errors());
+        for (var step : plan.steps()) {
+            steps.put(step.id(), step.title());
+            step.ops().stream()
+                    .filter(op -> op.kind().equals("write"))
+                    .forEach(op -> files.putIfAbsent(op.with().get("path"), step.id()));
+        }
+        return plan;
+    }
+}
