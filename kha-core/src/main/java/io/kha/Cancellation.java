@@ -13,7 +13,7 @@ public final class Cancellation {
 
     /**
      * Asks the apply to stop. Running operations finish and are checked; no new ones start. A wait for the Kubernetes API ends at once. A
-     * wait on a host counts as a running operation: it ends when its condition is met, or fails at its deadline (at most three minutes in
+     * wait on a host counts as a running operation: it ends when its condition is met, or fails at its deadline (several minutes in
      * the standard recipe). Further calls have no effect.
      */
     public void cancel() {
