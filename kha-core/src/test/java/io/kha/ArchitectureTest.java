@@ -138,7 +138,11 @@ class ArchitectureTest {
     void stepsDoNoInputOrOutput() {
         noClasses()
                 .that()
-                .resideInAnyPackage("io.kha.internal.recipe..", "io.kha.internal.render..", "io.kha.step..")
+                .resideInAnyPackage(
+                        "io.kha.internal.recipe..",
+                        "io.kha.internal.render..",
+                        "io.kha.step..",
+                        "io.kha.internal.step..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(

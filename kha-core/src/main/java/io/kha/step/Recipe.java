@@ -4,7 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.recipe.BinariesRecipe;
 import io.kha.internal.recipe.StandardRecipe;
-import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.step.MaintenanceStep;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.kha.testing;
 
-import io.kha.internal.recipe.base.Memo;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

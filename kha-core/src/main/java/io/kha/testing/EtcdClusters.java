@@ -1,6 +1,5 @@
 package io.kha.testing;
 
-import io.kha.internal.recipe.base.Memo;
 import io.kha.transport.Digests;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.kha.testing;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** The lease of a host: who may write. The epoch lasts, the holder as long as its connection. Guarded by the fleet's lock. */
+/** The lease of a host: who may write. The epoch persists; the holder is dropped with its connection. Guarded by the fleet's lock. */
 final class HostLease {
     private long epoch;
     private String holder = "";

@@ -1,6 +1,5 @@
 package io.kha.testing;
 
-import io.kha.internal.recipe.base.Memo;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Report;
 import io.kha.RunEvent;
-import io.kha.internal.recipe.base.Safeguard;
+import io.kha.internal.step.Safeguard;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
 import io.kha.step.Fleet;

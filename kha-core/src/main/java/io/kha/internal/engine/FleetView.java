@@ -2,8 +2,8 @@ package io.kha.internal.engine;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.internal.recipe.base.Memo;
-import io.kha.internal.render.SettingLines;
+import io.kha.internal.step.FleetCache;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Cells;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -14,12 +14,11 @@ import io.kha.transport.Read;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The basis of a decision: the hosts' answers, and on top of them the changes of earlier planned steps. */
-final class FleetView implements Fleet, Memo {
-    private final Map<String, Optional<SettingLines>> settings = new HashMap<>();
+final class FleetView implements PlannedFleet, FleetCache {
+    private final Map<Object, Object> cache = new HashMap<>();
     private final Cluster cluster;
     private final Facts facts;
 
@@ -43,8 +42,8 @@ final class FleetView implements Fleet, Memo {
     }
 
     @Override
-    public Map<String, Optional<SettingLines>> settings() {
-        return settings;
+    public Map<Object, Object> cache() {
+        return cache;
     }
 
     @Override

@@ -3,7 +3,7 @@ package io.kha.internal.engine;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.KhaException;
-import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;

@@ -5,7 +5,7 @@ import io.kha.Loss;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.internal.document.StepLosses;
-import io.kha.internal.recipe.workloads.Destructive;
+import io.kha.internal.step.Destructive;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -3,8 +3,7 @@ package io.kha.internal.engine;
 import io.kha.Host;
 import io.kha.PlannedStep;
 import io.kha.internal.document.StepLosses;
-import io.kha.internal.recipe.workloads.Destructive;
-import io.kha.internal.recipe.workloads.Workloads;
+import io.kha.internal.step.Destructive;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
@@ -49,13 +48,12 @@ final class LossSurvey {
                 && open.stream().anyMatch(node -> ((Destructive) node.step()).drains())) {
             survey.reachApi();
         }
-        var workloads = new Workloads(fleet);
         var lists = new HashSet<Read<?>>();
         while (!open.isEmpty()) {
             var missing = new LinkedHashMap<Host, Set<Read<?>>>();
             for (var node : List.copyOf(open)) {
                 try {
-                    var losses = ((Destructive) node.step()).losses(fleet.seen(node.host()), fleet, workloads);
+                    var losses = ((Destructive) node.step()).losses(fleet.seen(node.host()), fleet);
                     planned.computeIfPresent(place(node), (place, step) -> StepLosses.with(step, losses));
                 } catch (UnknownRead u) {
                     if (u.why() == UnknownRead.Why.UNASKED) {

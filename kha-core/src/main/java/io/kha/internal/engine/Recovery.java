@@ -3,8 +3,7 @@ package io.kha.internal.engine;
 import io.kha.Cluster;
 import io.kha.Event;
 import io.kha.Host;
-import io.kha.internal.recipe.upgrade.RollingHostUpdate;
-import io.kha.transport.Op;
+import io.kha.internal.step.Reboot;
 import io.kha.transport.TransportException;
 import java.time.Duration;
 import java.time.Instant;
@@ -64,8 +63,7 @@ final class Recovery {
         }
         var hopeless = trouble.kind() != TransportException.Kind.UNREACHABLE
                 && trouble.kind() != TransportException.Kind.TIMEOUT;
-        if (batch.ops.get(batch.current()) instanceof Op.Exec exec
-                && RollingHostUpdate.reboots(exec)
+        if (Reboot.is(batch.ops.get(batch.current()))
                 && trouble.kind() != TransportException.Kind.HOST_KEY
                 && facts.now()
                         .isBefore(boots.computeIfAbsent(host, h -> facts.now().plus(BOOT)))) {

@@ -5,7 +5,7 @@ import io.kha.Host;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.internal.model.ReadName;
-import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;

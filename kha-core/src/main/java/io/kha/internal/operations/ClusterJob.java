@@ -76,10 +76,12 @@ public record ClusterJob(Kind kind, Recipe recipe, Inventory inventory, Set<Stri
     public static Job of(Plan plan, Recipe recipe, Supplier<Inventory> inventory, Set<String> more, Restores restores) {
         var absent = new HashSet<>(plan.absent());
         absent.addAll(more);
-        var reset = ResetRecipe.of(plan);
+        if (ResetRecipe.isOfCluster(plan)) {
+            return resetCluster(absent);
+        }
+        var reset = ResetRecipe.hosts(plan);
         if (reset.isPresent()) {
-            var whole = has(reset.get(), "destroy/cluster");
-            return new ClusterJob(whole ? Kind.RESET_CLUSTER : Kind.RESET_HOSTS, reset.get(), Inventory.EMPTY, absent);
+            return resetHosts(reset.get(), absent);
         }
         var stage = RotationRecipe.of(plan);
         if (stage.isPresent()) {
@@ -90,7 +92,7 @@ public record ClusterJob(Kind kind, Recipe recipe, Inventory inventory, Set<Stri
         return restore.isPresent() ? restore(apply, restore.get()) : apply;
     }
 
-    private static boolean has(Recipe recipe, String id) {
+    private boolean has(String id) {
         return recipe.placements().stream()
                 .anyMatch(placement -> placement.step().id().equals(id));
     }
@@ -98,7 +100,7 @@ public record ClusterJob(Kind kind, Recipe recipe, Inventory inventory, Set<Stri
     @Override
     public List<Problem> review(Fleet fleet, List<PlannedStep> steps, boolean refused) {
         var problems = new ArrayList<Problem>();
-        if (has(recipe, "pki/service-accounts")) { // that step reads the note
+        if (has("pki/service-accounts")) { // that step reads the note
             problems.addAll(RotationNote.problems(fleet, steps));
         }
         // An error may say the same in other words.
@@ -129,7 +131,7 @@ public record ClusterJob(Kind kind, Recipe recipe, Inventory inventory, Set<Stri
 
     @Override
     public Optional<WorkerAdvice> workerAdvice() {
-        if (!has(recipe, "host/facts")) { // the step that finds workers unfit
+        if (!has("host/facts")) { // the step that finds workers unfit
             return Optional.empty();
         }
         // For a worker that does not answer, an apply's adviceWithout has named the call already.

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
 import java.io.IOException;

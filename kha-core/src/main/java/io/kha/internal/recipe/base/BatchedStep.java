@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.base;
 
 import io.kha.Cluster;
+import io.kha.internal.step.MaintenanceStep;
 import java.util.stream.Stream;
 
 /** A rolling step that changes masters and etcd members one at a time, then a first worker, then workers in batches. */

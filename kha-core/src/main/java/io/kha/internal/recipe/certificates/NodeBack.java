@@ -1,9 +1,9 @@
 package io.kha.internal.recipe.certificates;
 
-import io.kha.internal.recipe.base.MaintenanceStep;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;

@@ -1,11 +1,11 @@
 package io.kha.internal.recipe.endpoint;
 
-import io.kha.internal.recipe.base.MaintenanceStep;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.PackageUnit;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.render.Keepalived;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;

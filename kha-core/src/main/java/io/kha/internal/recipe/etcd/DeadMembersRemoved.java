@@ -1,12 +1,12 @@
 package io.kha.internal.recipe.etcd;
 
-import io.kha.internal.recipe.base.MaintenanceStep;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;

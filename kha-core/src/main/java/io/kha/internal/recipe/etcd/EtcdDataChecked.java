@@ -1,12 +1,12 @@
 package io.kha.internal.recipe.etcd;
 
 import io.kha.Cluster;
-import io.kha.internal.recipe.base.MaintenanceStep;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.ResetScope;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;

@@ -2,11 +2,11 @@ package io.kha.internal.recipe.etcd;
 
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
-import io.kha.internal.recipe.base.Safeguard;
 import io.kha.internal.recipe.base.Settled;
 import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.identity.ClusterIdentity;
+import io.kha.internal.step.Safeguard;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;

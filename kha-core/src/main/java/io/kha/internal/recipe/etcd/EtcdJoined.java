@@ -1,7 +1,6 @@
 package io.kha.internal.recipe.etcd;
 
 import io.kha.Host;
-import io.kha.internal.recipe.base.MaintenanceStep;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
@@ -11,6 +10,7 @@ import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.EtcdUnit;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;

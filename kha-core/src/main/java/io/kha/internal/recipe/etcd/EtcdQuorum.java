@@ -1,7 +1,6 @@
 package io.kha.internal.recipe.etcd;
 
 import io.kha.Host;
-import io.kha.internal.recipe.base.MaintenanceStep;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
@@ -12,6 +11,7 @@ import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.render.EtcdUnit;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;

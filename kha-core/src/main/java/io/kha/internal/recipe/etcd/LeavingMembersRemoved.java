@@ -1,9 +1,9 @@
 package io.kha.internal.recipe.etcd;
 
 import io.kha.Host;
-import io.kha.internal.recipe.base.MaintenanceStep;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;

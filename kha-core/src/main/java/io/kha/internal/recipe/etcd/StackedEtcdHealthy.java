@@ -1,6 +1,6 @@
 package io.kha.internal.recipe.etcd;
 
-import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;

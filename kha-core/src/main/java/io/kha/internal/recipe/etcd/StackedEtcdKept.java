@@ -2,7 +2,6 @@ package io.kha.internal.recipe.etcd;
 
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.adoption.StaticPod;
-import io.kha.internal.recipe.base.MaintenanceStep;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
@@ -10,6 +9,7 @@ import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.render.KubeadmSettings;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;

@@ -1,9 +1,9 @@
 package io.kha.internal.recipe.host;
 
-import io.kha.internal.recipe.base.MaintenanceStep;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.PasswordFiles;
 import io.kha.internal.render.ProxyFiles;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;

@@ -1,7 +1,7 @@
 package io.kha.internal.recipe.identity;
 
 import io.kha.internal.recipe.base.NeededOps;
-import io.kha.internal.recipe.base.Safeguard;
+import io.kha.internal.step.Safeguard;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;

@@ -4,13 +4,13 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Problem;
-import io.kha.internal.recipe.base.Memo;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.HostsFile;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
@@ -52,7 +52,7 @@ public final class Ownership {
 
     /** Judges by what hosts have now: a plan's own changes must not make a host change sides. */
     public Ownership(Fleet planned) {
-        fleet = Memo.unchanged(planned);
+        fleet = PlannedFleet.unchanged(planned);
         cluster = planned.cluster();
     }
 

@@ -2,7 +2,6 @@ package io.kha.internal.recipe.kubeadm;
 
 import io.kha.Host;
 import io.kha.internal.model.Release;
-import io.kha.internal.recipe.base.Memo;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.ControlPlane;
@@ -10,6 +9,7 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.SettingGroup;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -120,7 +120,8 @@ public final class KubeadmInit implements Step {
             return Optional.empty();
         }
         // A renewal in the same plan rewrites the file, but keeps its server.
-        var admin = Memo.unchanged(fleet).seen(seen.host()).get(Roles.ADMIN).secret();
+        var admin =
+                PlannedFleet.unchanged(fleet).seen(seen.host()).get(Roles.ADMIN).secret();
         var server = SERVER.matcher(admin == null ? "" : admin.revealText());
         var wanted = fleet.cluster().endpoint().hostPort();
         return server.find() && !server.group(1).equals(wanted) && !SettingNotes.isNoted(SettingGroup.ENDPOINT, seen)

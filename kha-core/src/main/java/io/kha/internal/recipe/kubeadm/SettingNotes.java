@@ -3,7 +3,6 @@ package io.kha.internal.recipe.kubeadm;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Release;
-import io.kha.internal.recipe.base.Memo;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
@@ -11,6 +10,7 @@ import io.kha.internal.recipe.base.Settled;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
+import io.kha.internal.step.FleetCache;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The settings that a node of kubeadm runs with. A group gets a note on the node when it first changes; until then the documents of init and join tell. */
@@ -57,18 +56,13 @@ public final class SettingNotes {
             return Optional.of(seen.text(path(group)).lines().collect(Collectors.toSet()));
         }
         return Settled.unlessPending(() -> document(group, seen, fleet))
-                .flatMap(text -> once(text, fleet, () -> SettingLines.in(text, fleet.cluster())))
+                .flatMap(text -> FleetCache.get(fleet, text, () -> SettingLines.in(text, fleet.cluster())))
                 .map(settings -> settings.lines(group));
     }
 
     /** What the definition says. */
     public static SettingLines wanted(Fleet fleet) {
-        return once("the definition", fleet, () -> Optional.of(SettingLines.of(fleet.cluster())))
-                .orElseThrow();
-    }
-
-    private static Optional<SettingLines> once(String key, Fleet fleet, Supplier<Optional<SettingLines>> reading) {
-        return fleet instanceof Memo memo ? memo.settings().computeIfAbsent(key, k -> reading.get()) : reading.get();
+        return FleetCache.get(fleet, SettingLines.class, () -> SettingLines.of(fleet.cluster()));
     }
 
     private static String document(SettingGroup group, Seen seen, Fleet fleet) {

@@ -1,8 +1,8 @@
 package io.kha.internal.recipe.kubeadm;
 
-import io.kha.internal.recipe.base.MaintenanceStep;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;

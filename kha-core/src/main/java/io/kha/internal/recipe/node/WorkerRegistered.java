@@ -2,11 +2,11 @@ package io.kha.internal.recipe.node;
 
 import io.kha.Host;
 import io.kha.internal.recipe.base.ApiLists;
-import io.kha.internal.recipe.base.Memo;
 import io.kha.internal.recipe.base.Names;
-import io.kha.internal.recipe.base.Safeguard;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Safeguard;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -43,7 +43,7 @@ public final class WorkerRegistered implements Safeguard {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var host = seen.host();
-        var now = Memo.unchanged(fleet);
+        var now = PlannedFleet.unchanged(fleet);
         if (!Roles.isNode(now.seen(host))
                 || !now.seen(host).unit(Names.KUBELET).isActive()
                 || !fleet.answers(Fleet.API)

@@ -1,11 +1,11 @@
 package io.kha.internal.recipe.removal;
 
 import io.kha.Host;
-import io.kha.internal.recipe.base.MaintenanceStep;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;

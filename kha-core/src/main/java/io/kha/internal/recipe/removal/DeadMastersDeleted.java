@@ -1,9 +1,9 @@
 package io.kha.internal.recipe.removal;
 
 import io.kha.internal.recipe.base.ApiLists;
-import io.kha.internal.recipe.base.MaintenanceStep;
 import io.kha.internal.recipe.identity.Leaving;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;

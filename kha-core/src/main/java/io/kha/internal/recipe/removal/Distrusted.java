@@ -2,8 +2,8 @@ package io.kha.internal.recipe.removal;
 
 import io.kha.Host;
 import io.kha.internal.recipe.base.HostScript;
-import io.kha.internal.recipe.base.MaintenanceStep;
 import io.kha.internal.recipe.host.Firewall;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;

@@ -3,7 +3,6 @@ package io.kha.internal.recipe.removal;
 import io.kha.Host;
 import io.kha.Loss;
 import io.kha.internal.recipe.base.HostScript;
-import io.kha.internal.recipe.base.MaintenanceStep;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
@@ -17,10 +16,10 @@ import io.kha.internal.recipe.network.DockerBridge;
 import io.kha.internal.recipe.runtime.DockerLogins;
 import io.kha.internal.recipe.runtime.RuntimeAccess;
 import io.kha.internal.recipe.state.ResetScope;
-import io.kha.internal.recipe.workloads.Destructive;
-import io.kha.internal.recipe.workloads.Workloads;
 import io.kha.internal.render.HostsFile;
 import io.kha.internal.render.PodRoutes;
+import io.kha.internal.step.Destructive;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -53,7 +52,7 @@ public record HostReset(String id, String title) implements MaintenanceStep, Des
     }
 
     @Override
-    public List<Loss> losses(Seen seen, Fleet fleet, Workloads workloads) {
+    public List<Loss> losses(Seen seen, Fleet fleet) {
         return ResetLosses.wiped(id, seen, fleet.cluster());
     }
 

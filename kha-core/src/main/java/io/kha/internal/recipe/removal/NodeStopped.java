@@ -3,7 +3,6 @@ package io.kha.internal.recipe.removal;
 import io.kha.Host;
 import io.kha.Loss;
 import io.kha.internal.model.Release;
-import io.kha.internal.recipe.base.MaintenanceStep;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
@@ -13,8 +12,9 @@ import io.kha.internal.recipe.identity.Leaving;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.upgrade.DrainingStep;
-import io.kha.internal.recipe.workloads.Destructive;
 import io.kha.internal.recipe.workloads.Workloads;
+import io.kha.internal.step.Destructive;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -74,7 +74,7 @@ public record NodeStopped(String id) implements MaintenanceStep, Destructive {
     }
 
     @Override
-    public List<Loss> losses(Seen seen, Fleet fleet, Workloads workloads) {
-        return evicts(seen.host(), fleet) ? workloads.evicted(id, seen.host()) : List.of();
+    public List<Loss> losses(Seen seen, Fleet fleet) {
+        return evicts(seen.host(), fleet) ? new Workloads(fleet).evicted(id, seen.host()) : List.of();
     }
 }

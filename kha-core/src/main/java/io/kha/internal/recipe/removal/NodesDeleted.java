@@ -4,9 +4,9 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Loss;
 import io.kha.internal.recipe.base.ApiLists;
-import io.kha.internal.recipe.base.MaintenanceStep;
-import io.kha.internal.recipe.workloads.Destructive;
 import io.kha.internal.recipe.workloads.Workloads;
+import io.kha.internal.step.Destructive;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -45,7 +45,8 @@ public record NodesDeleted(String id, Function<Cluster, List<Host>> hosts) imple
     }
 
     @Override
-    public List<Loss> losses(Seen seen, Fleet fleet, Workloads workloads) {
+    public List<Loss> losses(Seen seen, Fleet fleet) {
+        var workloads = new Workloads(fleet);
         var going = hosts.apply(fleet.cluster());
         var pods = going.stream()
                 .filter(host -> !NodeStopped.evicts(host, fleet))

@@ -11,7 +11,6 @@ import io.kha.step.Placement;
 import io.kha.step.Recipe;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,12 +37,14 @@ public final class ResetRecipe {
                         .after("reset/nodes")));
     }
 
-    /** The recipe that made a plan; empty if the plan is no reset. */
-    public static Optional<Recipe> of(Plan plan) {
+    /** Whether {@link #ofCluster()} has made a plan. */
+    public static boolean isOfCluster(Plan plan) {
+        return plan.steps().stream().anyMatch(step -> step.id().equals(Names.DESTROY_STEP));
+    }
+
+    /** The hosts for which {@link #ofHosts} has made a plan; empty if it is another plan. */
+    public static Optional<List<Host>> hosts(Plan plan) {
         var ids = plan.steps().stream().map(PlannedStep::id).collect(Collectors.toSet());
-        if (ids.contains(Names.DESTROY_STEP)) {
-            return Optional.of(ofCluster());
-        }
         if (!ids.contains(HOST) && !ids.contains("reset/nodes")) {
             return Optional.empty();
         }
@@ -52,17 +53,9 @@ public final class ResetRecipe {
                         Stream.of(step.host()),
                         step.ops().stream().map(op -> op.with().getOrDefault("path", ""))))
                 .collect(Collectors.toSet());
-        return Optional.of(ofHosts(plan.cluster().hosts().stream()
+        return Optional.of(plan.cluster().hosts().stream()
                 .filter(host -> places.contains(host.name())
                         || places.contains(ApiLists.node(host).path()))
-                .toList()));
-    }
-
-    /** How a reset goes on without a host that does not answer; empty for a recipe that is no reset. */
-    public static Optional<String> without(Host host, Predicate<String> hasStep) {
-        if (hasStep.test(Names.DESTROY_STEP)) {
-            return Optional.of(", or leave it as it is: resetCluster(cluster, \"" + host + "\")");
-        }
-        return hasStep.test(HOST) ? Optional.of(", or name it in .leaving(..)") : Optional.empty();
+                .toList());
     }
 }

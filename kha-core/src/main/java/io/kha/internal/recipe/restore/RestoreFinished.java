@@ -5,7 +5,7 @@ import io.kha.Finding;
 import io.kha.Host;
 import io.kha.Plan;
 import io.kha.Problem;
-import io.kha.internal.recipe.base.MaintenanceStep;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Check;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;

@@ -22,8 +22,6 @@ import io.kha.step.Recipe;
 import io.kha.step.Step;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A recipe with the steps of a restore. The recipe's own steps prepare bare hosts, and start what the restore has stopped. */
@@ -40,14 +38,6 @@ public final class RestoreRecipe {
     /** Whether a plan is that of a restore. */
     public static boolean made(Plan plan) {
         return plan.steps().stream().anyMatch(step -> step.id().equals(Names.RESTORE_DONE_STEP));
-    }
-
-    /** How a restore goes on without a host that does not answer; empty for a recipe that is no restore. */
-    public static Optional<String> without(Predicate<String> hasStep) {
-        return hasStep.test(Names.RESTORE_DONE_STEP)
-                ? Optional.of(
-                        "; or switch the host off, and define a bare host in its place or none; a worker can be left out by its name, as the call's last argument")
-                : Optional.empty();
     }
 
     public static Recipe of(Recipe recipe, Restore restore) {

@@ -19,10 +19,9 @@ import io.kha.internal.recipe.settings.SettingsStep;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.recipe.workloads.Destructive;
-import io.kha.internal.recipe.workloads.Workloads;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.KubeadmDocuments;
+import io.kha.internal.step.Destructive;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -68,7 +67,7 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Destructive
     }
 
     @Override
-    public List<Loss> losses(Seen seen, Fleet fleet, Workloads workloads) {
+    public List<Loss> losses(Seen seen, Fleet fleet) {
         return stage == Restore.Stage.SWAPPED ? RestoreLosses.of(id(), restore, seen, fleet) : List.of();
     }
 

@@ -1,10 +1,10 @@
 package io.kha.internal.recipe.restore;
 
-import io.kha.internal.recipe.base.MaintenanceStep;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;

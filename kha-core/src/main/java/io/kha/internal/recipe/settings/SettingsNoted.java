@@ -1,10 +1,10 @@
 package io.kha.internal.recipe.settings;
 
 import io.kha.Host;
-import io.kha.internal.recipe.base.MaintenanceStep;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;

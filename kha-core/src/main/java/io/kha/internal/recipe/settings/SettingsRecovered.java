@@ -2,7 +2,6 @@ package io.kha.internal.recipe.settings;
 
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.ApiLists;
-import io.kha.internal.recipe.base.MaintenanceStep;
 import io.kha.internal.recipe.kubeadm.KubeadmInit;
 import io.kha.internal.recipe.kubeadm.KubeadmRun;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
@@ -13,6 +12,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;

@@ -2,7 +2,6 @@ package io.kha.internal.recipe.settings;
 
 import io.kha.Cluster;
 import io.kha.internal.recipe.base.HostScript;
-import io.kha.internal.recipe.base.MaintenanceStep;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.state.ControlPlane;
@@ -11,6 +10,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;

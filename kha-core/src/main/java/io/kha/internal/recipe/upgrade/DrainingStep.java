@@ -11,9 +11,9 @@ import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.binaries.ProgramsPlaced;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.recipe.workloads.Destructive;
 import io.kha.internal.recipe.workloads.Workloads;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.Destructive;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -93,8 +93,8 @@ public abstract class DrainingStep implements BatchedStep, Destructive {
     }
 
     @Override
-    public final List<Loss> losses(Seen seen, Fleet fleet, Workloads workloads) {
-        return Roles.isNode(seen) ? workloads.evicted(id(), seen.host()) : List.of();
+    public final List<Loss> losses(Seen seen, Fleet fleet) {
+        return Roles.isNode(seen) ? new Workloads(fleet).evicted(id(), seen.host()) : List.of();
     }
 
     public static Op drain(Host node, Cluster cluster) {

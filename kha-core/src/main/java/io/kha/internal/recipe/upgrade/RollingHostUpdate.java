@@ -4,6 +4,7 @@ import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.host.NewHostUpdated;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.step.Reboot;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -17,8 +18,6 @@ import java.util.Optional;
 /** Updates the packages of drained hosts, and reboots those that need it. Kubernetes' own packages are held. */
 public final class RollingHostUpdate extends DrainingStep {
 
-    private static final String REBOOT = "reboot-if-needed";
-
     public RollingHostUpdate() {
         super("update");
     }
@@ -31,11 +30,6 @@ public final class RollingHostUpdate extends DrainingStep {
     @Override
     public String title() {
         return "the host has had the definition's update";
-    }
-
-    /** Whether an operation may reboot its host, so that a broken connection is expected. */
-    public static boolean reboots(Op.Exec exec) {
-        return exec.argv().indexOf(REBOOT) == 2;
     }
 
     @Override
@@ -71,7 +65,7 @@ public final class RollingHostUpdate extends DrainingStep {
             ops.addAll(others); // an update of Docker restarts a member too
             ops.add(NewHostUpdated.update(seen));
             ops.addAll(others);
-            ops.add(HostScript.of(REBOOT, name.get()).attached(Duration.ofMinutes(3), Map.of()));
+            ops.add(HostScript.of(Reboot.SCRIPT, name.get()).attached(Duration.ofMinutes(3), Map.of()));
             ops.addAll(Pending.hostUpdateDone(cluster));
         }
         if (votes) {

@@ -1,11 +1,11 @@
 package io.kha.internal.recipe.upgrade;
 
-import io.kha.internal.recipe.base.MaintenanceStep;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.runtime.DockerLogins;
 import io.kha.internal.recipe.runtime.RuntimeAccess;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;

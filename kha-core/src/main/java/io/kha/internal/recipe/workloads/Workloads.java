@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Host;
 import io.kha.Loss;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.step.FleetCache;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
@@ -16,16 +17,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Finds the pods and volumes that are lost with a node. Each list of the API is read once, for all nodes, and only when it is needed. */
 public final class Workloads {
     private static final Read.Api PODS = new Read.Api("/api/v1/pods");
 
     private final Fleet fleet;
-
-    @Nullable
-    private Map<String, List<JsonNode>> byNode;
 
     public Workloads(Fleet fleet) {
         this.fleet = fleet;
@@ -90,12 +87,9 @@ public final class Workloads {
     }
 
     private List<JsonNode> pods(String node) {
-        if (byNode == null) {
-            byNode = ApiLists.items(fleet, PODS).stream()
-                    .filter(Workloads::isEvicted)
-                    .collect(Collectors.groupingBy(
-                            pod -> pod.at("/spec/nodeName").asText()));
-        }
+        Map<String, List<JsonNode>> byNode = FleetCache.get(fleet, PODS, () -> ApiLists.items(fleet, PODS).stream()
+                .filter(Workloads::isEvicted)
+                .collect(Collectors.groupingBy(pod -> pod.at("/spec/nodeName").asText())));
         return byNode.getOrDefault(node, List.of());
     }
 

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A way to an apiserver: through a host to an address as seen from there. Two with the same address are two ways. */
+/** A way to an apiserver: through a host to an address as seen from there. Ways through different hosts differ, even to one address. */
 public final class Way {
     /** A host that opens tunnels. */
     interface Through {

@@ -1,4 +1,4 @@
-package io.kha.internal.recipe.workloads;
+package io.kha.internal.step;
 
 import io.kha.Loss;
 import io.kha.step.Fleet;
@@ -12,7 +12,7 @@ public interface Destructive extends Step {
      * What the step destroys. Only asked if the step has something to do on the host. The answers are those from before the apply, without
      * the changes of earlier steps.
      */
-    List<Loss> losses(Seen seen, Fleet fleet, Workloads workloads);
+    List<Loss> losses(Seen seen, Fleet fleet);
 
     /** Whether the step evicts pods, which may then move to a node that is drained later. */
     default boolean drains() {

@@ -1,4 +1,4 @@
-package io.kha.internal.recipe.base;
+package io.kha.internal.step;
 
 import io.kha.step.Placement;
 import io.kha.step.Recipe;

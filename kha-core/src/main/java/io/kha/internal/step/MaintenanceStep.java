@@ -1,4 +1,4 @@
-package io.kha.internal.recipe.base;
+package io.kha.internal.step;
 
 import io.kha.Cluster;
 import io.kha.Plan;
@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 
 /**
  * A step that few applies need. An apply leaves such a step out unless the plan shows it on some host, so that hosts do
- * not wait for each other in vain. What a step left out waits for is not waited for: name every step that has to come before.
+ * not wait for each other in vain. A skipped step passes on none of its dependencies, so name every step that has to come before.
  */
 public interface MaintenanceStep extends Step {
     /** For a rolling step: how many of its first hosts are changed alone, one at least. */
