@@ -35,16 +35,19 @@ afresh() {
 start() { echo 0 >/tmp/.clock && (_start); }
 
 run() {
-  local status=0
+  status=0
   RUN=/test/out/$1 FAILING=${2:-} BASH_ENV=/test/stand-ins.sh "${_argv[@]}" </test/script >"/test/out/$1.output" 2>&1 || status=$?
   echo $status >"/test/out/$1.exit"
-  save "/test/out/$1.tar"
+  [[ -n ${2:-} && $status != 0 ]] || save "/test/out/$1.tar"
 }
 
 mounts=$(</proc/self/mountinfo)
 real mkdir -p boot etc home opt root run state sys/class/net tmp usr/local/{bin,sbin} var/{lib/kha,log}
 real ln -s /run var/run
-real cp -a /test/files/. /
+for each in /test/files/* /test/files/usr/local; do
+  into=${each#/test/files}
+  [[ $into = /usr || ! -e $each ]] || real cp -a "$each" "${into%/*}/"
+done
 (_setup)
 private
 real tar -cf /dev/host.tar --numeric-owner "${private[@]}" tmp
@@ -63,5 +66,6 @@ count=0
   echo "$call" >>/test/out/failed
   afresh
   run "failure-$count" "$key"
-  run "after-$count"
+  # A script that has got over the failure is where its first run ended, and the second run has begun there.
+  if [ $status != 0 ] || _tolerated "$call"; then run "after-$count"; fi
 done </test/out/first.calls

@@ -1,6 +1,6 @@
 #!/bin/bash
 # What bash reads before a script under test: a clock that only `sleep` moves, and the case's stand-ins.
-# shellcheck disable=SC1091,SC2154
+# shellcheck disable=SC1091,SC2154,SC2034
 unset SECONDS
 SECONDS=0 _slept='' _times=0
 

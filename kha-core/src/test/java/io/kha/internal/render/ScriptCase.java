@@ -8,18 +8,21 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
 import io.kha.Programs;
-import io.kha.internal.recipe.AssembledScript;
+import io.kha.internal.recipe.base.HostScript;
 import io.kha.transport.Op;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -32,7 +35,7 @@ record ScriptCase(String script, String name, JsonNode data) {
     private static final YAMLMapper YAML = YAMLMapper.builder()
             .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
             .build();
-    private static final Set<String> REPLACED = Set.of("arguments", "restarting", "using");
+    private static final Set<String> REPLACED = Set.of("command", "arguments", "restarting", "using");
     private static final Set<String> JOINED = Set.of("functions", "helpers", "setup", "start", "meanwhile");
     private static final Set<String> MERGED = Set.of("defining", "files", "short", "answers", "reliable", "tolerated");
     private static final Set<String> EXPECTED = Set.of("calls", "anyOrder", "exit", "output", "after");
@@ -155,20 +158,37 @@ record ScriptCase(String script, String name, JsonNode data) {
         return map;
     }
 
+    List<String> argv() {
+        return data.has("command")
+                ? Stream.concat(ShellText.command(data.path("command")), texts(data.path("arguments")).stream())
+                        .toList()
+                : operation().argv();
+    }
+
+    /** The standard input, which is the assembled script. */
+    String input() {
+        return data.has("command")
+                ? ""
+                : new String(Objects.requireNonNull(operation().input()).inline(), StandardCharsets.UTF_8);
+    }
+
     /** The operation that a plan would have. */
-    Op.Exec operation() {
-        var libraries = texts(data.path("using")).stream()
-                .map(library -> Templates.text("scripts/" + library + ".sh"))
-                .collect(Collectors.joining());
-        var commands = new LinkedHashMap<String, List<String>>();
-        data.path("defining").properties().forEach(each -> commands.put(each.getKey(), texts(each.getValue())));
-        var host = data.has("restarting")
-                ? Stream.of(Samples.M1, Samples.W1)
-                        .filter(each -> each.name().equals(text("restarting")))
-                        .findFirst()
-                        .orElseThrow(() -> new IllegalArgumentException("restarting is m1 or w1"))
-                : null;
-        return AssembledScript.of(
-                script, texts(data.path("arguments")), host, CLUSTER, libraries + text("functions"), commands);
+    private Op.Exec operation() {
+        var call = HostScript.of(script).with(texts(data.path("arguments")));
+        for (var library : texts(data.path("using"))) {
+            call = call.using(Templates.text("scripts/" + library + ".sh"));
+        }
+        call = call.using(text("functions"));
+        if (data.has("restarting")) {
+            var host = Stream.of(Samples.M1, Samples.W1)
+                    .filter(each -> each.name().equals(text("restarting")))
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException("restarting is m1 or w1"));
+            call = call.restarting(host, CLUSTER);
+        }
+        for (var each : data.path("defining").properties()) {
+            call = call.defining(each.getKey(), texts(each.getValue()));
+        }
+        return call.attached(Duration.ofMinutes(1), Map.of());
     }
 }

@@ -95,17 +95,19 @@ final class ScriptHost {
     }
 
     private static String hooks(ScriptCase given) {
-        var argv = given.operation().argv().stream().map(ScriptHost::quoted).collect(Collectors.joining(" "));
-        var reliable = given.byCall("reliable").keySet().stream()
-                .map(call -> glob(call) + ") return 0 ;; ")
-                .collect(Collectors.joining());
+        var argv = given.argv().stream().map(ScriptHost::quoted).collect(Collectors.joining(" "));
         return "_argv=(" + argv + ")\n"
                 + "_has_meanwhile=" + (given.data().has("meanwhile") ? "yes" : "") + "\n"
-                + function("_reliable", "case $1 in " + reliable + "*) return 1 ;; esac")
+                + isAmong(given, "reliable") + isAmong(given, "tolerated")
                 + function("_setup", given.text("setup"))
                 + function("_start", given.text("start"))
                 + function("_meanwhile", given.text("meanwhile"))
                 + given.text("helpers");
+    }
+
+    private static String isAmong(ScriptCase given, String key) {
+        var patterns = given.byCall(key).keySet().stream().map(call -> glob(call) + ") return 0 ;; ");
+        return function("_" + key, "case $1 in " + patterns.collect(Collectors.joining()) + "*) return 1 ;; esac");
     }
 
     private static String function(String name, String body) {

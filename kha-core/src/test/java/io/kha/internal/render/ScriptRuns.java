@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -27,8 +26,7 @@ final class ScriptRuns {
 
     /** The first run that is not as expected, or an empty text. The script's text is changed first. */
     static String problem(ScriptCase given, UnaryOperator<String> change, Path folder) throws IOException {
-        var text = Objects.requireNonNull(given.operation().input()).inline();
-        ScriptHost.write(given, change.apply(new String(text, StandardCharsets.UTF_8)), folder);
+        ScriptHost.write(given, change.apply(given.input()), folder);
         try {
             new Namespace().runFile(folder.resolve("enter.sh"));
         } finally {
@@ -63,6 +61,9 @@ final class ScriptRuns {
             if (!found.isEmpty()) {
                 return report("The run with a failure of `" + given.shortened(call) + "`", run, found);
             }
+            if (endedWell(run, call)) {
+                continue;
+            }
             run = "after-" + number;
             found = unexpected(run);
             found.addAll(wrongEitherEnd(run));
@@ -88,10 +89,15 @@ final class ScriptRuns {
         if (!Files.exists(out.resolve(run + ".failed"))) {
             found.add("the call did not come again, so the case does not run the same way each time");
         }
-        if (exit(run) == 0 && given.byCall("tolerated").keySet().stream().noneMatch(p -> ScriptCase.fits(p, call))) {
+        if (endedWell(run, call)) {
             wrongEitherEnd(run).forEach(each -> found.add("it ends with status 0, but " + each));
         }
         return found;
+    }
+
+    /** Whether a run in which the call failed claims to have done its work. */
+    private boolean endedWell(String run, String call) throws IOException {
+        return exit(run) == 0 && given.byCall("tolerated").keySet().stream().noneMatch(p -> ScriptCase.fits(p, call));
     }
 
     private List<String> wrongEitherEnd(String run) throws IOException {

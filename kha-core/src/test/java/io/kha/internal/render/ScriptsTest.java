@@ -2,16 +2,16 @@ package io.kha.internal.render;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +20,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Executes the scripts with their cases. {@code -Dkha.scripts=drain,uncordon/ordinary} selects scripts or cases. */
 class ScriptsTest {
     private static final Path SCRIPTS = Path.of("src/main/resources/io/kha/internal/render/scripts");
+
+    /** Scripts from before the rule that shellcheck does not pass. No name is ever added. */
+    private static final String OLDER = """
+        common drain leave-docker reset restarts restore-config restore-swap restore-undo restore-watchers rewrite-secrets \
+        rotate-tokens set-dns set-endpoint set-kube-proxy set-kubelet snapshot-replay uncordon update""";
 
     private static List<String> allCases() {
         return ScriptCase.names(ScriptCase.FOLDER, "").stream()
@@ -56,10 +61,21 @@ class ScriptsTest {
         var without = new ArrayList<>(ScriptCase.names(SCRIPTS, ".sh"));
         assertFalse(without.isEmpty());
         for (var each : allCases()) {
-            var input = Objects.requireNonNull(read(each).operation().input());
-            var text = new String(input.inline(), StandardCharsets.UTF_8);
+            var text = read(each).input();
             without.removeIf(script -> text.contains(Templates.text("scripts/" + script + ".sh")));
         }
         assertEquals(List.of(), without, "scripts without a case, see " + ScriptCase.FOLDER.resolve("README.md"));
+    }
+
+    @Test
+    void newScriptsPassShellcheck() {
+        var scripts = new ArrayList<>(ScriptCase.names(SCRIPTS, ".sh"));
+        for (var each : OLDER.split(" ", -1)) {
+            assertTrue(scripts.remove(each), each + " is gone: take it off the list");
+        }
+        var files =
+                scripts.stream().map(script -> SCRIPTS.resolve(script + ".sh").toString());
+        Tool.of("shellcheck")
+                .accepts(Stream.concat(Stream.of("--shell=bash"), files).toArray(String[]::new));
     }
 }

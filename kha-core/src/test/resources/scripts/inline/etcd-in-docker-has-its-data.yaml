@@ -1,0 +1,3 @@
+use: etcd-in-docker-lacks-its-data
+files: {/var/lib/etcd/member/: {}}
+output: ''

@@ -1,0 +1,3 @@
+use: etcd-lacks-its-data
+files: {/var/lib/kha/identity: null}
+output: ''

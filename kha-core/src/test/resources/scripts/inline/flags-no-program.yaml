@@ -1,0 +1,3 @@
+use: flags-refused
+arguments: [/usr/local/bin/kube-proxy, --version]
+exit: 127

@@ -1,0 +1,2 @@
+use: vip-link-comes-up
+arguments: [eth, up]

@@ -1,0 +1,7 @@
+use: ordinary
+answers:
+  ask patch *: |
+    printf '%s\n' 'Error from server (NotFound): secrets "b" not found' "Error from server (Forbidden): a webhook denies ${#input} bytes" >&2; exit 1
+calls: [ask get secrets --all-namespaces *, ask -n default get secrets *, ask patch *]
+exit: 1
+output: 'Secrets in default cannot be stored again: Error from server (Forbidden)'

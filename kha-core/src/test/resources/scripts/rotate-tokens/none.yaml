@@ -1,0 +1,4 @@
+use: ordinary
+answers:
+  as_master get secrets *:
+calls: [as_master get secrets *]

@@ -1,0 +1,4 @@
+use: ordinary
+answers:
+  as_master -n kube-system get daemonset kube-proxy *:
+calls: [as_master * get daemonset *]
