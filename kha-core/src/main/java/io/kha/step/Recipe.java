@@ -2,7 +2,6 @@ package io.kha.step;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.internal.recipe.BinariesRecipe;
 import io.kha.internal.recipe.StandardRecipe;
 import io.kha.internal.step.MaintenanceStep;
 import java.util.ArrayList;
@@ -99,7 +98,7 @@ public final class Recipe {
         // Programs that leave out a step must go on to work when kha gets further steps.
         next.replaceAll(p -> p.step() instanceof MaintenanceStep
                         || removed instanceof MaintenanceStep
-                        || BinariesRecipe.has(p.step())
+                        || p.step().id().startsWith("binaries/")
                 ? new Placement(
                         p.step(),
                         p.where(),

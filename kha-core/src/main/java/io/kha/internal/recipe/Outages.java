@@ -79,7 +79,7 @@ public final class Outages {
         }
         var unit = new Op.Unit(UnitProgram.APISERVER.unit(), Op.Unit.Action.RESTART).describe();
         var restarts = steps.stream()
-                .anyMatch(step -> step.id().equals(BinariesRecipe.CONTROL_PLANE_SET)
+                .anyMatch(step -> step.id().equals("binaries/control-plane-set")
                         && step.diff().contains(unit));
         if ((restarts
                         || rotation.isPresent()

@@ -1,32 +1,39 @@
 package io.kha.internal.recipe;
 
+import static io.kha.internal.recipe.base.Order.inTurn;
+import static io.kha.internal.recipe.base.Order.oneAtATime;
+import static io.kha.step.Placement.on;
+
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.backup.SnapshotBefore;
 import io.kha.internal.recipe.backup.SnapshotOccasion;
 import io.kha.internal.recipe.base.Names;
-import io.kha.internal.recipe.base.Order;
 import io.kha.internal.recipe.base.Where;
-import io.kha.internal.recipe.binaries.ControllerManagerCheck;
-import io.kha.internal.recipe.binaries.UnitsCheck;
-import io.kha.internal.recipe.certificates.CertificatesCheck;
-import io.kha.internal.recipe.certificates.CertificatesPart;
+import io.kha.internal.recipe.binaries.FlagsKnown;
+import io.kha.internal.recipe.binaries.KubeconfigsWritten;
+import io.kha.internal.recipe.binaries.ProgramsPlaced;
+import io.kha.internal.recipe.binaries.SettingsKept;
+import io.kha.internal.recipe.binaries.SignedCertificatesChecked;
+import io.kha.internal.recipe.binaries.TrustPlaced;
+import io.kha.internal.recipe.binaries.UnitCertificatesIssued;
+import io.kha.internal.recipe.binaries.UnitsExpired;
+import io.kha.internal.recipe.binaries.UnitsRestarted;
+import io.kha.internal.recipe.binaries.UnitsStarted;
 import io.kha.internal.recipe.certificates.KubeadmExpired;
 import io.kha.internal.recipe.certificates.KubeadmRenewed;
 import io.kha.internal.recipe.certificates.KubectlUsers;
 import io.kha.internal.recipe.certificates.KubeletExpired;
-import io.kha.internal.recipe.endpoint.EndpointReached;
+import io.kha.internal.recipe.certificates.NodeBack;
 import io.kha.internal.recipe.endpoint.KeepalivedRuns;
 import io.kha.internal.recipe.endpoint.NginxRuns;
-import io.kha.internal.recipe.endpoint.ReadyApiserversCheck;
 import io.kha.internal.recipe.endpoint.ReadyApiserversListed;
-import io.kha.internal.recipe.endpoint.VipCheck;
 import io.kha.internal.recipe.endpoint.VipGivenUp;
-import io.kha.internal.recipe.endpoint.VipPart;
+import io.kha.internal.recipe.endpoint.VipReleased;
+import io.kha.internal.recipe.etcd.DeadMembersRemoved;
 import io.kha.internal.recipe.etcd.EtcdAlarmLifted;
 import io.kha.internal.recipe.etcd.EtcdCertificates;
-import io.kha.internal.recipe.etcd.EtcdCheck;
 import io.kha.internal.recipe.etcd.EtcdConfigured;
 import io.kha.internal.recipe.etcd.EtcdDataChecked;
 import io.kha.internal.recipe.etcd.EtcdDataMarked;
@@ -37,11 +44,11 @@ import io.kha.internal.recipe.etcd.EtcdHealthy;
 import io.kha.internal.recipe.etcd.EtcdJoined;
 import io.kha.internal.recipe.etcd.EtcdMembersKnown;
 import io.kha.internal.recipe.etcd.EtcdMovedToUnit;
-import io.kha.internal.recipe.etcd.EtcdPart;
 import io.kha.internal.recipe.etcd.EtcdQuorum;
 import io.kha.internal.recipe.etcd.EtcdRenewed;
-import io.kha.internal.recipe.etcd.EtcdServersCheck;
+import io.kha.internal.recipe.etcd.EtcdServersListed;
 import io.kha.internal.recipe.etcd.EtcdUndivided;
+import io.kha.internal.recipe.etcd.LeavingMembersRemoved;
 import io.kha.internal.recipe.etcd.StackedEtcdHealthy;
 import io.kha.internal.recipe.etcd.StackedEtcdKept;
 import io.kha.internal.recipe.etcd.StackedQuotaSet;
@@ -51,14 +58,12 @@ import io.kha.internal.recipe.host.Firewall;
 import io.kha.internal.recipe.host.HostAddress;
 import io.kha.internal.recipe.host.HostClaim;
 import io.kha.internal.recipe.host.HostFacts;
-import io.kha.internal.recipe.host.HostFitCheck;
 import io.kha.internal.recipe.host.HostNames;
 import io.kha.internal.recipe.host.HostPackages;
 import io.kha.internal.recipe.host.KernelModules;
 import io.kha.internal.recipe.host.KernelSettings;
 import io.kha.internal.recipe.host.NetworkManager;
 import io.kha.internal.recipe.host.NewHostUpdated;
-import io.kha.internal.recipe.host.OsPart;
 import io.kha.internal.recipe.host.ProxyPlaced;
 import io.kha.internal.recipe.host.RepositoriesPlaced;
 import io.kha.internal.recipe.host.Selinux;
@@ -67,18 +72,17 @@ import io.kha.internal.recipe.host.TimeKept;
 import io.kha.internal.recipe.identity.ClusterIdentity;
 import io.kha.internal.recipe.identity.FoundingAllowed;
 import io.kha.internal.recipe.identity.HostIdentity;
-import io.kha.internal.recipe.identity.IdentityCheck;
 import io.kha.internal.recipe.kubeadm.KubeProxyAdopted;
 import io.kha.internal.recipe.kubeadm.KubeadmInit;
 import io.kha.internal.recipe.kubeadm.KubeadmJoin;
 import io.kha.internal.recipe.kubeadm.NodeAdopted;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.kubeadm.StackedJoin;
-import io.kha.internal.recipe.network.BridgeCheck;
 import io.kha.internal.recipe.network.BridgeNetwork;
-import io.kha.internal.recipe.network.FlannelLeasesCheck;
+import io.kha.internal.recipe.network.DockerBridge;
+import io.kha.internal.recipe.network.FlannelNetworkStored;
+import io.kha.internal.recipe.network.RoutesRemoved;
 import io.kha.internal.recipe.node.ImagesLoaded;
-import io.kha.internal.recipe.node.KubeletCheck;
 import io.kha.internal.recipe.node.KubeletDriver;
 import io.kha.internal.recipe.node.KubeletFlags;
 import io.kha.internal.recipe.node.KubeletRuns;
@@ -91,225 +95,247 @@ import io.kha.internal.recipe.pki.AuthoritiesPlaced;
 import io.kha.internal.recipe.pki.EtcdClientCertificate;
 import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.recipe.pki.ServiceAccountKeysPlaced;
+import io.kha.internal.recipe.removal.ClusterStays;
+import io.kha.internal.recipe.removal.DeadMastersDeleted;
+import io.kha.internal.recipe.removal.Distrusted;
+import io.kha.internal.recipe.removal.HostReset;
+import io.kha.internal.recipe.removal.NodeStopped;
+import io.kha.internal.recipe.removal.NodesDeleted;
 import io.kha.internal.recipe.restore.RestoreFinished;
-import io.kha.internal.recipe.rotation.RotationCheck;
 import io.kha.internal.recipe.runtime.DockerIpc;
 import io.kha.internal.recipe.runtime.ImageMirrors;
 import io.kha.internal.recipe.runtime.MirrorsUsed;
 import io.kha.internal.recipe.runtime.RuntimeReady;
+import io.kha.internal.recipe.settings.AddonsSet;
+import io.kha.internal.recipe.settings.ControlPlaneSet;
+import io.kha.internal.recipe.settings.EncryptionStage;
+import io.kha.internal.recipe.settings.EndpointMoved;
+import io.kha.internal.recipe.settings.KubeletSet;
 import io.kha.internal.recipe.settings.SettingsNoted;
+import io.kha.internal.recipe.settings.SettingsRecovered;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.upgrade.ControlPlaneUpgraded;
+import io.kha.internal.recipe.upgrade.DockerProxyChanged;
+import io.kha.internal.recipe.upgrade.DrainingStep;
+import io.kha.internal.recipe.upgrade.KubeletUpgraded;
+import io.kha.internal.recipe.upgrade.MaintenanceAllowed;
+import io.kha.internal.recipe.upgrade.MovedToContainerd;
+import io.kha.internal.recipe.upgrade.RollingHostUpdate;
 import io.kha.internal.recipe.upgrade.RuntimeAccessSet;
-import io.kha.step.Check;
+import io.kha.internal.render.Flanneld;
+import io.kha.internal.render.UnitProgram;
 import io.kha.step.ClusterApi;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
-import io.kha.step.StatusPart;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The recipe for a highly available cluster, in order. */
+/**
+ * The order of work for a highly available cluster, as one list. Each host takes the steps from top to bottom, and waits for other hosts
+ * only where a step says so. A step that a cluster does not need has no hosts there.
+ */
 public final class StandardRecipe {
+    private static final Function<Cluster, List<Host>> HOSTS = Cluster::hosts;
+    private static final Function<Cluster, List<Host>> NODES = Where::nodes;
+    private static final Function<Cluster, List<Host>> MASTERS = Cluster::masters;
+    private static final Function<Cluster, List<Host>> MEMBERS = Cluster::etcdMembers;
+    private static final Function<Cluster, List<Host>> LEAVING = Cluster::leaving;
+    private static final Function<Cluster, List<Host>> EXTERNAL_MEMBERS = Where.unlessStacked(MEMBERS);
+    private static final Function<Cluster, List<Host>> STACKED_MASTERS = Where.stacked(MASTERS);
+    private static final Function<Cluster, List<Host>> KUBEADM_MASTERS = Where.kubeadm(MASTERS);
+    private static final Function<Cluster, List<Host>> KUBEADM_NODES = Where.kubeadm(NODES);
+    private static final Function<Cluster, List<Host>> BINARIES_MASTERS = UnitProgram.APISERVER::hosts;
+    private static final Function<Cluster, List<Host>> BINARIES_NODES = UnitProgram.KUBELET::hosts;
+    private static final Function<Cluster, List<Host>> FLANNELD_NODES = UnitProgram.FLANNELD::hosts;
+
+    private static final DrainingStep RUNTIME = new MovedToContainerd();
+    private static final DrainingStep KUBELET = new KubeletUpgraded();
+    private static final DrainingStep DOCKER_PROXY = new DockerProxyChanged();
+    private static final DrainingStep HOST_UPDATE = new RollingHostUpdate();
+
+    // spotless:off
+    /** After these steps etcd is healthy and accepts writes. */
+    private static final String[] ETCD = {"etcd/healthy", "stacked/quota", "etcd/defragmented", "etcd/writable", "stacked/quota-stored"};
+    /** The steps that change settings or certificates. */
+    private static final String[] SETTINGS = {NodeBack.ID, "kubeadm/renewed", "settings/control-plane", "settings/endpoint", "settings/kubelet", "encryption/keys", "encryption/first"};
+    /** After these steps the control plane is as defined, and hosts can join it. */
+    private static final String[] CONTROL_PLANE = and(SETTINGS, "kubeadm/init", "kubeadm/etcd-servers", "upgrade/control-plane");
+    /** After these steps the nodes that were there are as defined. */
+    private static final String[] NODES_CHANGED = {"upgrade/kubelet", "binaries/node-set", "runtime/docker-proxy", "upgrade/host"};
+
     private StandardRecipe() {}
 
     /** The recipe. The given provider adds the steps on the API. */
     public static Recipe of(@Nullable ClusterApi api) {
-        var kubeadmNodes = Where.kubeadm(Where::nodes);
-        var members = Where.unlessStacked(Cluster::etcdMembers);
-        var all = new ArrayList<>(first(api != null));
-        all.addAll(MaintenanceRecipe.checks(api != null));
-        all.addAll(List.of(
-                Placement.on(Cluster::hosts, new HostFacts()),
-                Placement.on(Cluster::hosts, new HostAddress()),
-                Placement.on(Cluster::masters, new FoundingAllowed()),
-                Placement.on(Cluster::etcdMembers, new EtcdDataChecked(false)),
-                Placement.on(Cluster::hosts, new HostClaim(false)).after("host/facts", "adopt/node")));
-        all.add(Placement.on(Cluster::etcdMembers, new EtcdQuorum()));
-        all.addAll(SnapshotBefore.placements(new SnapshotOccasion.BeforeUpgrade(), "host/claim"));
-        all.addAll(List.of(
-                // After the snapshot, whose plan could not know a new identity.
-                Placement.on(Cluster::hosts, new HostIdentity(ClusterIdentity.NONE)),
-                Placement.on(Cluster::hosts, new ProxyPlaced()),
-                Placement.on(Cluster::hosts, new RepositoriesPlaced())));
-        all.addAll(BinariesRecipe.programs());
-        all.addAll(List.of(
-                Placement.on(Cluster::hosts, new NewHostUpdated()).after(BinariesRecipe.checked()),
-                Placement.on(Where::nodes, new KernelModules()),
-                Placement.on(Where::nodes, new KernelSettings()),
-                Placement.on(Where::nodes, new Swap()),
-                Placement.on(Cluster::hosts, new HostNames()),
-                Placement.on(Cluster::hosts, new HostPackages()),
-                Placement.on(Cluster::hosts, new TimeKept()),
-                Placement.on(Cluster::hosts, new Selinux()),
-                Placement.on(Where::withLeaving, new Firewall()),
-                Placement.on(Where::nodes, new NetworkManager()),
-                Placement.on(StandardRecipe::runtimes, new ImageMirrors()),
-                Placement.on(DockerIpc::nodes, new DockerIpc()),
-                Placement.on(StandardRecipe::runtimes, new RuntimeReady()),
-                Placement.on(StandardRecipe::mirrored, new MirrorsUsed()).rolling(""),
-                Placement.on(StandardRecipe::runtimes, new RuntimeAccessSet(false)),
-                Placement.on(StandardRecipe::runtimes, new RuntimeAccessSet(true))
-                        .rolling(""),
-                // Before the CAs, for which etcd waits. So if etcd exists, every master has the keys.
-                Placement.on(Cluster::masters, new ServiceAccountKeysPlaced()),
-                Placement.on(
-                        Where.when(cluster -> !OutsideAuthority.outside(cluster), Cluster::masters),
-                        new AuthoritiesPlaced())));
-        all.addAll(BinariesRecipe.certificates());
-        all.addAll(List.of(
-                Placement.on(Cluster::masters, new ApiserverFilesPlaced()),
-                Placement.on(Where.unlessStacked(Cluster::masters), new EtcdClientCertificate()),
-                Placement.on(members, new EtcdCertificates()).after("pki/authorities"),
-                Placement.on(kubeadmNodes, new KubernetesFiles()),
-                Placement.on(kubeadmNodes, new KubernetesPackages()),
-                Placement.on(kubeadmNodes, new KubernetesPresent()),
-                Placement.on(kubeadmNodes, new KubeletDriver()),
-                Placement.on(Where.kubeadm(KubeletFlags::nodes), new KubeletFlags()),
-                Placement.on(KubeadmRenewed::masters, new KubeadmExpired()),
-                Placement.on(KubeletExpired::nodes, new KubeletExpired()).after("pki/authorities"),
-                Placement.on(kubeadmNodes, new KubeletRuns()),
-                Placement.on(
-                        cluster -> api != null && Release.of(cluster).isMaintained() ? cluster.workers() : List.of(),
-                        new WorkerRegistered()),
-                Placement.on(StandardRecipe::runtimes, new ImagesLoaded()),
-                Placement.on(members, new EtcdProgram()),
-                Placement.on(Cluster::etcdMembers, new EtcdGuarded()),
-                Placement.on(members, new EtcdMovedToUnit()).rolling(""),
-                Placement.on(members, new EtcdFormed()),
-                Placement.on(members, new EtcdJoined()).after("etcd/formed").rolling(""),
-                Placement.on(members, new EtcdRenewed())
-                        .after("etcd/formed", "etcd/joined")
-                        .rolling("etcd/healthy"),
-                Placement.on(members, new EtcdMembersKnown()).after("etcd/formed"),
-                Placement.on(members, new EtcdConfigured()).after("etcd/formed").rolling("etcd/healthy"),
-                Placement.on(members, new EtcdHealthy()).after("etcd/formed"),
-                Placement.on(Where.unlessStacked(Cluster::masters), new EtcdUndivided())
-                        .after("etcd/healthy"),
-                Placement.on(members, new EtcdDataMarked("etcd/identity"))));
-        all.addAll(BinariesRecipe.flanneld());
-        all.addAll(List.of(
-                Placement.on(Cluster::leaving, new VipGivenUp()).after("etcd/healthy"),
-                Placement.on(Cluster::masters, new NginxRuns())
-                        .after("leaving/vip")
-                        .rolling("endpoint/keepalived"),
-                Placement.on(Cluster::masters, new ReadyApiserversListed()),
-                Placement.on(Cluster::masters, new KeepalivedRuns(true)),
-                Placement.on(Where::nodes, new BridgeNetwork()),
-                Placement.on(Where.kubeadm(Cluster::masters), new KubeadmInit())
-                        .after("etcd/healthy", "endpoint/keepalived")));
-        all.addAll(BinariesRecipe.units());
-        all.addAll(MaintenanceRecipe.changes());
-        var settled = Stream.concat(
-                        Stream.of("kubeadm/init", "kubeadm/etcd-servers", "upgrade/control-plane"),
-                        MaintenanceRecipe.SETTINGS.stream())
-                .toArray(String[]::new);
-        all.add(Placement.on(SettingNotes.on(Where::nodes), new SettingsNoted()).after(settled));
-        all.addAll(joins(settled));
-        all.add(Placement.on(Where.stacked(Cluster::masters), new EtcdDataMarked("stacked/identity")));
-        all.addAll(List.of(
-                Placement.on(Where.kubeadm(Cluster::masters), KubeadmJoin.master())
-                        .after(settled),
-                Placement.on(Cluster::masters, new KubectlUsers()),
-                Placement.on(Where.kubeadm(Cluster::workers), KubeadmJoin.worker())
-                        .after(settled)));
-
-        all.addAll(MaintenanceRecipe.leaving(api != null));
-        all.addAll(MaintenanceRecipe.addons(api != null));
-        if (api != null) {
-            api.placements().forEach(placement -> all.add(onApi(placement)));
-        }
-        return Recipe.of(withFullEtcd(all, api != null));
+        var theApi = Where.when(cluster -> api != null, cluster -> List.of(Fleet.API));
+        var flagChecks = Stream.of(UnitProgram.values()).map(program -> on(program::hosts, new FlagsKnown(program)).after("binaries/programs")).toList();
+        return Recipe.of(Stream.of(
+            // An adoption comes first: all other steps would take its nodes for bare hosts.
+            List.of(
+                on(Where.stacked(theApi), new KubeProxyAdopted()),
+                on(Where.stacked(NODES), new NodeAdopted()).after("adopt/kube-proxy"),
+                on(KUBEADM_MASTERS, new StackedEtcdKept()).after("adopt/node")),
+            // What forbids the work is found while the cluster is as it was.
+            List.of(
+                on(Where.whileLeaving(MASTERS), new ClusterStays()),
+                on(MEMBERS, new RestoreFinished()),
+                on(theApi, new MaintenanceAllowed(List.of(RUNTIME, KUBELET, DOCKER_PROXY, HOST_UPDATE), Cluster::leaving)),
+                on(theApi, new DeadMastersDeleted()),
+                on(SettingNotes.on(Where.when(cluster -> api != null, NODES)), new SettingsRecovered()),
+                on(HOSTS, new HostFacts()),
+                on(HOSTS, new HostAddress()),
+                on(MASTERS, new FoundingAllowed()),
+                on(MEMBERS, new EtcdDataChecked(false)),
+                on(HOSTS, new HostClaim(false)).after("host/facts", "adopt/node"),
+                on(MEMBERS, new EtcdQuorum())),
+            SnapshotBefore.placements(new SnapshotOccasion.BeforeUpgrade(), "host/claim"),
+            // The identity comes after the snapshot, whose plan could not know a new one.
+            List.of(
+                on(HOSTS, new HostIdentity(ClusterIdentity.NONE)),
+                on(HOSTS, new ProxyPlaced()),
+                on(HOSTS, new RepositoriesPlaced()),
+                on(Where.when(OutsideAuthority::outside, HOSTS), new SignedCertificatesChecked()),
+                on(BINARIES_NODES, new ProgramsPlaced())),
+            flagChecks,
+            // The operating system and the container runtime.
+            List.of(
+                on(HOSTS, new NewHostUpdated()).after(flagChecks.stream().map(check -> check.step().id()).toArray(String[]::new)),
+                on(NODES, new KernelModules()),
+                on(NODES, new KernelSettings()),
+                on(NODES, new Swap()),
+                on(HOSTS, new HostNames()),
+                on(HOSTS, new HostPackages()),
+                on(HOSTS, new TimeKept()),
+                on(HOSTS, new Selinux()),
+                on(Where::withLeaving, new Firewall()),
+                on(NODES, new NetworkManager()),
+                on(Where::runtimes, new ImageMirrors()),
+                on(DockerIpc::nodes, new DockerIpc()),
+                on(Where::runtimes, new RuntimeReady()),
+                oneAtATime(MirrorsUsed::hosts, new MirrorsUsed()),
+                on(Where::runtimes, new RuntimeAccessSet(false)),
+                oneAtATime(Where::runtimes, new RuntimeAccessSet(true))),
+            // Keys and certificates. The keys of service accounts come before the authorities, for which etcd waits: if etcd exists, every master has them.
+            List.of(
+                on(MASTERS, new ServiceAccountKeysPlaced()),
+                on(Where.when(cluster -> !OutsideAuthority.outside(cluster), MASTERS), new AuthoritiesPlaced()),
+                on(Where.when(cluster -> cluster.binaries().isPresent(), HOSTS), new TrustPlaced()).after("pki/service-accounts", "pki/authorities"),
+                on(BINARIES_NODES, new UnitsExpired()),
+                on(BINARIES_NODES, new UnitCertificatesIssued()),
+                on(MASTERS, new ApiserverFilesPlaced()),
+                on(Where.unlessStacked(MASTERS), new EtcdClientCertificate()),
+                on(EXTERNAL_MEMBERS, new EtcdCertificates()).after("pki/authorities")),
+            // Kubernetes' programs, the kubelet and images.
+            List.of(
+                on(KUBEADM_NODES, new KubernetesFiles()),
+                on(KUBEADM_NODES, new KubernetesPackages()),
+                on(KUBEADM_NODES, new KubernetesPresent()),
+                on(KUBEADM_NODES, new KubeletDriver()),
+                on(Where.kubeadm(KubeletFlags::nodes), new KubeletFlags()),
+                on(KubeadmRenewed::masters, new KubeadmExpired()),
+                on(KubeletExpired::nodes, new KubeletExpired()).after("pki/authorities"),
+                on(KUBEADM_NODES, new KubeletRuns()),
+                on(Where.when(cluster -> api != null && Release.of(cluster).isMaintained(), Cluster::workers), new WorkerRegistered()),
+                on(Where::runtimes, new ImagesLoaded())),
+            // etcd is formed, gets its new members, and then its new certificates and settings.
+            List.of(
+                on(EXTERNAL_MEMBERS, new EtcdProgram()),
+                on(MEMBERS, new EtcdGuarded()),
+                oneAtATime(EXTERNAL_MEMBERS, new EtcdMovedToUnit()),
+                on(EXTERNAL_MEMBERS, new EtcdFormed()),
+                oneAtATime(EXTERNAL_MEMBERS, new EtcdJoined()).after("etcd/formed"),
+                on(EXTERNAL_MEMBERS, new EtcdRenewed()).after("etcd/formed", "etcd/joined").rolling("etcd/healthy"),
+                on(EXTERNAL_MEMBERS, new EtcdMembersKnown()).after("etcd/formed"),
+                on(EXTERNAL_MEMBERS, new EtcdConfigured()).after("etcd/formed").rolling("etcd/healthy"),
+                on(EXTERNAL_MEMBERS, new EtcdHealthy()).after("etcd/formed")),
+            // An etcd that has reached its quota accepts writes again.
+            inTurn(List.of("etcd/healthy"), List.of(
+                oneAtATime(STACKED_MASTERS, new StackedQuotaSet()),
+                oneAtATime(MEMBERS, new EtcdDefragmented()),
+                on(MEMBERS, new EtcdAlarmLifted()),
+                on(Where.stacked(theApi), new StackedQuotaStored()))),
+            List.of(
+                on(Where.unlessStacked(MASTERS), new EtcdUndivided()).after(ETCD),
+                on(EXTERNAL_MEMBERS, new EtcdDataMarked("etcd/identity"))),
+            // flanneld comes before the load balancer, which may be one of Docker's containers. Version 0.18 misses leases that are made at the same moment.
+            List.of(
+                on(Where.when(Flanneld::isUsed, MEMBERS), new FlannelNetworkStored()).after(ETCD),
+                oneAtATime(FLANNELD_NODES, new UnitsStarted("binaries/flanneld", "flanneld runs", List.of(UnitProgram.FLANNELD))).after("binaries/flannel-network"),
+                oneAtATime(FLANNELD_NODES, new UnitsRestarted("binaries/flanneld-set", "flanneld has its settings", List.of(UnitProgram.FLANNELD))).after("binaries/flanneld"),
+                oneAtATime(FLANNELD_NODES, new DockerBridge()).after("binaries/flanneld", "binaries/flanneld-set")),
+            // The endpoint, the bridge network, and kubeadm's first control plane.
+            List.of(
+                on(LEAVING, new VipGivenUp()).after(ETCD),
+                on(MASTERS, new NginxRuns()).after("leaving/vip").rolling("endpoint/keepalived"),
+                on(MASTERS, new ReadyApiserversListed()),
+                on(MASTERS, KeepalivedRuns.keepingPeers()),
+                on(NODES, new BridgeNetwork()),
+                on(KUBEADM_MASTERS, new KubeadmInit()).after(ETCD).after("endpoint/keepalived")),
+            // The same from binaries. All apiservers have the definition's version before a kubelet starts with it.
+            List.of(
+                on(BINARIES_NODES, new SettingsKept()).after(ETCD).after("endpoint/keepalived"),
+                on(BINARIES_NODES, new KubeconfigsWritten()),
+                on(BINARIES_MASTERS, new UnitsStarted("binaries/control-plane", "the control plane runs", UnitProgram.CONTROL_PLANE)),
+                oneAtATime(BINARIES_MASTERS, new UnitsRestarted("binaries/control-plane-set", "the control plane has its settings", UnitProgram.CONTROL_PLANE)).after("binaries/control-plane"),
+                on(BINARIES_NODES, new UnitsStarted(Names.NODE_UNITS_STEP, "the kubelet and kube-proxy run", UnitProgram.NODE)).after("binaries/control-plane", "binaries/control-plane-set")),
+            // Changes of the nodes that exist, each on all hosts before the next.
+            inTurn(List.of(and(ETCD, "upgrade/dead-nodes", "settings/recovered", "settings/files", "images/loaded", "endpoint/keepalived", Names.NODE_UNITS_STEP)), List.of(
+                on(KubeletExpired::nodes, new NodeBack()), // all at once: a stacked etcd needs the other masters
+                oneAtATime(STACKED_MASTERS, new DeadMembersRemoved()),
+                oneAtATime(Where.unlessStacked(KUBEADM_MASTERS), new EtcdServersListed()),
+                oneAtATime(SettingNotes.on(MASTERS), new ControlPlaneSet()),
+                oneAtATime(SettingNotes.on(NODES), new EndpointMoved()),
+                oneAtATime(SettingNotes.on(NODES), new KubeletSet()),
+                oneAtATime(DrainingStep::hosts, RUNTIME),
+                oneAtATime(Pending::upgradableMasters, new ControlPlaneUpgraded()),
+                oneAtATime(KubeadmRenewed::masters, new KubeadmRenewed()),
+                oneAtATime(EncryptionStage::masters, EncryptionStage.KEYS),
+                oneAtATime(EncryptionStage::masters, EncryptionStage.FIRST),
+                oneAtATime(EncryptionStage::masters, EncryptionStage.REWRITTEN),
+                oneAtATime(DrainingStep::hosts, KUBELET),
+                oneAtATime(BINARIES_NODES, new UnitsRestarted("binaries/node-set", "the kubelet and kube-proxy have their settings", UnitProgram.NODE)),
+                oneAtATime(DrainingStep::hosts, DOCKER_PROXY),
+                oneAtATime(DrainingStep::hosts, HOST_UPDATE))),
+            // New hosts join, with the new version. A stacked etcd takes one new member at a time.
+            List.of(
+                on(SettingNotes.on(NODES), new SettingsNoted()).after(CONTROL_PLANE),
+                oneAtATime(STACKED_MASTERS, new StackedJoin()).after(CONTROL_PLANE).after("stacked/dead-members"),
+                on(STACKED_MASTERS, new StackedEtcdHealthy()).after("kubeadm/join-stacked"),
+                on(STACKED_MASTERS, new EtcdDataMarked("stacked/identity")),
+                on(KUBEADM_MASTERS, KubeadmJoin.master()).after(CONTROL_PLANE),
+                on(MASTERS, new KubectlUsers()),
+                on(Where.kubeadm(Cluster::workers), KubeadmJoin.worker()).after(CONTROL_PLANE)),
+            // Hosts leave after the new ones have joined.
+            inTurn(List.of(and(NODES_CHANGED, Names.JOIN_MASTER_STEP, "kubeadm/join", Names.NODE_UNITS_STEP)), List.of(
+                oneAtATime(LEAVING, new NodeStopped("leaving/drained")),
+                on(Where.whileLeaving(theApi), new NodesDeleted("leaving/nodes", Cluster::leaving)),
+                on(Where.whileLeaving(NODES), new RoutesRemoved()),
+                on(Where.whileLeaving(MEMBERS), new LeavingMembersRemoved()),
+                on(LEAVING, new HostReset("leaving/reset", "nothing of the cluster is on the host")),
+                on(Where.whileLeaving(HOSTS), new Distrusted()))),
+            // Add-ons change after lost nodes are deleted, at which the restart of a DaemonSet would stop.
+            inTurn(List.of(and(SETTINGS, Names.JOIN_MASTER_STEP, "kubeadm/join", api == null ? "leaving/drained" : "leaving/nodes")), List.of(
+                oneAtATime(SettingNotes.on(MASTERS), new AddonsSet()),
+                oneAtATime(MASTERS, new VipReleased()))),
+            // Last come the steps on the API, which kha-k8s brings.
+            Stream.ofNullable(api).flatMap(provider -> provider.placements().stream()).map(StandardRecipe::afterHosts).toList())
+        .flatMap(List::stream).toList());
     }
+    // spotless:on
 
-    /** A step that waits for kubeadm's nodes waits for those from binaries too. */
-    private static Placement onApi(Placement placement) {
+    /** A step on the API waits for the control plane; one that waits for nodes to join also waits for changes of nodes. */
+    private static Placement afterHosts(Placement placement) {
         var placed = placement
+                .after(SETTINGS)
                 .after("kubeadm/init", "upgrade/control-plane", Names.NODE_UNITS_STEP)
-                .after(MaintenanceRecipe.SETTINGS.toArray(String[]::new))
                 .after("settings/addons", "settings/former-vip");
-        return placement.after().contains("kubeadm/join")
-                ? placed.after("upgrade/kubelet", BinariesRecipe.NODE_SET, "runtime/docker-proxy", "upgrade/host")
-                : placed;
+        return placement.after().contains("kubeadm/join") ? placed.after(NODES_CHANGED) : placed;
     }
 
-    /** The checks that need no API. */
-    public static List<Check> checks() {
-        return List.of(
-                new RestoreFinished(),
-                new HostFitCheck(),
-                new IdentityCheck(),
-                new EtcdCheck(),
-                new EtcdServersCheck(),
-                new VipCheck(),
-                new ReadyApiserversCheck(),
-                new EndpointReached(),
-                new BridgeCheck(),
-                new KubeletCheck(),
-                new UnitsCheck(),
-                new ControllerManagerCheck(),
-                new FlannelLeasesCheck(),
-                new CertificatesCheck(),
-                new RotationCheck());
-    }
-
-    /** The parts of a status that need no Kubernetes API. */
-    public static List<StatusPart> statusParts() {
-        return List.of(new OsPart(), new EtcdPart(), new VipPart(), new CertificatesPart());
-    }
-
-    /** The hosts whose runtimes have mirrors. Without mirrors, hosts need not wait for each other. */
-    private static List<Host> mirrored(Cluster cluster) {
-        return cluster.images().mirrors().isEmpty() ? List.of() : runtimes(cluster);
-    }
-
-    private static List<Host> runtimes(Cluster cluster) {
-        return cluster.etcd().containers(cluster.runtime()) ? cluster.hosts() : Where.nodes(cluster);
-    }
-
-    /** The steps before all others, which would take the nodes of a cluster that is being adopted for bare hosts. */
-    static List<Placement> first(boolean api) {
-        return List.of(
-                Placement.on(Where.stacked(cluster -> api ? List.of(Fleet.API) : List.of()), new KubeProxyAdopted()),
-                Placement.on(Where.stacked(Where::nodes), new NodeAdopted()).after("adopt/kube-proxy"),
-                Placement.on(Where.kubeadm(Cluster::masters), new StackedEtcdKept())
-                        .after("adopt/node"));
-    }
-
-    /** Masters join one at a time, because etcd takes one new member at a time. */
-    static List<Placement> joins(String... settled) {
-        return List.of(
-                Placement.on(Where.stacked(Cluster::masters), new StackedJoin())
-                        .after(settled)
-                        .after("stacked/dead-members")
-                        .rolling(""),
-                Placement.on(Where.stacked(Cluster::masters), new StackedEtcdHealthy())
-                        .after("kubeadm/join-stacked"));
-    }
-
-    /** Adds the chapter after {@code etcd/healthy}. Whatever waits for a healthy etcd then also waits for one that accepts writes. */
-    static List<Placement> withFullEtcd(List<Placement> recipe, boolean api) {
-        var healthy = "etcd/healthy";
-        var chapter = Order.inTurn(
-                List.of(healthy),
-                List.of(
-                        Placement.on(Where.stacked(Cluster::masters), new StackedQuotaSet())
-                                .rolling(""),
-                        Placement.on(Cluster::etcdMembers, new EtcdDefragmented())
-                                .rolling(""),
-                        Placement.on(Cluster::etcdMembers, new EtcdAlarmLifted()),
-                        Placement.on(
-                                Where.stacked(cluster -> api ? List.of(Fleet.API) : List.of()),
-                                new StackedQuotaStored())));
-        var ids = chapter.stream().map(placement -> placement.step().id()).toArray(String[]::new);
-        var all = new ArrayList<Placement>();
-        for (var placement : recipe) {
-            all.add(placement.after().contains(healthy) ? placement.after(ids) : placement);
-            if (placement.step().id().equals(healthy)) {
-                all.addAll(chapter);
-            }
-        }
-        return all;
+    private static String[] and(String[] ids, String... more) {
+        return Stream.concat(Stream.of(ids), Stream.of(more)).toArray(String[]::new);
     }
 }

@@ -43,7 +43,8 @@ class StepCasesTest {
     @TestFactory
     Stream<DynamicNode> steps() {
         return Recipe.standard(null).placements().stream()
-                .filter(p -> !(p.step() instanceof MaintenanceStep) && !BinariesRecipe.has(p.step()))
+                .filter(p ->
+                        !(p.step() instanceof MaintenanceStep) && !p.step().id().startsWith("binaries/"))
                 .map(p -> dynamicContainer(p.step().id(), cases(p)));
     }
 

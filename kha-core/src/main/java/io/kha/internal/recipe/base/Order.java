@@ -1,8 +1,12 @@
 package io.kha.internal.recipe.base;
 
+import io.kha.Cluster;
+import io.kha.Host;
 import io.kha.step.Placement;
+import io.kha.step.Step;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** Orders the steps of a recipe. */
 public final class Order {
@@ -17,5 +21,10 @@ public final class Order {
             before.add(placement.step().id());
         }
         return all;
+    }
+
+    /** Places a step that changes one host at a time. */
+    public static Placement oneAtATime(Function<Cluster, List<Host>> hosts, Step step) {
+        return Placement.on(hosts, step).rolling("");
     }
 }

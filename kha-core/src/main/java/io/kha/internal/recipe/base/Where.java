@@ -49,4 +49,9 @@ public final class Where {
     public static Function<Cluster, List<Host>> whileLeaving(Function<Cluster, List<Host>> hosts) {
         return cluster -> cluster.leaving().isEmpty() ? List.of() : hosts.apply(cluster);
     }
+
+    /** The hosts that need a container runtime. */
+    public static List<Host> runtimes(Cluster cluster) {
+        return cluster.etcd().containers(cluster.runtime()) ? cluster.hosts() : nodes(cluster);
+    }
 }

@@ -212,4 +212,12 @@ public record KeepalivedRuns(boolean keepsPeers) implements Step {
         ops.addAll(own);
         return ops;
     }
+
+    public static KeepalivedRuns keepingPeers() {
+        return new KeepalivedRuns(true);
+    }
+
+    public static KeepalivedRuns withoutFormerPeers() {
+        return new KeepalivedRuns(false);
+    }
 }

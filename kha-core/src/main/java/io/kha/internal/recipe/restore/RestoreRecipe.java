@@ -98,7 +98,7 @@ public final class RestoreRecipe {
                         case "endpoint/keepalived" ->
                             List.of(
                                     placement.step() instanceof KeepalivedRuns
-                                            ? with(placement, new KeepalivedRuns(false))
+                                            ? with(placement, KeepalivedRuns.withoutFormerPeers())
                                             : placement);
                         case "kubeadm/init" ->
                             List.of(

@@ -1,6 +1,9 @@
 package io.kha.internal.recipe.runtime;
 
+import io.kha.Cluster;
+import io.kha.Host;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.DockerSettings;
 import io.kha.step.Decision;
@@ -96,5 +99,10 @@ public final class MirrorsUsed implements Step {
                         null,
                         Duration.ofMinutes(2),
                         Map.of(DOCKER, answer)));
+    }
+
+    /** The hosts whose runtimes have mirrors. Without mirrors, hosts need not wait for each other. */
+    public static List<Host> hosts(Cluster cluster) {
+        return cluster.images().mirrors().isEmpty() ? List.of() : Where.runtimes(cluster);
     }
 }

@@ -1,0 +1,54 @@
+package io.kha.internal.recipe;
+
+import io.kha.internal.recipe.binaries.ControllerManagerCheck;
+import io.kha.internal.recipe.binaries.UnitsCheck;
+import io.kha.internal.recipe.certificates.CertificatesCheck;
+import io.kha.internal.recipe.certificates.CertificatesPart;
+import io.kha.internal.recipe.endpoint.EndpointReached;
+import io.kha.internal.recipe.endpoint.ReadyApiserversCheck;
+import io.kha.internal.recipe.endpoint.VipCheck;
+import io.kha.internal.recipe.endpoint.VipPart;
+import io.kha.internal.recipe.etcd.EtcdCheck;
+import io.kha.internal.recipe.etcd.EtcdPart;
+import io.kha.internal.recipe.etcd.EtcdServersCheck;
+import io.kha.internal.recipe.host.HostFitCheck;
+import io.kha.internal.recipe.host.OsPart;
+import io.kha.internal.recipe.identity.IdentityCheck;
+import io.kha.internal.recipe.network.BridgeCheck;
+import io.kha.internal.recipe.network.FlannelLeasesCheck;
+import io.kha.internal.recipe.node.KubeletCheck;
+import io.kha.internal.recipe.restore.RestoreFinished;
+import io.kha.internal.recipe.rotation.RotationCheck;
+import io.kha.step.Check;
+import io.kha.step.StatusPart;
+import java.util.List;
+
+/** What verify and status look at without the Kubernetes API. */
+public final class StandardChecks {
+    private StandardChecks() {}
+
+    /** The checks that need no API. */
+    public static List<Check> all() {
+        return List.of(
+                new RestoreFinished(),
+                new HostFitCheck(),
+                new IdentityCheck(),
+                new EtcdCheck(),
+                new EtcdServersCheck(),
+                new VipCheck(),
+                new ReadyApiserversCheck(),
+                new EndpointReached(),
+                new BridgeCheck(),
+                new KubeletCheck(),
+                new UnitsCheck(),
+                new ControllerManagerCheck(),
+                new FlannelLeasesCheck(),
+                new CertificatesCheck(),
+                new RotationCheck());
+    }
+
+    /** The parts of a status that need no Kubernetes API. */
+    public static List<StatusPart> statusParts() {
+        return List.of(new OsPart(), new EtcdPart(), new VipPart(), new CertificatesPart());
+    }
+}
