@@ -1,12 +1,8 @@
 package io.kha.internal.engine;
 
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,61 +12,38 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Engine, inventory and recipe do not know each other. They meet in the operations above them, and share what is below them. */
 class EngineFloorsTest {
-    private static final String OPERATIONS = "io.kha.internal.operations..";
-    private static final String ENGINE = "io.kha.internal.engine..";
-    private static final String INVENTORY = "io.kha.internal.inventory..";
-    private static final String RECIPE = "io.kha.internal.recipe..";
     private static final Path SOURCES = Path.of("src/main/java/io/kha/internal");
-    private static final JavaClasses CLASSES = new ClassFileImporter()
-            .withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages("io.kha.internal");
-
-    private static void doesNotUse(String user, String... others) {
-        noClasses()
-                .that()
-                .resideInAPackage(user)
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(others)
-                .check(CLASSES);
-    }
-
-    @Test
-    void engineInventoryAndRecipeUseNeitherEachOtherNorTheOperations() {
-        doesNotUse(ENGINE, OPERATIONS, INVENTORY, RECIPE);
-        doesNotUse(INVENTORY, OPERATIONS, ENGINE, RECIPE);
-        doesNotUse(RECIPE, OPERATIONS, ENGINE, INVENTORY);
-    }
-
-    @Test
-    void whatTheyShareUsesNoneOfThem() {
-        for (var below : List.of("step", "model", "render", "util")) {
-            doesNotUse("io.kha.internal." + below + "..", OPERATIONS, ENGINE, INVENTORY, RECIPE);
-        }
-    }
+    private static final Path SCRIPTS = Path.of("src/main/resources/io/kha/internal/render/scripts");
 
     /** The sources tell, because a compiled class does not show whose constants it has copied. */
-    @Test
-    void theEngineNamesNothingOfTheRecipe() throws IOException {
-        var engine = SOURCES.resolve("engine");
-        assertEquals(Set.of(), matches(engine, "io\\.kha\\.internal\\.recipe[\\w.]*"));
+    @ParameterizedTest
+    @ValueSource(strings = {"engine", "inventory", "recipe", "step", "model", "render", "util"})
+    void usesNoOtherOfThem(String name) throws IOException {
+        var used = matches(name, "(?<=io\\.kha\\.internal\\.)\\w+");
+        assertTrue(used.remove(name), "the package's own name is found");
+        used.retainAll(List.of("engine", "inventory", "recipe", "operations"));
+        assertEquals(Set.of(), used);
+    }
 
-        var names = matches(SOURCES.resolve("recipe"), "\"[a-z-]+/[a-z-]+\"");
-        for (var script : files(Path.of("src/main/resources"), ".sh")) {
+    @Test
+    void theEngineNamesNoStepAndNoScript() throws IOException {
+        var names = matches("recipe", "\"[a-z-]+/[a-z-]+\"");
+        for (var script : files(SCRIPTS, ".sh")) {
             names.add('"' + script.getFileName().toString().replace(".sh", "") + '"');
         }
-        assertTrue(
-                names.containsAll(List.of("\"host/facts\"", "\"reboot-if-needed\"")), "step ids and scripts are found");
-        names.retainAll(matches(engine, "\"[a-z/-]+\""));
+        assertTrue(names.containsAll(List.of("\"host/facts\"", "\"reboot-if-needed\"")), "ids and scripts are found");
+        names.retainAll(matches("engine", "\"[a-z/-]+\""));
         assertEquals(Set.of(), names);
     }
 
-    private static Set<String> matches(Path folder, String regex) throws IOException {
+    private static Set<String> matches(String name, String regex) throws IOException {
         var found = new TreeSet<String>();
-        for (var file : files(folder, ".java")) {
+        for (var file : files(SOURCES.resolve(name), ".java")) {
             Pattern.compile(regex).matcher(Files.readString(file)).results().forEach(match -> found.add(match.group()));
         }
         return found;
