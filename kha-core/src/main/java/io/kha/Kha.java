@@ -63,8 +63,7 @@ public final class Kha implements AutoCloseable {
             parts.addAll(api.statusParts());
         }
         checks.addAll(options.checks);
-        this.resources =
-                new Resources(transport, api, options.executor, options.parallelism, options.source, options.fileCache);
+        this.resources = new Resources(transport, options, api);
         this.engine = resources.engine();
         this.inventories = resources.inventories();
         this.listener = options.listener;
@@ -86,10 +85,17 @@ public final class Kha implements AutoCloseable {
     public static final class Builder {
         private @Nullable Recipe recipe;
         private @Nullable ClusterApi api;
-        private @Nullable Executor executor;
-        private @Nullable Source source;
-        private @Nullable FileCache fileCache;
-        private int parallelism = 16;
+
+        @Nullable
+        Executor executor;
+
+        @Nullable
+        Source source;
+
+        @Nullable
+        FileCache fileCache;
+
+        int parallelism = 16;
         private Consumer<RunEvent> listener = event -> {};
         private final List<Check> checks = new ArrayList<>();
 

@@ -7,9 +7,7 @@ import io.kha.internal.engine.SystemSource;
 import io.kha.internal.inventory.InventoryReader;
 import io.kha.internal.operations.Restores;
 import io.kha.step.ClusterApi;
-import io.kha.step.Source;
 import io.kha.transport.Transport;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
 
@@ -21,27 +19,20 @@ final class Resources implements AutoCloseable {
     private final InventoryReader inventories;
     private final @Nullable ExecutorService own;
 
-    /** Null stands for the default. */
-    Resources(
-            Transport transport,
-            @Nullable ClusterApi api,
-            @Nullable Executor givenExecutor,
-            int parallelism,
-            @Nullable Source givenSource,
-            @Nullable FileCache cache) {
+    Resources(Transport transport, Kha.Builder options, @Nullable ClusterApi api) {
         this.transport = transport;
-        this.inventories = cache == null ? new InventoryReader() : cache.reader();
-        var executor = givenExecutor;
+        this.inventories = options.fileCache == null ? new InventoryReader() : options.fileCache.reader();
+        var executor = options.executor;
         if (executor == null) {
-            own = DaemonThreads.create(parallelism);
+            own = DaemonThreads.create(options.parallelism);
             executor = own;
         } else {
             own = null;
         }
-        var source = givenSource != null ? givenSource : new SystemSource(transport);
+        var source = options.source != null ? options.source : new SystemSource(transport);
         var id = Long.toHexString(source.random().nextLong());
         var holder = "kha " + ProcessHandle.current().pid() + "-" + id;
-        this.engine = new Engine(new Connections(transport, executor, parallelism, holder), source, api, id);
+        this.engine = new Engine(new Connections(transport, executor, options.parallelism, holder), source, api, id);
         this.restores = new Restores(engine);
     }
 

@@ -8,7 +8,10 @@ import io.kha.transport.TransportException;
 import io.kha.transport.Watch;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 
 /** Locks hosts and changes them outside of a plan. */
 public record HostLocks(Connections connections) {
@@ -18,17 +21,10 @@ public record HostLocks(Connections connections) {
      * @return the hosts where this failed, with the reasons
      */
     public List<String> takeOver(List<Host> hosts) throws InterruptedException {
-        connections.tasks().begin();
         var refused = new ArrayList<String>();
         try {
-            for (var host : hosts) {
-                connections.tasks().submit(host, connections.takenOver(host), (epoch, trouble) -> {
-                    if (trouble != null) {
-                        refused.add(host.name() + " (" + trouble.getMessage() + ")");
-                    }
-                });
-            }
-            connections.tasks().drain();
+            lock(hosts, connections::takenOver)
+                    .forEach((host, why) -> refused.add(host.name() + " (" + why.getMessage() + ")"));
         } finally {
             release();
         }
@@ -37,16 +33,22 @@ public record HostLocks(Connections connections) {
 
     /** Locks hosts until {@link #release()}. */
     public void lock(Collection<Host> hosts) throws InterruptedException {
-        var failures = new ArrayList<TransportException>();
+        throwFirst(lock(hosts, connections::epochRetaken).values());
+    }
+
+    private Map<Host, TransportException> lock(Collection<Host> hosts, Function<Host, Tasks.Work<Long>> how)
+            throws InterruptedException {
+        var failures = new LinkedHashMap<Host, TransportException>();
         connections.tasks().begin();
         for (var host : hosts) {
-            connections.tasks().submit(host, connections.epochRetaken(host), (epoch, trouble) -> {
+            connections.tasks().submit(host, how.apply(host), (epoch, trouble) -> {
                 if (trouble != null) {
-                    failures.add(trouble);
+                    failures.put(host, trouble);
                 }
             });
         }
-        finish(failures);
+        connections.tasks().drain();
+        return failures;
     }
 
     /** Carries out operations on a host, which stays locked until {@link #release()}. */
@@ -68,14 +70,13 @@ public record HostLocks(Connections connections) {
                                         .forEach(result -> failures.add(failure(host, result)));
                             }
                         });
-        finish(failures);
+        connections.tasks().drain();
+        throwFirst(failures);
     }
 
-    /** Waits until all hosts have answered, then throws the first failure. */
-    private void finish(List<TransportException> failures) throws InterruptedException {
-        connections.tasks().drain();
+    private static void throwFirst(Collection<TransportException> failures) {
         if (!failures.isEmpty()) {
-            throw failures.get(0);
+            throw failures.iterator().next();
         }
     }
 

@@ -12,6 +12,7 @@ import io.kha.transport.Read;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** A recipe to plan or apply, with all that the engine must be told about it. */
 public interface Job {
@@ -31,12 +32,14 @@ public interface Job {
     List<Problem> review(Fleet fleet, List<PlannedStep> steps, boolean refused);
 
     /** How the remedy for a host that does not answer ends; it begins with making the host reachable. */
-    String adviceWithout(Host host);
+    Function<Host, String> silentAdvice();
 
     /** How a caller leaves out workers that cause errors; empty if plans do not advise that. */
     Optional<WorkerAdvice> workerAdvice();
 
     /**
+     * The advice to leave out workers.
+     *
      * @param call the call that takes the workers' names, up to the first name
      * @param alsoSilent whether the advice is also given for workers that do not answer
      */

@@ -152,7 +152,9 @@ final class Planner {
                         "the host is left out as requested: " + silence,
                         "bring the host back, then plan again"));
             } else if (silence != null && !host.equals(Fleet.API)) {
-                var instead = facts.refuses(host) ? ", then plan again" : job.adviceWithout(host);
+                var instead = facts.refuses(host)
+                        ? ", then plan again"
+                        : job.silentAdvice().apply(host);
                 problems.add(Problem.error(host.name(), silence, facts.remedy(host) + instead));
             }
         }

@@ -31,39 +31,50 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The jobs of the engine: to apply a definition, to reset, to rotate and to restore. */
-public record ClusterJob(Kind kind, Recipe recipe, Inventory inventory, Set<String> absent) implements Job {
-    public enum Kind {
-        APPLY,
-        RESET_CLUSTER,
-        RESET_HOSTS,
-        ROTATE,
-        RESTORE
-    }
-
+public record ClusterJob(
+        Recipe recipe,
+        Inventory inventory,
+        Set<String> absent,
+        Function<Host, String> silentAdvice,
+        Optional<WorkerAdvice> workerAdvice)
+        implements Job {
     public static Job apply(Recipe recipe, Inventory inventory, Set<String> absent) {
-        return new ClusterJob(Kind.APPLY, recipe, inventory, absent);
+        Function<Host, String> advice = host -> ", or plan without it: plan(cluster, \"" + host + "\")";
+        // For a worker that does not answer, that advice has named the call already.
+        return new ClusterJob(recipe, inventory, absent, advice, workers(recipe, "plan(cluster, ", false));
     }
 
     public static Job resetCluster(Set<String> absent) {
-        return new ClusterJob(Kind.RESET_CLUSTER, ResetRecipe.ofCluster(), Inventory.EMPTY, absent);
+        Function<Host, String> advice = host -> ", or leave it as it is: resetCluster(cluster, \"" + host + "\")";
+        return new ClusterJob(ResetRecipe.ofCluster(), Inventory.EMPTY, absent, advice, Optional.empty());
     }
 
     public static Job resetHosts(List<Host> hosts, Set<String> absent) {
-        return new ClusterJob(Kind.RESET_HOSTS, ResetRecipe.ofHosts(hosts), Inventory.EMPTY, absent);
+        Function<Host, String> advice = host -> ", or name it in .leaving(..)";
+        return new ClusterJob(ResetRecipe.ofHosts(hosts), Inventory.EMPTY, absent, advice, Optional.empty());
     }
 
     /** A stage of a rotation, which needs all hosts. */
     public static Job rotate(Recipe stage, Inventory inventory) {
-        return new ClusterJob(Kind.ROTATE, stage, inventory, Set.of());
+        return new ClusterJob(stage, inventory, Set.of(), host -> ", then plan again", Optional.empty());
     }
 
     /** Adds the steps of a restore to the job that applies the definition. */
     static Job restore(Job apply, Restore restore) {
-        return new ClusterJob(
-                Kind.RESTORE, RestoreRecipe.of(apply.recipe(), restore), apply.inventory(), apply.absent());
+        var recipe = RestoreRecipe.of(apply.recipe(), restore);
+        Function<Host, String> advice = host ->
+                "; or switch the host off, and define a bare host in its place or none; a worker can be left out by its name, as the call's last argument";
+        var workers = workers(recipe, "restore(cluster, backup, ", true);
+        return new ClusterJob(recipe, apply.inventory(), apply.absent(), advice, workers);
+    }
+
+    /** Only a recipe with the step that finds hosts unfit gives advice about workers. */
+    private static Optional<WorkerAdvice> workers(Recipe recipe, String call, boolean alsoSilent) {
+        return has(recipe, "host/facts") ? Optional.of(new WorkerAdvice(call, alsoSilent)) : Optional.empty();
     }
 
     /**
@@ -92,7 +103,7 @@ public record ClusterJob(Kind kind, Recipe recipe, Inventory inventory, Set<Stri
         return restore.isPresent() ? restore(apply, restore.get()) : apply;
     }
 
-    private boolean has(String id) {
+    private static boolean has(Recipe recipe, String id) {
         return recipe.placements().stream()
                 .anyMatch(placement -> placement.step().id().equals(id));
     }
@@ -100,7 +111,7 @@ public record ClusterJob(Kind kind, Recipe recipe, Inventory inventory, Set<Stri
     @Override
     public List<Problem> review(Fleet fleet, List<PlannedStep> steps, boolean refused) {
         var problems = new ArrayList<Problem>();
-        if (has("pki/service-accounts")) { // that step reads the note
+        if (has(recipe, "pki/service-accounts")) { // that step reads the note
             problems.addAll(RotationNote.problems(fleet, steps));
         }
         // An error may say the same in other words.
@@ -115,30 +126,6 @@ public record ClusterJob(Kind kind, Recipe recipe, Inventory inventory, Set<Stri
         }
         problems.addAll(ClosedPorts.warnings(fleet));
         return problems;
-    }
-
-    @Override
-    public String adviceWithout(Host host) {
-        return switch (kind) {
-            case APPLY -> ", or plan without it: plan(cluster, \"" + host + "\")";
-            case RESET_CLUSTER -> ", or leave it as it is: resetCluster(cluster, \"" + host + "\")";
-            case RESET_HOSTS -> ", or name it in .leaving(..)";
-            case ROTATE -> ", then plan again";
-            case RESTORE ->
-                "; or switch the host off, and define a bare host in its place or none; a worker can be left out by its name, as the call's last argument";
-        };
-    }
-
-    @Override
-    public Optional<WorkerAdvice> workerAdvice() {
-        if (!has("host/facts")) { // the step that finds workers unfit
-            return Optional.empty();
-        }
-        // For a worker that does not answer, an apply's adviceWithout has named the call already.
-        return Optional.of(
-                kind == Kind.RESTORE
-                        ? new WorkerAdvice("restore(cluster, backup, ", true)
-                        : new WorkerAdvice("plan(cluster, ", false));
     }
 
     @Override
