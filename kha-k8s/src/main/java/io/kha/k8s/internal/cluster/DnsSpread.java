@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * {@code dns/spread}: where all pods of the cluster's DNS are on one node, though others could take some, its Deployment is rolled. kubeadm
@@ -95,14 +96,13 @@ final class DnsSpread extends ApiStep {
         if (affinity.equals(Doc.NOTHING)
                 || rules.size() == 1
                         && rules.get(0).text("podAffinityTerm", "topologyKey").equals("kubernetes.io/hostname")) {
-            var others = Map.of(
-                    "labelSelector",
-                    Map.of("matchLabels", Map.of(LABEL, label)),
-                    "topologyKey",
-                    "kubernetes.io/hostname");
+            // Sorted: a saved plan has the digest of this body, and each JVM orders Map.of differently.
+            var others = new TreeMap<String, Object>();
+            others.put("labelSelector", Map.of("matchLabels", Map.of(LABEL, label)));
+            others.put("topologyKey", "kubernetes.io/hostname");
             var rule = Map.of(
                     "preferredDuringSchedulingIgnoredDuringExecution",
-                    List.of(Map.of("weight", 100, "podAffinityTerm", others)));
+                    List.of(new TreeMap<>(Map.of("weight", 100, "podAffinityTerm", others))));
             template.put("spec", Map.of("affinity", Map.of("podAntiAffinity", rule)));
         }
         return Map.of("spec", Map.of("template", template));

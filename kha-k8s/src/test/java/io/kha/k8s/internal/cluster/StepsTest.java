@@ -201,6 +201,9 @@ class StepsTest {
                         .get(0)
                         .text("podAffinityTerm", "topologyKey"));
         assertTrue(rule.toString().contains(set), "only new pods keep new pods away: " + rule);
+        assertTrue(
+                rule.toString().matches(".*podAffinityTerm.*labelSelector.*topologyKey.*weight.*"),
+                "a plan that another JVM saved has the same digest: " + rule);
         var own = coredns("").replace("\"metadata\"", "\"spec\":{\"affinity\":{}},\"metadata\"");
         change = assertInstanceOf(
                 Decision.Change.class, given.there(DnsSpread.DEPLOYMENT, own).decide(new DnsSpread()));
