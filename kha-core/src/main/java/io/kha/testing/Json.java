@@ -3,6 +3,7 @@ package io.kha.testing;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
@@ -89,6 +90,15 @@ final class Json {
             return text;
         } catch (java.io.IOException e) {
             throw new IllegalStateException("no template " + name, e);
+        }
+    }
+
+    /** The text with sorted keys, so that equal documents give equal bytes. */
+    static String sorted(ObjectNode document) {
+        try {
+            return JSON.writer().with(JsonNodeFeature.WRITE_PROPERTIES_SORTED).writeValueAsString(document);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException(e);
         }
     }
 }

@@ -113,7 +113,7 @@ final class Snapshots {
         cluster.keys.forEach(all.putObject("keys")::put);
         var alarms = all.putObject("alarms");
         cluster.alarms.forEach((member, alarm) -> alarms.put(member.toString(), alarm));
-        var data = all.toString().getBytes(StandardCharsets.UTF_8);
+        var data = Json.sorted(all).getBytes(StandardCharsets.UTF_8);
         var packed = new ByteArrayOutputStream();
         try (var out = new GZIPOutputStream(packed)) {
             out.write(data);
