@@ -8,6 +8,7 @@ import io.kha.Problem;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Recipe;
+import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.Optional;
@@ -27,9 +28,10 @@ public interface Job {
      * The refusals and warnings that come from a plan as a whole.
      *
      * @param fleet the hosts without the plan's changes
+     * @param ops the operations of a planned step
      * @param refused whether the plan has an error already
      */
-    List<Problem> review(Fleet fleet, List<PlannedStep> steps, boolean refused);
+    List<Problem> review(Fleet fleet, List<PlannedStep> steps, Function<PlannedStep, List<Op>> ops, boolean refused);
 
     /** How the remedy for a host that does not answer ends; it begins with making the host reachable. */
     Function<Host, String> silentAdvice();

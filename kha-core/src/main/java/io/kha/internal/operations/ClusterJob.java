@@ -25,6 +25,7 @@ import io.kha.internal.recipe.upgrade.RemovedApis;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Recipe;
+import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -109,7 +110,8 @@ public record ClusterJob(
     }
 
     @Override
-    public List<Problem> review(Fleet fleet, List<PlannedStep> steps, boolean refused) {
+    public List<Problem> review(
+            Fleet fleet, List<PlannedStep> steps, Function<PlannedStep, List<Op>> ops, boolean refused) {
         var problems = new ArrayList<Problem>();
         if (has(recipe, "pki/service-accounts")) { // that step reads the note
             problems.addAll(RotationNote.problems(fleet, steps));
@@ -120,7 +122,7 @@ public record ClusterJob(
             problems.addAll(PulledImages.warnings(fleet));
             problems.addAll(RemovedApis.warnings(fleet));
             problems.addAll(WorkersBehind.warnings(fleet));
-            problems.addAll(Outages.warnings(fleet.cluster(), steps));
+            problems.addAll(Outages.warnings(recipe, fleet, steps, ops));
             problems.addAll(NodeAdopted.warnings(fleet, steps));
             problems.addAll(ResetScope.warnings(fleet, steps));
         }

@@ -1,95 +1,59 @@
 package io.kha.internal.recipe;
 
-import io.kha.Cluster;
+import io.kha.Host;
 import io.kha.PlannedStep;
 import io.kha.Problem;
-import io.kha.internal.model.Release;
-import io.kha.internal.recipe.base.Names;
-import io.kha.internal.recipe.restore.RestoreRecipe;
-import io.kha.internal.recipe.rotation.RotationRecipe;
-import io.kha.internal.render.UnitProgram;
+import io.kha.internal.recipe.base.Disruptive;
+import io.kha.internal.recipe.base.Outage;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.step.Fleet;
+import io.kha.step.Placement;
+import io.kha.step.Recipe;
+import io.kha.step.Step;
 import io.kha.transport.Op;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
-import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Warns of planned steps that the cluster's users will feel. */
+/** Warns of the outages that a plan's steps declare, unless other hosts take over meanwhile. */
 public final class Outages {
-    private static final Set<String> DRAINS =
-            Set.of("upgrade/runtime", "upgrade/kubelet", "upgrade/host", "runtime/docker-proxy");
-    private static final Set<String> RESTARTS = Set.of(
-            "encryption/keys",
-            "encryption/first",
-            "upgrade/control-plane",
-            "kubeadm/renewed",
-            "upgrade/runtime",
-            "upgrade/host",
-            "runtime/docker-proxy");
-
     private Outages() {}
 
-    public static List<Problem> warnings(Cluster cluster, List<PlannedStep> steps) {
-        var ids = steps.stream().map(PlannedStep::id).collect(Collectors.toSet());
-        var all = new ArrayList<Problem>();
-        BiConsumer<String, String> warn = (what, remedy) -> all.add(Problem.warning(cluster.name(), what, remedy));
-        if (ids.contains(RestoreRecipe.SWAPPED)) {
-            warn.accept(
-                    "this plan stops the API, and takes back every change since the backup",
-                    "switch off all former hosts of the cluster that the definition does not name");
+    /** Takes the hosts without the plan's changes: masters that join later do not help while the first restarts. */
+    public static List<Problem> warnings(
+            Recipe recipe, Fleet fleet, List<PlannedStep> steps, Function<PlannedStep, List<Op>> ops) {
+        var cluster = fleet.cluster();
+        var byId = recipe.placements().stream().map(Placement::step).collect(Collectors.toMap(Step::id, step -> step));
+        var hosts =
+                Where.withLeaving(cluster).stream().collect(Collectors.toMap(Host::name, host -> host, (a, b) -> a));
+        var felt = EnumSet.noneOf(Outage.class);
+        for (var planned : steps) {
+            if (byId.get(planned.id()) instanceof Disruptive step) {
+                var host = hosts.getOrDefault(planned.host(), Fleet.API);
+                for (var outage : step.outages(host, cluster, ops.apply(planned))) {
+                    if (!felt.contains(outage) && isFelt(outage, host, fleet)) {
+                        felt.add(outage);
+                    }
+                }
+            }
         }
-        if (ids.contains(Names.DESTROY_STEP)) {
-            warn.accept(
-                    "this plan destroys the cluster and all its data",
-                    "check that the definition names all hosts; others are not reset");
+        if (felt.contains(Outage.APISERVER_RESTART) || felt.contains(Outage.RESTORE)) {
+            felt.remove(Outage.ETCD_RESTART); // the plan already says that the API is away
         }
-        if ((ids.contains("leaving/drained") || ids.contains("reset/drained"))
-                && !Release.of(cluster).isMaintained()) {
-            warn.accept(
-                    "pods end without an eviction, because kha drains nodes from Kubernetes 1.15 on",
-                    "run `kubectl drain` before the apply");
-        }
-        if (ids.contains("leaving/drained") && cluster.workers().isEmpty()
-                || !Collections.disjoint(ids, DRAINS) && cluster.workers().size() < 2) {
-            warn.accept(
-                    "evicted pods have no other worker to go to",
-                    "add a worker first, or accept that these pods do not run meanwhile");
-        }
-        if (ids.contains("settings/endpoint")) {
-            warn.accept(
-                    "clients and nodes outside of the definition keep the former endpoint",
-                    "give them the new address; a former VIP ends with this plan");
-        }
-        var rotation = RotationRecipe.stage(ids);
-        rotation.filter(stage -> ids.contains(RotationRecipe.word(stage) + "/pods"))
-                .ifPresent(stage -> warn.accept(
-                        "this plan restarts every Deployment, StatefulSet and DaemonSet whose pods have a token",
-                        "choose the time of the apply; the annotation io.kha/reloads-credentials=true spares a pod"));
-        if (ids.contains("issue-new/signing")) {
-            warn.accept(
-                    "clients elsewhere that trust only an old authority lose their connection",
-                    "give them both authorities first; kha.access(cluster) has those of the API");
-        }
-        if (ids.contains("distrust-old/control-plane")) {
-            warn.accept(
-                    "certificates and tokens that the old keys have signed end with this plan",
-                    "give clients elsewhere new kubeconfigs first, from kha.access");
-        }
-        var unit = new Op.Unit(UnitProgram.APISERVER.unit(), Op.Unit.Action.RESTART).describe();
-        var restarts = steps.stream()
-                .anyMatch(step -> step.id().equals("binaries/control-plane-set")
-                        && step.diff().contains(unit));
-        if ((restarts
-                        || rotation.isPresent()
-                        || steps.stream()
-                                .anyMatch(step -> step.id().equals("settings/control-plane")
-                                        && step.diff().toString().contains("restart kube-apiserver"))
-                        || !Collections.disjoint(ids, RESTARTS))
-                && cluster.masters().size() == 1) {
-            warn.accept("the API is away while the only apiserver restarts", "choose the time of the apply");
-        }
-        return all;
+        return felt.stream().map(outage -> outage.warning(cluster)).toList();
+    }
+
+    private static boolean isFelt(Outage outage, Host host, Fleet fleet) {
+        var cluster = fleet.cluster();
+        return switch (outage) {
+            case EVICTION ->
+                cluster.workers().stream().allMatch(worker -> worker.equals(host) || !fleet.answers(worker));
+            case APISERVER_RESTART -> Apiservers.existing(fleet).equals(List.of(host));
+            case ETCD_RESTART ->
+                cluster.etcdMembers().size() < 3 && !Apiservers.existing(fleet).isEmpty();
+            default -> true;
+        };
     }
 }

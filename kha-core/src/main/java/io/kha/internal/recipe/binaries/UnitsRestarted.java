@@ -1,6 +1,10 @@
 package io.kha.internal.recipe.binaries;
 
+import io.kha.Cluster;
+import io.kha.Host;
 import io.kha.internal.recipe.base.BatchedStep;
+import io.kha.internal.recipe.base.Disruptive;
+import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Pending;
@@ -14,6 +18,7 @@ import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,7 +26,7 @@ import java.util.stream.Stream;
  * Restarts the programs whose version, settings or certificates have changed, host by host. The step is done on a host only when the
  * programs are well, so a setting with which they do not start stays on one host, also after an interruption.
  */
-public record UnitsRestarted(String id, String title, List<UnitProgram> programs) implements BatchedStep {
+public record UnitsRestarted(String id, String title, List<UnitProgram> programs) implements BatchedStep, Disruptive {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
@@ -107,5 +112,12 @@ public record UnitsRestarted(String id, String title, List<UnitProgram> programs
                         : List.of();
             default -> List.of();
         };
+    }
+
+    @Override
+    public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
+        return ops.contains(new Op.Unit(UnitProgram.APISERVER.unit(), Op.Unit.Action.RESTART))
+                ? Set.of(Outage.APISERVER_RESTART)
+                : Set.of();
     }
 }

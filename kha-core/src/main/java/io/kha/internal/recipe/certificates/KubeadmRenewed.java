@@ -4,9 +4,11 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.Expiry;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.state.Apiservers;
@@ -28,10 +30,11 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Renews kubeadm's certificates before their end, one master at a time, and restarts the programs that use them. */
-public final class KubeadmRenewed implements MaintenanceStep {
+public final class KubeadmRenewed implements MaintenanceStep, Disruptive {
     private static final Unfinished UNFINISHED = new Unfinished("renewal");
     private static final List<Read.Certificates> CERTIFICATES = Stream.of(
                     "pki/apiserver.crt",
@@ -62,6 +65,11 @@ public final class KubeadmRenewed implements MaintenanceStep {
     @Override
     public String title() {
         return "kubeadm's certificates do not expire soon";
+    }
+
+    @Override
+    public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
+        return Set.of(Outage.APISERVER_RESTART);
     }
 
     @Override

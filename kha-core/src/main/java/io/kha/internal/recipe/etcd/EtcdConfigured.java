@@ -1,5 +1,9 @@
 package io.kha.internal.recipe.etcd;
 
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.recipe.base.Disruptive;
+import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -7,12 +11,14 @@ import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.Step;
 import io.kha.step.UnknownRead;
+import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Restarts members that run with an outdated configuration, one at a time. Each must be healthy before the next. */
-public final class EtcdConfigured implements Step {
+public final class EtcdConfigured implements Step, Disruptive {
     private static final String REASON = "the member runs with another configuration";
 
     @Override
@@ -23,6 +29,11 @@ public final class EtcdConfigured implements Step {
     @Override
     public String title() {
         return "etcd's members run with the wanted configuration";
+    }
+
+    @Override
+    public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
+        return Set.of(Outage.ETCD_RESTART);
     }
 
     @Override

@@ -1,6 +1,10 @@
 package io.kha.internal.recipe.etcd;
 
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.etcdmember.EtcdContainer;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdProgram;
@@ -9,12 +13,14 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
+import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Turns members that are Docker containers into units with the same data, one at a time. */
-public final class EtcdMovedToUnit implements MaintenanceStep {
+public final class EtcdMovedToUnit implements MaintenanceStep, Disruptive {
     @Override
     public String id() {
         return "etcd/unit";
@@ -23,6 +29,11 @@ public final class EtcdMovedToUnit implements MaintenanceStep {
     @Override
     public String title() {
         return "the member is a systemd unit";
+    }
+
+    @Override
+    public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
+        return Set.of(Outage.ETCD_RESTART);
     }
 
     @Override

@@ -1,8 +1,12 @@
 package io.kha.internal.recipe.etcd;
 
+import io.kha.Cluster;
+import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.recipe.state.Apiservers;
@@ -13,14 +17,16 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
+import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Tells apiservers of etcd members that have come or are leaving, one master at a time. */
-public final class EtcdServersListed implements MaintenanceStep {
+public final class EtcdServersListed implements MaintenanceStep, Disruptive {
     private static final Unfinished UNFINISHED = new Unfinished("etcd-servers");
 
     @Override
@@ -31,6 +37,11 @@ public final class EtcdServersListed implements MaintenanceStep {
     @Override
     public String title() {
         return "the apiserver knows etcd's members";
+    }
+
+    @Override
+    public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
+        return Set.of(Outage.APISERVER_RESTART);
     }
 
     @Override

@@ -1,9 +1,13 @@
 package io.kha.internal.recipe.etcd;
 
+import io.kha.Cluster;
+import io.kha.Host;
 import io.kha.internal.adoption.StaticPod;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.etcdmember.EtcdHealth;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
@@ -18,9 +22,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Restarts kubeadm's etcd with the definition's quota, one member at a time. It needs no API, which a full etcd has made useless. */
-public final class StackedQuotaSet implements MaintenanceStep {
+public final class StackedQuotaSet implements MaintenanceStep, Disruptive {
     private static final Unfinished UNFINISHED = new Unfinished("etcd-quota");
 
     @Override
@@ -31,6 +36,11 @@ public final class StackedQuotaSet implements MaintenanceStep {
     @Override
     public String title() {
         return "the member of etcd has its quota";
+    }
+
+    @Override
+    public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
+        return Set.of(Outage.ETCD_RESTART);
     }
 
     @Override

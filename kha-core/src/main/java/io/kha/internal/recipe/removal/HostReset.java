@@ -1,11 +1,14 @@
 package io.kha.internal.recipe.removal;
 
+import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Loss;
+import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.host.Firewall;
@@ -31,10 +34,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Removes the cluster from a host. The host's claim goes last, so an interrupted reset is found again. */
-public record HostReset(String id, String title) implements MaintenanceStep, Destructive {
+public record HostReset(String id, String title) implements MaintenanceStep, Destructive, Disruptive {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<Read<?>>(List.of(
@@ -100,5 +104,10 @@ public record HostReset(String id, String title) implements MaintenanceStep, Des
         ops.add(new Op.Remove(ClusterIdentity.FILE.path()));
         ops.add(new Op.Remove(Notes.CLUSTER));
         return Decision.change("the host belongs to " + cluster.name(), ops);
+    }
+
+    @Override
+    public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
+        return id.equals(Names.DESTROY_STEP) ? Set.of(Outage.RESET) : Set.of();
     }
 }

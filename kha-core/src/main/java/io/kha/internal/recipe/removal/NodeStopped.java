@@ -1,11 +1,14 @@
 package io.kha.internal.recipe.removal;
 
+import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Loss;
 import io.kha.internal.model.Release;
+import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.certificates.KubeletExpired;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.identity.Leaving;
@@ -19,15 +22,22 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
+import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Drains a node for good and switches its kubelet off, which would otherwise register the node again. */
-public record NodeStopped(String id) implements MaintenanceStep, Destructive {
+public record NodeStopped(String id) implements MaintenanceStep, Destructive, Disruptive {
     @Override
     public String title() {
         return "the node is drained, and its kubelet is off";
+    }
+
+    @Override
+    public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
+        return Release.of(cluster).isMaintained() ? Set.of(Outage.EVICTION) : Set.of(Outage.PODS_ENDED);
     }
 
     @Override

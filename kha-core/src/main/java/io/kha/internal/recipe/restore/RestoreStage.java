@@ -6,10 +6,12 @@ import io.kha.Kubeadm;
 import io.kha.Loss;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.binaries.HostUnit;
 import io.kha.internal.recipe.etcdmember.EtcdContainer;
@@ -34,9 +36,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** One stage of a restore on a host. Each ends on all hosts before the next begins. */
-record RestoreStage(Restore restore, Restore.Stage stage) implements Destructive {
+record RestoreStage(Restore restore, Restore.Stage stage) implements Destructive, Disruptive {
     @Override
     public String id() {
         if (stage == Restore.Stage.SWAPPED) {
@@ -237,5 +240,12 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Destructive
                     .attached(Duration.ofMinutes(6), Map.of()));
         }
         return ops;
+    }
+
+    @Override
+    public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
+        return stage == Restore.Stage.SWAPPED && restore.kind() == Restore.Kind.RESTORE
+                ? Set.of(Outage.RESTORE)
+                : Set.of();
     }
 }

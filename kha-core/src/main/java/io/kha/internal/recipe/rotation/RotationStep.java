@@ -1,8 +1,12 @@
 package io.kha.internal.recipe.rotation;
 
+import io.kha.Cluster;
+import io.kha.Host;
 import io.kha.Rotation;
 import io.kha.internal.recipe.base.BatchedStep;
+import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.binaries.HostUnit;
 import io.kha.internal.recipe.binaries.UnitCertificates;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
@@ -16,17 +20,32 @@ import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Work of a stage that is done once on a host. A marker file tells the last stage for which it was done. */
 record RotationStep(Rotation stage, String name, String title, Function<RotationWork, List<Op>> work)
-        implements BatchedStep {
+        implements BatchedStep, Disruptive {
     static final String MARKERS = RotationNote.READ.path() + "-";
 
     @Override
     public String id() {
         return RotationRecipe.word(stage) + "/" + name;
+    }
+
+    @Override
+    public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
+        return switch (name) {
+            case "signing" -> Set.of(Outage.NEW_SIGNER);
+            case "etcd" -> stage == Rotation.ISSUE_NEW ? Set.of() : Set.of(Outage.ETCD_RESTART);
+            case "control-plane" ->
+                stage == Rotation.DISTRUST_OLD
+                        ? Set.of(Outage.APISERVER_RESTART, Outage.OLD_KEYS_DISTRUSTED)
+                        : Set.of(Outage.APISERVER_RESTART);
+            case "pods" -> Set.of(Outage.WORKLOADS_RESTARTED);
+            default -> Set.of();
+        };
     }
 
     @Override

@@ -1,8 +1,12 @@
 package io.kha.internal.recipe.settings;
 
+import io.kha.Cluster;
+import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.internal.adoption.StaticPod;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Disruptive;
+import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.pki.EncryptionFile;
 import io.kha.internal.recipe.state.Apiservers;
@@ -20,11 +24,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Has kubeadm write the manifests of changed programs and the apiserver's certificate, one master at a time. */
-public final class ControlPlaneSet extends SettingsStep {
+public final class ControlPlaneSet extends SettingsStep implements Disruptive {
     public ControlPlaneSet() {
         super(
                 SettingGroup.APISERVER,
@@ -41,6 +46,15 @@ public final class ControlPlaneSet extends SettingsStep {
     @Override
     public String title() {
         return "the control plane has its settings";
+    }
+
+    @Override
+    public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
+        var restarted = ops.stream()
+                .anyMatch(op -> op instanceof Op.Exec exec
+                        && exec.run() != null
+                        && exec.argv().contains("kube-apiserver"));
+        return restarted ? Set.of(Outage.APISERVER_RESTART) : Set.of();
     }
 
     private static List<SettingGroup> programs(List<SettingGroup> due) {

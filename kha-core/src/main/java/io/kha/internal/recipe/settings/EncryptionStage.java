@@ -3,8 +3,10 @@ package io.kha.internal.recipe.settings;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Settled;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
@@ -27,9 +29,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Changes the keys for Secrets. Each stage ends on all masters before the next begins, so every apiserver can read every Secret at each moment. */
-public enum EncryptionStage implements MaintenanceStep {
+public enum EncryptionStage implements MaintenanceStep, Disruptive {
     KEYS("encryption/keys", "the apiserver has the definition's keys and no other"),
     FIRST("encryption/first", "the apiserver encrypts with the first key"),
     REWRITTEN("encryption/rewritten", "all Secrets are encrypted with the first key");
@@ -56,6 +59,11 @@ public enum EncryptionStage implements MaintenanceStep {
     @Override
     public String title() {
         return title;
+    }
+
+    @Override
+    public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
+        return this == REWRITTEN ? Set.of() : Set.of(Outage.APISERVER_RESTART);
     }
 
     private Unfinished restart() {

@@ -1,8 +1,12 @@
 package io.kha.internal.recipe.settings;
 
+import io.kha.Cluster;
+import io.kha.Host;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.BatchedStep;
+import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.endpoint.EndpointReached;
 import io.kha.internal.recipe.endpoint.KeepalivedRuns;
@@ -22,7 +26,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Points a node's kubeconfigs at another endpoint, while the former endpoint still answers. */
-public final class EndpointMoved extends SettingsStep implements BatchedStep {
+public final class EndpointMoved extends SettingsStep implements BatchedStep, Disruptive {
     public EndpointMoved() {
         super(SettingGroup.ENDPOINT);
     }
@@ -35,6 +39,11 @@ public final class EndpointMoved extends SettingsStep implements BatchedStep {
     @Override
     public String title() {
         return "the node uses the endpoint";
+    }
+
+    @Override
+    public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
+        return Set.of(Outage.ENDPOINT_MOVED);
     }
 
     private static Stream<String> inUse(Seen seen, Fleet fleet) {

@@ -1,10 +1,13 @@
 package io.kha.internal.recipe.upgrade;
 
 import io.kha.Cluster;
+import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.certificates.KubeadmRenewed;
 import io.kha.internal.recipe.node.KubernetesPresent;
 import io.kha.internal.recipe.node.VersionSkew;
@@ -25,12 +28,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Upgrades the control plane, one master at a time, before any kubelet: a new kubelet must not meet an old apiserver behind the VIP. */
-public final class ControlPlaneUpgraded implements MaintenanceStep {
+public final class ControlPlaneUpgraded implements MaintenanceStep, Disruptive {
     private static final Map<String, Kubeadm.Component> PROGRAMS = Collections.unmodifiableMap(new TreeMap<>(Map.of(
             "kube-apiserver",
             Kubeadm.Component.APISERVER,
@@ -47,6 +51,11 @@ public final class ControlPlaneUpgraded implements MaintenanceStep {
     @Override
     public String title() {
         return "the control plane has the definition's version";
+    }
+
+    @Override
+    public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
+        return Set.of(Outage.APISERVER_RESTART);
     }
 
     @Override

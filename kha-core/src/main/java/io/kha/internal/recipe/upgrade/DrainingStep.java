@@ -6,7 +6,9 @@ import io.kha.Loss;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.BatchedStep;
+import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.binaries.ProgramsPlaced;
 import io.kha.internal.recipe.state.Apiservers;
@@ -22,11 +24,13 @@ import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Work on a host while its node is drained: masters and etcd members one at a time, then a first worker, then workers in batches. */
-public abstract class DrainingStep implements BatchedStep, Destructive {
+public abstract class DrainingStep implements BatchedStep, Destructive, Disruptive {
     private final Unfinished unfinished;
 
     DrainingStep(String work) {
@@ -106,5 +110,20 @@ public abstract class DrainingStep implements BatchedStep, Destructive {
                         String.valueOf(time.toSeconds()),
                         Release.of(cluster).previous().evictions())
                 .detached(time.plusMinutes(6), ApiLists.DISTURBED);
+    }
+
+    @Override
+    public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
+        var outages = EnumSet.noneOf(Outage.class);
+        if (cluster.masters().contains(host)) {
+            outages.add(Outage.APISERVER_RESTART);
+        }
+        if (cluster.workers().contains(host) || cluster.workers().isEmpty()) {
+            outages.add(Outage.EVICTION);
+        }
+        if (cluster.etcdMembers().contains(host)) {
+            outages.add(Outage.ETCD_RESTART);
+        }
+        return outages;
     }
 }

@@ -1,0 +1,13 @@
+package io.kha.internal.recipe.base;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.transport.Op;
+import java.util.List;
+import java.util.Set;
+
+/** A step whose work the cluster's users can feel. The plan warns of each outage that the cluster cannot hide. */
+public interface Disruptive {
+    /** The outages that the planned operations cause on a host. */
+    Set<Outage> outages(Host host, Cluster cluster, List<Op> ops);
+}

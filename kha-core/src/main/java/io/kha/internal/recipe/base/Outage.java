@@ -1,0 +1,51 @@
+package io.kha.internal.recipe.base;
+
+import io.kha.Cluster;
+import io.kha.Problem;
+
+/** What a step does to the cluster's users, with the plan's warning. Warnings come in this order. */
+public enum Outage {
+    RESTORE(
+            "this plan stops the API, and takes back every change since the backup",
+            "switch off all former hosts of the cluster that the definition does not name"),
+    RESET(
+            "this plan destroys the cluster and all its data",
+            "check that the definition names all hosts; others are not reset"),
+    PODS_ENDED(
+            "pods end without an eviction, because kha drains nodes from Kubernetes 1.15 on",
+            "run `kubectl drain` before the apply"),
+    /** Felt only if no other worker stays. */
+    EVICTION(
+            "evicted pods have no other worker to go to",
+            "add a worker first, or accept that these pods do not run meanwhile"),
+    ENDPOINT_MOVED(
+            "clients and nodes outside of the definition keep the former endpoint",
+            "give them the new address; a former VIP ends with this plan"),
+    WORKLOADS_RESTARTED(
+            "this plan restarts every Deployment, StatefulSet and DaemonSet whose pods have a token",
+            "choose the time of the apply; the annotation io.kha/reloads-credentials=true spares a pod"),
+    NEW_SIGNER(
+            "clients elsewhere that trust only an old authority lose their connection",
+            "give them both authorities first; kha.access(cluster) has those of the API"),
+    OLD_KEYS_DISTRUSTED(
+            "certificates and tokens that the old keys have signed end with this plan",
+            "give clients elsewhere new kubeconfigs first, from kha.access"),
+    /** Felt only if the host has the only apiserver. */
+    APISERVER_RESTART("the API is away while the only apiserver restarts", "choose the time of the apply"),
+    /** Felt only if the other members are no quorum. */
+    ETCD_RESTART(
+            "the API is away while a member of etcd restarts, because etcd has fewer than three members",
+            "choose the time of the apply");
+
+    private final String what;
+    private final String remedy;
+
+    Outage(String what, String remedy) {
+        this.what = what;
+        this.remedy = remedy;
+    }
+
+    public Problem warning(Cluster cluster) {
+        return Problem.warning(cluster.name(), what, remedy);
+    }
+}
