@@ -3,12 +3,15 @@ package io.kha.step;
 import io.kha.Cluster;
 import io.kha.Secret;
 import io.kha.internal.model.KubeProxyFlags;
+import io.kha.internal.model.ObjectConditions;
 import io.kha.internal.model.PodSubnetPlaced;
 import io.kha.internal.render.Flannel;
 import io.kha.transport.Connection;
+import io.kha.transport.Op;
 import io.kha.transport.TransportException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The client for the Kubernetes API, with the steps and checks that use it. The module kha-k8s contains one, which {@link io.kha.Kha} finds
@@ -27,6 +30,16 @@ public interface ClusterApi {
     /** Returns the settings of kube-proxy as flags, for Kubernetes before 1.9. */
     static Map<String, String> kubeProxyFlags(Cluster cluster) {
         return KubeProxyFlags.of(cluster);
+    }
+
+    /**
+     * Evaluates a wait for one of kha's own conditions, which begin with {@code io.kha/}. Objects do not have these in their status.
+     *
+     * @param list the API's answer for the wait's path
+     * @return a line for each object that is still waited for; empty if the condition is not kha's
+     */
+    static Optional<List<String>> lacking(Op.AwaitCondition wait, String list) {
+        return ObjectConditions.lacking(wait, list);
     }
 
     /** Returns whether the API is reached through the hosts, which requires an sshd that allows forwarding. The default is {@code true}. */

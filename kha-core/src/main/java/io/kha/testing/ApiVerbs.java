@@ -103,6 +103,9 @@ final class ApiVerbs {
             name = object.at("/metadata/generateName").asText() + String.format("%05d", objects.version() % 100_000);
         }
         var path = list.named(name);
+        if (path.resource().equals("pods")) {
+            Credentials.mount(object);
+        }
         if (objects.get(path) != null) {
             return status(409, "AlreadyExists", path.resource() + " \"" + name + "\" already exists");
         }

@@ -51,6 +51,7 @@ final class Controllers {
         pods.forEach((key, pod) -> objects.put(pod(key), pod));
         nodes();
         ApiDefaults.add(objects);
+        new Credentials(fleet, objects).publish(managers);
     }
 
     /** Whether a pod is somebody's own, and its node has not been deleted. */
@@ -266,6 +267,7 @@ final class Controllers {
         var template = owner.at("/spec/template");
         var name = podName(owner, which, replicas);
         var from = template instanceof ObjectNode t ? t.deepCopy() : Json.object();
+        Credentials.mount(from);
         var hash = digest(template.toString(), 10);
         from.withArray("/metadata/ownerReferences")
                 .addObject()

@@ -68,9 +68,7 @@ final class HostScripts implements Program {
                     "restart-pod",
                     "restore-config",
                     "restore-watchers",
-                    "rewrite-secrets",
-                    "rotate-objects",
-                    "restart-workloads" -> objects(host); // these only need the API
+                    "rewrite-secrets" -> objects(host); // these only need the API
             case "reboot-if-needed" -> reboot(host);
             case "reset" -> {
                 ResetMounts.check(host, arguments);

@@ -113,6 +113,8 @@ final class KubeadmInit implements Program {
                 repository + (old ? "/coredns:1.7.0" : "/coredns/coredns:v1.14.2"),
                 "server",
                 "https://" + endpoint,
+                "authority",
+                Credentials.encoded(api.host().text(KubeadmNode.PKI + "ca.crt")),
                 "dns",
                 "10.96.0.10");
         int minor = KubernetesPrograms.minor(version);

@@ -1,5 +1,6 @@
 package io.kha.testing;
 
+import io.kha.step.ClusterApi;
 import io.kha.step.Fleet;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.Batch;
@@ -152,7 +153,8 @@ final class SimulatedApi implements Connection {
                 var answer = there(URI.create(op.path()));
                 return answer.status() == 0 ? new ArrayList<>(List.of(answer.body())) : new ArrayList<>();
             }
-            return ApiVerbs.lacking(Json.read(verbs().get(op.path()).body()), op);
+            var list = verbs().get(op.path()).body();
+            return new ArrayList<>(ClusterApi.lacking(op, list).orElseGet(() -> ApiVerbs.lacking(Json.read(list), op)));
         } catch (TransportException e) {
             return List.of(String.valueOf(e.getMessage()));
         }

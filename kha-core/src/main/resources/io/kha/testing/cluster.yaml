@@ -13,6 +13,7 @@ data:
     apiVersion: v1
     clusters:
     - cluster:
+        certificate-authority-data: ${authority}
         server: ${server}
       name: ""
     kind: Config

@@ -1,10 +1,12 @@
 package io.kha.internal.recipe.base;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Host;
 import io.kha.internal.adoption.Documents;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
+import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.Collection;
@@ -18,6 +20,7 @@ import java.util.stream.StreamSupport;
 /** Lists of the Kubernetes API, for steps that decide on them or change them from a host. */
 public final class ApiLists {
     public static final Read.Api NODES = new Read.Api("/api/v1/nodes");
+    public static final Read.Api PODS = new Read.Api("/api/v1/pods");
 
     /** What a restart of nodes or pods changes. Steps on the API read these lists again afterwards. */
     public static final Map<Read<?>, Object> DISTURBED = Map.of(
@@ -55,6 +58,16 @@ public final class ApiLists {
     /** An object; empty if it does not exist. */
     public static Optional<JsonNode> object(Fleet fleet, Read.Api path) {
         return Optional.of(Documents.object(fleet.seen(Fleet.API), path)).filter(found -> !found.isMissingNode());
+    }
+
+    /** A merge patch, after which {@code changed} is read again. */
+    public static Op merge(String what, String path, Content patch, Read.Api changed) {
+        return new Op.Api(
+                what, "PATCH", path, "application/merge-patch+json", patch, Map.of(changed, Op.Unsettled.UNSETTLED));
+    }
+
+    public static Content json(Map<String, ?> object) {
+        return Content.of(new ObjectMapper().valueToTree(object).toString());
     }
 
     public static String name(JsonNode object) {

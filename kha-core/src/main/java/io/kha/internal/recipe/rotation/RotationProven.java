@@ -43,8 +43,7 @@ record RotationProven(Rotation stage) implements Step {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        var behind = RotationNote.of(fleet).filter(note -> note.stage() == stage && !note.isOver()).stream()
-                .flatMap(note -> note.keys().stream())
+        var behind = RotationNote.keysIn(stage, fleet).stream()
                 .flatMap(key -> behind(new RotatedKey(key), seen, fleet))
                 .toList();
         return behind.isEmpty()

@@ -54,7 +54,10 @@ public final class RotationRecipe {
                     .map(Placement::step)
                     .filter(RotationStep.class::isInstance)
                     .map(step -> RotationStep.MARKERS + ((RotationStep) step).name());
-            var files = Stream.concat(ALL.stream().flatMap(key -> key.temporary().stream()), markers)
+            // A rotation that an earlier release began has a marker for the objects too.
+            var lists = Stream.of(RotationStep.MARKERS + "objects", PodsListed.LIST.path());
+            var files = Stream.of(ALL.stream().flatMap(key -> key.temporary().stream()), markers, lists)
+                    .flatMap(paths -> paths)
                     .distinct()
                     .toList();
             all.add(Placement.on(
@@ -119,12 +122,12 @@ public final class RotationRecipe {
                                 Where::nodes,
                                 new RotationStep(stage, "nodes", "the nodes" + verb + state, RotationWork::node))
                         .rolling(""),
-                Placement.on(Cluster::hosts, new RotationProven(stage)),
-                Placement.on(
-                        oneMaster,
-                        new RotationStep(stage, "objects", "the API publishes" + state, RotationWork::objects)),
-                Placement.on(
-                        oneMaster, new RotationStep(stage, "pods", "the pods" + verb + state, RotationWork::pods))));
+                Placement.on(Cluster::hosts, new RotationProven(stage))));
+        if (stage != Rotation.ISSUE_NEW) {
+            all.add(Placement.onApi(new AuthoritiesPublished(stage, "the API publishes" + state)));
+        }
+        all.add(Placement.on(oneMaster, new PodsListed(stage)));
+        all.add(Placement.onApi(new WorkloadsRestarted(stage, "the pods" + verb + state)));
         return all;
     }
 

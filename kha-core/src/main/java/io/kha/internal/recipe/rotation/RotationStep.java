@@ -43,7 +43,6 @@ record RotationStep(Rotation stage, String name, String title, Function<Rotation
                 stage == Rotation.DISTRUST_OLD
                         ? Set.of(Outage.APISERVER_RESTART, Outage.OLD_KEYS_DISTRUSTED)
                         : Set.of(Outage.APISERVER_RESTART);
-            case "pods" -> Set.of(Outage.WORKLOADS_RESTARTED);
             default -> Set.of();
         };
     }

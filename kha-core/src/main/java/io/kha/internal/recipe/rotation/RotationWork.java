@@ -4,7 +4,6 @@ import io.kha.Cluster;
 import io.kha.Rotation;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.ApiLists;
-import io.kha.internal.recipe.base.BatchedStep;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.binaries.HostUnit;
@@ -29,7 +28,6 @@ import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -184,27 +182,6 @@ record RotationWork(Rotation stage, Set<Rotation.Key> keys, Seen seen, Fleet fle
         return keys.contains(Rotation.Key.SERVICE_ACCOUNTS)
                 ? List.of(script("rotate-tokens").detached(Duration.ofHours(1), Map.of()))
                 : List.of();
-    }
-
-    /** What the API tells of authorities. */
-    List<Op> objects() {
-        return issues() || Collections.disjoint(keys, Set.of(Rotation.Key.CLUSTER_CA, Rotation.Key.FRONT_PROXY_CA))
-                ? List.of()
-                : List.of(run(script("rotate-objects"), Duration.ofHours(1)));
-    }
-
-    /** Most programs read the authority only when they start, and some also their token. */
-    List<Op> pods() {
-        return !keys.contains(issues() ? Rotation.Key.SERVICE_ACCOUNTS : Rotation.Key.CLUSTER_CA)
-                ? List.of()
-                : List.of(HostScript.of(
-                                "restart-workloads",
-                                RotationStep.MARKERS + RotationRecipe.word(stage),
-                                String.valueOf(BatchedStep.batch(cluster())),
-                                String.valueOf(
-                                        cluster().maintenance().drainTimeout().toSeconds()))
-                        .restarting(seen.host(), cluster())
-                        .detached(Duration.ofHours(24), ApiLists.DISTURBED));
     }
 
     private List<Op> restart(List<UnitProgram> programs) {

@@ -58,6 +58,14 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
                 .max(Comparator.comparing(RotationNote::stage).thenComparing(RotationNote::done));
     }
 
+    /** The keys for which the work of a stage is due or done; none if the rotation is elsewhere. */
+    public static Set<Rotation.Key> keysIn(Rotation stage, Fleet fleet) {
+        return of(fleet)
+                .filter(note -> note.stage() == stage && !note.isOver())
+                .map(RotationNote::keys)
+                .orElse(Set.of());
+    }
+
     public List<Op> write(Seen seen) {
         return NeededOps.text(
                 seen,

@@ -7,7 +7,6 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.step.FleetCache;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
-import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +19,6 @@ import java.util.stream.Collectors;
 
 /** Finds the pods and volumes that are lost with a node. Each list of the API is read once, for all nodes, and only when it is needed. */
 public final class Workloads {
-    private static final Read.Api PODS = new Read.Api("/api/v1/pods");
 
     private final Fleet fleet;
 
@@ -87,9 +85,11 @@ public final class Workloads {
     }
 
     private List<JsonNode> pods(String node) {
-        Map<String, List<JsonNode>> byNode = FleetCache.get(fleet, PODS, () -> ApiLists.items(fleet, PODS).stream()
-                .filter(Workloads::isEvicted)
-                .collect(Collectors.groupingBy(pod -> pod.at("/spec/nodeName").asText())));
+        Map<String, List<JsonNode>> byNode =
+                FleetCache.get(fleet, ApiLists.PODS, () -> ApiLists.items(fleet, ApiLists.PODS).stream()
+                        .filter(Workloads::isEvicted)
+                        .collect(Collectors.groupingBy(
+                                pod -> pod.at("/spec/nodeName").asText())));
         return byNode.getOrDefault(node, List.of());
     }
 

@@ -3,6 +3,7 @@ package io.kha.k8s.internal.client;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.k8s.internal.json.Warnings;
+import io.kha.step.ClusterApi;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
 import io.kha.transport.TransportException;
@@ -48,7 +49,7 @@ public final class Wait {
             var answer = reach.ask(Request.get(Warnings.path(op.path())));
             var warnings = Warnings.of(Doc.parse(answer.body()).at("items").items());
             return lacking.stream()
-                    .map(line -> line + warnings.of(line.replaceFirst(": .*", "")))
+                    .map(line -> line + warnings.of(line.replaceAll(": .*|^[^/ ]*/", "")))
                     .toList();
         } catch (TransportException e) {
             return lacking;
@@ -78,7 +79,9 @@ public final class Wait {
                 return List.of("GET " + op.path() + " answered " + answer.status() + " "
                         + Doc.parse(answer.body()).text("message"));
             }
-            return lacking(op, Doc.parse(answer.body()).at("items").items());
+            return ClusterApi.lacking(op, answer.body())
+                    .orElseGet(() ->
+                            lacking(op, Doc.parse(answer.body()).at("items").items()));
         } catch (TransportException e) {
             return List.of(e.getMessage());
         }

@@ -1,0 +1,105 @@
+package io.kha.internal.model;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kha.transport.Digests;
+import io.kha.transport.Op;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** What kha waits for in the API although no object has it in {@code status.conditions}. */
+public final class ObjectConditions {
+    /** Each workload of the list has replaced its pods, by the rules of {@code kubectl rollout status}. */
+    public static final String ROLLED_OUT = "io.kha/RolledOut";
+
+    /** The list has no object with one of the given UIDs. Names would not do: a StatefulSet uses them again. */
+    public static final String GONE = "io.kha/Gone";
+
+    private static final String AUTHORITY = "io.kha/Authority=";
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private ObjectConditions() {}
+
+    /** Each object of the list has this value under {@code data["ca.crt"]}. */
+    public static String authority(String value) {
+        return AUTHORITY + Digests.sha256(value.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** A line for each object that lacks the condition; empty for other conditions. Shows no content: the list may have Secrets. */
+    public static Optional<List<String>> lacking(Op.AwaitCondition wait, String answer) {
+        var condition = wait.condition();
+        if (!condition.equals(ROLLED_OUT) && !condition.equals(GONE) && !condition.startsWith(AUTHORITY)) {
+            return Optional.empty();
+        }
+        var list = read(answer);
+        if (!list.has("items")) {
+            return Optional.of(List.of("GET " + wait.path() + " answered no list"));
+        }
+        var uids = Set.copyOf(wait.names());
+        Function<JsonNode, String> lack = condition.equals(ROLLED_OUT)
+                ? object -> rollout(list.path("kind").asText(), object)
+                : condition.equals(GONE)
+                        ? object -> uids.contains(object.at("/metadata/uid").asText()) ? "still exists" : ""
+                        : object -> condition.equals(
+                                        authority(object.at("/data/ca.crt").asText()))
+                                ? ""
+                                : "has another ca.crt";
+        return Optional.of(list.path("items")
+                .valueStream()
+                .filter(object -> !lack.apply(object).isEmpty())
+                .map(object -> name(object) + ": " + lack.apply(object))
+                .toList());
+    }
+
+    /** The namespace and name of an object. */
+    public static String name(JsonNode object) {
+        return object.at("/metadata/namespace").asText() + "/"
+                + object.at("/metadata/name").asText();
+    }
+
+    private static JsonNode read(String answer) {
+        try {
+            return JSON.readTree(answer);
+        } catch (JsonProcessingException e) { // its message would quote the answer
+            return JSON.missingNode();
+        }
+    }
+
+    /** What a rollout waits for; empty if it has ended, or if the workload replaces no pods by itself. */
+    private static String rollout(String kind, JsonNode workload) {
+        var status = workload.path("status");
+        int wanted = workload.at("/spec/replicas").asInt(1);
+        if (workload.at("/spec/updateStrategy/type").asText().equals("OnDelete")) {
+            return "";
+        }
+        if (status.path("observedGeneration").asLong()
+                < workload.at("/metadata/generation").asLong()) {
+            return "its controller has not seen the change";
+        }
+        if (kind.equals("DaemonSetList")) {
+            int nodes = status.path("desiredNumberScheduled").asInt();
+            return fewer(status, "updatedNumberScheduled", nodes)
+                    .or(() -> fewer(status, "numberAvailable", nodes))
+                    .orElse("");
+        }
+        if (kind.equals("DeploymentList")) {
+            int all = Math.max(wanted, status.path("replicas").asInt()); // old pods count until they end
+            return fewer(status, "updatedReplicas", all)
+                    .or(() -> fewer(status, "availableReplicas", all))
+                    .orElse("");
+        }
+        int kept = workload.at("/spec/updateStrategy/rollingUpdate/partition").asInt();
+        return fewer(status, "updatedReplicas", wanted - kept)
+                .or(() -> fewer(status, "readyReplicas", wanted))
+                .orElse("");
+    }
+
+    private static Optional<String> fewer(JsonNode status, String field, int wanted) {
+        int count = status.path(field).asInt();
+        return count < wanted ? Optional.of(field + " is " + count + " of " + wanted) : Optional.empty();
+    }
+}

@@ -1,0 +1,91 @@
+package io.kha.internal.recipe.rotation;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Rotation;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.state.RotationNote;
+import io.kha.step.Cells;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Lists on the first master the pods that started before a stage gave them new credentials. So a later run restarts nothing twice, and
+ * no clock decides which pods are old.
+ */
+record PodsListed(Rotation stage) implements Step {
+    /** The lines are the stage, the time with which workloads restart, and the UIDs. */
+    static final Read.File LIST = Read.text(RotationStep.MARKERS + "pods");
+
+    /** No step may announce this read: the answer must be from this step's turn, not from the beginning of the run. */
+    static final Read.Api RUNNING = new Read.Api(
+            "/api/v1/pods?fieldSelector=status.phase%21%3DSucceeded,status.phase%21%3DFailed,spec.nodeName%21%3D");
+
+    @Override
+    public String id() {
+        return RotationRecipe.word(stage) + "/pods-listed";
+    }
+
+    @Override
+    public String title() {
+        return "the pods with earlier credentials are listed";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of(LIST);
+    }
+
+    /** Most programs read the authority only when they start, and some also their token. */
+    static boolean concerns(Rotation stage, Fleet fleet) {
+        return RotationNote.keysIn(stage, fleet)
+                .contains(stage == Rotation.ISSUE_NEW ? Rotation.Key.SERVICE_ACCOUNTS : Rotation.Key.CLUSTER_CA);
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        if (!concerns(stage, fleet) || seen.text(LIST.path()).startsWith(stage + "\n")) {
+            return Decision.satisfied();
+        }
+        var list = new Cells.Cell<>(
+                id(),
+                "the pods that run by then",
+                making -> stage + "\n" + making.now().truncatedTo(ChronoUnit.SECONDS) + "\n"
+                        + withCredentials(fleet, RUNNING)
+                                .map(pod -> uid(pod) + "\n")
+                                .collect(Collectors.joining()));
+        return Decision.change(
+                "the stage has not come here yet",
+                new Op.WriteFile(
+                        LIST.path(), "0644", NeededOps.ROOT, fleet.cells().content(list, Content::of)));
+    }
+
+    static Stream<JsonNode> withCredentials(Fleet fleet, Read.Api pods) {
+        return ApiLists.items(fleet, pods).stream()
+                .filter(pod -> !pod.at("/metadata/annotations/io.kha~1reloads-credentials")
+                        .asText()
+                        .equals("true"))
+                .filter(pod -> pod.at("/spec/volumes")
+                        .valueStream()
+                        .flatMap(volume -> Stream.concat(
+                                Stream.of(volume),
+                                volume.at("/projected/sources").valueStream()))
+                        .anyMatch(source -> source.has("serviceAccountToken")
+                                || source.at("/configMap/name").asText().equals("kube-root-ca.crt")
+                                || source.at("/secret/secretName").asText().contains("-token-")));
+    }
+
+    static String uid(JsonNode pod) {
+        return pod.at("/metadata/uid").asText();
+    }
+}
