@@ -132,6 +132,9 @@ final class ClusterPrograms {
         if (argv.get(2).startsWith("[ ! -e \"$0\" ] || exit 0")) {
             return Program.ok(""); // no firewall
         }
+        if (argv.indexOf("etcd-versions") == 3) {
+            return UnitPrograms.etcdVersions(host, argv.get(4));
+        }
         if (argv.indexOf("reset-scope") == 3) {
             return ResetMounts.survey(host, argv.get(4));
         }

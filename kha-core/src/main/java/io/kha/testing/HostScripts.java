@@ -83,8 +83,7 @@ final class HostScripts implements Program {
             }
             case "check-flags",
                     "check-fields",
-                    "check-etcd",
-                    "update" -> {} // simulated programs take all flags, fields and data, and have no updates
+                    "update" -> {} // simulated programs take all flags and fields, and have no updates
             default -> Defaults.unknown(argv);
         }
         return Program.ok("");

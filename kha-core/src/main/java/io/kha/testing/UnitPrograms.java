@@ -4,6 +4,7 @@ import io.kha.transport.CommandAnswer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -30,6 +31,20 @@ final class UnitPrograms {
                 .map(MatchResult::group)
                 .findFirst()
                 .orElse("1.36.2");
+    }
+
+    /** The versions that the member's program and another one carry in their files. Without one, a program is 3.5.36. */
+    static CommandAnswer etcdVersions(SimulatedHost host, String next) {
+        UnaryOperator<String> version = path -> Pattern.compile("(?<![\\d.])3\\.\\d+\\.\\d+")
+                .matcher(host.text(path))
+                .results()
+                .map(MatchResult::group)
+                .findFirst()
+                .orElse("3.5.36");
+        return host.file(next).exists()
+                ? Program.ok((host.unit("kha-etcd.service").isActive() ? "running " : "stopped ")
+                        + version.apply("/usr/local/bin/etcd") + "\nnew " + version.apply(next) + "\n")
+                : Program.failed(127, next + ": No such file or directory");
     }
 
     private static CommandAnswer version(SimulatedHost host, List<String> argv, byte[] input) {

@@ -250,9 +250,6 @@ class QuorumGateTest {
             if (op instanceof Op.WriteFile w && w.path().equals(CERTIFICATE) && now.get(host.name()) == State.HEALTHY) {
                 unseen.add(host.name());
             }
-            if (op.describe().contains("check-etcd")) {
-                checked.add(host);
-            }
             if (op instanceof Op.WriteFile w
                     && w.path().equals(PROGRAM)
                     && host.file(DATA).exists()
@@ -260,6 +257,13 @@ class QuorumGateTest {
                 wrong.add("an etcd of an unknown version on " + host);
             }
             restarts += op instanceof Op.Unit u && u.action() == Op.Unit.Action.RESTART ? 1 : 0;
+        }
+
+        @Override
+        public void runs(SimulatedHost host, List<String> argv) {
+            if (argv.contains("etcd-versions") && host.file(PROGRAM + ".new").exists()) {
+                checked.add(host);
+            }
         }
 
         @Override

@@ -145,6 +145,12 @@ final class SampleOperations {
             add(kha.resetCluster(packaged));
             restore(kha, fleet, packaged);
             rotate(kha, packaged);
+            fleet.host(MASTER.name()).write("/usr/local/bin/etcd", "an earlier etcd");
+            fleet.host(MASTER.name())
+                    .write(
+                            "/etc/systemd/system/kha-etcd.service",
+                            fleet.host(MASTER.name()).text("/etc/systemd/system/kha-etcd.service") + "# earlier\n");
+            add(kha.plan(packaged));
             fleet.hosts().forEach(fleet::crash);
             fleet.advance(Duration.ofDays(400));
             fleet.hosts().forEach(fleet::boot);

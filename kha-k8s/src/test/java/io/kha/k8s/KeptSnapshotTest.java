@@ -88,9 +88,26 @@ class KeptSnapshotTest extends WithSnapshots {
                 "snapshot-keep",
                 fleet.log().stream()
                         .map(Object::toString)
-                        .filter(line -> line.contains("snapshot-keep") || line.contains("check-etcd"))
+                        .filter(line -> line.contains("snapshot-keep") || line.contains("etcd.new"))
                         .findFirst());
         assertEquals(List.of("upgrade"), kept());
+        assertTrue(kha.plan(cluster).isEmpty());
+    }
+
+    @Test
+    void anEtcdThatCannotUseTheDataDoesNotReplaceTheProgram() throws IOException {
+        for (var name : List.of("etcd", "etcdctl")) {
+            Files.writeString(folder.resolve(name), "#!/bin/sh\n# 3.5.36\n");
+        }
+        cluster = cluster.with(
+                c -> c.etcd(Etcd.external(e -> e.members("10.0.0.5").programs(folder))));
+        build("units");
+        Files.writeString(folder.resolve("etcd"), "#!/bin/sh\n# 3.7.0\n");
+        says("etcd 3.7.0 cannot use the data of etcd 3.5.36", kha.apply(kha.plan(cluster)));
+        says("3.5.36", fleet.host("ip-10-0-0-5").text("/usr/local/bin/etcd"));
+        says("give etcd 3.5 or 3.6", kha.plan(cluster).errors());
+        Files.writeString(folder.resolve("etcd"), "#!/bin/sh\n# 3.6.5\n");
+        apply(kha.plan(cluster));
         assertTrue(kha.plan(cluster).isEmpty());
     }
 

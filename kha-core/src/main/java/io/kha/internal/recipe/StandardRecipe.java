@@ -54,6 +54,7 @@ import io.kha.internal.recipe.etcd.StackedEtcdKept;
 import io.kha.internal.recipe.etcd.StackedQuotaSet;
 import io.kha.internal.recipe.etcd.StackedQuotaStored;
 import io.kha.internal.recipe.etcdmember.EtcdProgram;
+import io.kha.internal.recipe.etcdmember.NextEtcdSent;
 import io.kha.internal.recipe.host.Firewall;
 import io.kha.internal.recipe.host.HostAddress;
 import io.kha.internal.recipe.host.HostClaim;
@@ -242,6 +243,7 @@ public final class StandardRecipe {
                 on(Where::runtimes, new ImagesLoaded())),
             // etcd is formed, gets its new members, and then its new certificates and settings.
             List.of(
+                on(EXTERNAL_MEMBERS, new NextEtcdSent()),
                 on(EXTERNAL_MEMBERS, new EtcdProgram()),
                 on(MEMBERS, new EtcdGuarded()),
                 oneAtATime(EXTERNAL_MEMBERS, new EtcdMovedToUnit()),

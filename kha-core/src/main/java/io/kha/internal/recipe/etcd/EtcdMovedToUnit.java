@@ -8,11 +8,14 @@ import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.etcdmember.EtcdContainer;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdProgram;
+import io.kha.internal.recipe.etcdmember.EtcdVersions;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -47,9 +50,20 @@ public final class EtcdMovedToUnit implements MaintenanceStep, Disruptive {
         if (!EtcdContainer.isToBecomeUnit(seen, cluster, fleet.inventory())) {
             return Decision.satisfied();
         }
-        var member = new EtcdMember(cluster, seen.host(), fleet.inventory());
-        var ops = new ArrayList<>(List.of(EtcdProgram.check(
-                EtcdProgram.path("etcd", fleet.inventory().programs().containsKey("etcd")), cluster)));
+        var now = PlannedFleet.unchanged(fleet);
+        var program = EtcdProgram.path("etcd", fleet.inventory().programs().containsKey("etcd"));
+        return EtcdVersions.refusal(seen, fleet, program, !EtcdProgram.installsEtcd(now.seen(seen.host()), now))
+                .orElseGet(() -> move(seen, fleet));
+    }
+
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        return EtcdVersions.isAwaited(unknown) ? move(seen, fleet) : MaintenanceStep.super.bound(seen, fleet, unknown);
+    }
+
+    private static Decision move(Seen seen, Fleet fleet) {
+        var member = new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory());
+        var ops = new ArrayList<Op>();
         if (seen.get(EtcdContainer.READ).running()) {
             ops.addAll(member.awaitOthers(seen));
         }

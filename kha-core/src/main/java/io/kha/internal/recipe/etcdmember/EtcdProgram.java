@@ -2,17 +2,18 @@ package io.kha.internal.recipe.etcdmember;
 
 import io.kha.Cluster;
 import io.kha.internal.recipe.base.Distribution;
-import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.render.Flanneld;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.Step;
+import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
@@ -76,7 +77,9 @@ public final class EtcdProgram implements Step {
         var reads = new ArrayList<Read<?>>();
         if (units(scope.cluster())) {
             reads.addAll(EtcdMember.of(scope).reads());
-            if (!sent(scope.inventory(), "etcd")) {
+            if (sent(scope.inventory(), "etcd")) {
+                reads.add(Read.file(NextEtcdSent.PATH));
+            } else {
                 reads.add(PACKAGE_UNIT);
                 if (OldestEtcd.of(scope.cluster().kubernetes()).isPresent()) {
                     reads.add(APT_POLICY);
@@ -111,7 +114,7 @@ public final class EtcdProgram implements Step {
     }
 
     /** Whether etcd itself will be installed, not only etcdctl. */
-    private static boolean installsEtcd(Seen seen, Fleet fleet) {
+    public static boolean installsEtcd(Seen seen, Fleet fleet) {
         var ours = fleet.inventory().programs().get("etcd");
         return ours == null
                 ? !Distribution.of(seen).has(seen, packaged("etcd"))
@@ -119,29 +122,33 @@ public final class EtcdProgram implements Step {
     }
 
     /** Whether another etcd is about to get the data of a member that is a unit. */
-    private static boolean replacesEtcd(Seen seen, Fleet fleet) {
+    static boolean replacesEtcd(Seen seen, Fleet fleet) {
         var member = new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory());
-        return installsEtcd(seen, fleet)
+        return units(fleet.cluster())
+                && installsEtcd(seen, fleet)
                 && seen.file(member.data()).exists()
                 && !member.hasWantedUnit(seen)
                 && !EtcdContainer.isToBecomeUnit(seen, fleet.cluster(), fleet.inventory());
     }
 
-    /** Fails unless the etcd at a path can use the member's data, and is new enough for the cluster. */
-    public static Op check(String program, Cluster cluster) {
-        return HostScript.of(
-                        "check-etcd",
-                        program,
-                        OldestEtcd.of(cluster.kubernetes()).orElse("3.0.0"))
-                .with(EtcdImage.MINIMUM_PATCHES.entrySet().stream()
-                        .map(least -> least.getKey() + "." + least.getValue())
-                        .sorted()
-                        .toList())
-                .attached(Duration.ofMinutes(1), Map.of());
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var decision = unchecked(seen, fleet);
+        var next = fleet.inventory().programs().get("etcd");
+        if (next == null || !(decision instanceof Decision.Change) || !replacesEtcd(seen, fleet)) {
+            return decision;
+        }
+        var now = PlannedFleet.unchanged(fleet).seen(seen.host());
+        boolean placed = NeededOps.file(now, NextEtcdSent.PATH, "0755", next).isEmpty();
+        return EtcdVersions.refusal(seen, fleet, NextEtcdSent.PATH, placed).orElse(decision);
     }
 
     @Override
-    public Decision decide(Seen seen, Fleet fleet) {
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        return EtcdVersions.isAwaited(unknown) ? unchecked(seen, fleet) : Step.super.bound(seen, fleet, unknown);
+    }
+
+    private static Decision unchecked(Seen seen, Fleet fleet) {
         if (!units(fleet.cluster())) {
             return Decision.satisfied();
         }
@@ -176,21 +183,14 @@ public final class EtcdProgram implements Step {
                             + " image: .etcd(Etcd.external(e -> e.container()))");
         }
         if (replacesEtcd(seen, fleet)) {
-            var ours = fleet.inventory().programs().get("etcd");
-            if (ours == null) {
+            if (!sent(fleet.inventory(), "etcd")) {
                 return Decision.refused(
                         seen.host().name(),
                         "the host has etcd data, and kha would install the distribution's etcd for it; only the same or the next minor version can use the data",
                         "send the etcd that the members have, or a newer one (" + EtcdImage.PATCH_RULES
                                 + "): .etcd(Etcd.external(e -> e.programs(folder)))");
             }
-            var aside = path("etcd", true) + ".new";
-            ops.addAll(
-                    0,
-                    List.of(
-                            new Op.WriteFile(aside, "0755", NeededOps.ROOT, ours),
-                            check(aside, fleet.cluster()),
-                            new Op.Remove(aside)));
+            ops.add(0, new Op.Remove(NextEtcdSent.PATH));
         }
         var reason = ops.isEmpty() && packages.isEmpty()
                 ? "the package's own etcd unit would start too"

@@ -1,0 +1,38 @@
+package io.kha.internal.recipe.etcdmember;
+
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.Read;
+import java.util.List;
+
+/** Puts another etcd beside a member's program, where {@link EtcdProgram} can ask it for its version. */
+public final class NextEtcdSent implements Step {
+    static final String PATH = EtcdProgram.path("etcd", true) + ".new";
+
+    @Override
+    public String id() {
+        return "etcd/next-program";
+    }
+
+    @Override
+    public String title() {
+        return "another etcd is on the host, to be checked before it gets the data";
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return new EtcdProgram().reads(scope);
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var next = fleet.inventory().programs().get("etcd");
+        return next == null || !EtcdProgram.replacesEtcd(seen, fleet)
+                ? Decision.satisfied()
+                : Decision.of("the member has another etcd", NeededOps.file(seen, PATH, "0755", next));
+    }
+}

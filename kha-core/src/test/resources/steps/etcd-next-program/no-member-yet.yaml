@@ -1,0 +1,2 @@
+inventory: {programs: [etcd, etcdctl]}
+expect: satisfied
