@@ -9,6 +9,7 @@ import io.kha.Cni;
 import io.kha.Endpoint;
 import io.kha.Programs;
 import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.state.ResetScope;
 import io.kha.transport.Op;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -176,7 +177,10 @@ record ScriptCase(String script, String name, JsonNode data) {
     private Op.Exec operation() {
         var call = HostScript.of(script).with(texts(data.path("arguments")));
         for (var library : texts(data.path("using"))) {
-            call = call.using(Templates.text("scripts/" + library + ".sh"));
+            call = call.using(
+                    library.equals("reset-scope")
+                            ? ResetScope.FUNCTIONS
+                            : Templates.text("scripts/" + library + ".sh"));
         }
         call = call.using(text("functions"));
         if (data.has("restarting")) {

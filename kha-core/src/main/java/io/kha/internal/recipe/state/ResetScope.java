@@ -28,13 +28,15 @@ import java.util.stream.Collectors;
 public record ResetScope(Host host, List<String> lines) {
     public static final String FUNCTIONS = Templates.text("scripts/reset-scope.sh");
 
+    private static final String SURVEY = "set -euo pipefail; export LC_ALL=C\n" + FUNCTIONS + "survey \"$1\"";
+
     private static final Set<String> STEPS = Set.of(Names.DESTROY_STEP, "reset/host", "leaving/reset");
 
     public static Read.Command read(Cluster cluster) {
         return Read.command(
                 "bash",
                 "-c",
-                "set -euo pipefail; export LC_ALL=C\n" + FUNCTIONS + "survey \"$1\"",
+SURVEY,
                 "reset-scope",
                 cluster.etcd().dataDir());
     }
