@@ -136,7 +136,7 @@ final class ClusterPrograms {
             return UnitPrograms.etcdVersions(host, argv.get(4));
         }
         if (argv.indexOf("reset-scope") == 3) {
-            return ResetMounts.survey(host, argv.get(4));
+            return ResetScript.survey(host, argv.get(4));
         }
         if (argv.indexOf("kubectl") == 4 || argv.indexOf("flags") == 3) { // a script that only passes on an answer
             return fleet.runProgram(host, argv.subList(4, argv.size()), new byte[0]);

@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** kha's scripts for a running cluster, {@code bash -s NAME ARGUMENT..}, by what they leave. Called with the fleet's lock held. */
 final class HostScripts implements Program {
@@ -70,10 +69,7 @@ final class HostScripts implements Program {
                     "restore-watchers",
                     "rewrite-secrets" -> objects(host); // these only need the API
             case "reboot-if-needed" -> reboot(host);
-            case "reset" -> {
-                ResetMounts.check(host, arguments);
-                reset(host, arguments.get(0));
-            }
+            case "reset" -> ResetScript.run(host, arguments);
             case "etcd-quota" -> EtcdSpace.setQuota(host, arguments.get(0));
             case "etcd-space" -> {
                 return EtcdSpace.makeRoom(host, arguments);
@@ -133,31 +129,6 @@ final class HostScripts implements Program {
             host.fleet().boot(host);
             throw new PowerLost();
         }
-    }
-
-    private static void reset(SimulatedHost host, String data) {
-        for (var unit : List.copyOf(host.running().keySet())) {
-            if (unit.matches("(kha-|kube|flanneld).*")) {
-                host.stop(unit);
-                host.parts().units.disable(unit);
-            }
-        }
-        Stream.of("kha-etcd", "kha-nginx")
-                .filter(name -> host.container(name).exists())
-                .forEach(host::removeContainer);
-        Stream.of("/restored", "/before-restore", "/undone-restore").forEach(folder -> host.delete(data + folder));
-        Stream.of(data + "/member", "/etc/kubernetes", "/etc/kha", "/var/lib/kubelet", "/etc/cni/net.d")
-                .forEach(host::delete);
-        Stream.of("/etc/systemd/system", "/etc/sysctl.d", "/etc/modules-load.d", "/usr/local/sbin", "/var/lib/kha")
-                .flatMap(folder -> host.below(folder).stream())
-                .filter(path -> (path.contains("kha") || host.text(path).contains("cluster from binaries"))
-                        && !path.equals("/var/lib/kha/cluster")
-                        && !path.equals("/var/lib/kha/identity")
-                        && (!path.contains("docker") || path.endsWith("kha-etcd-data.conf")))
-                .forEach(host::delete);
-        host.parts().runs.forget();
-        host.parts().routes.clear();
-        host.parts().units.reload();
     }
 
     private static CommandAnswer member(SimulatedHost host, String verb, String peer, String script) {

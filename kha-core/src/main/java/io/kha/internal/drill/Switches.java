@@ -5,6 +5,7 @@ import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Leader;
 import io.kha.internal.operations.DrillTarget;
+import io.kha.internal.recipe.base.Names;
 import io.kha.internal.render.Templates;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -19,10 +20,9 @@ import java.util.stream.Collectors;
 
 /** Stops parts of hosts, and puts them back. A host does the latter by itself when nobody tells it to. */
 final class Switches {
-    static final String PROGRAM = "/usr/local/sbin/kha-drill";
 
     private static final Op PROGRAM_FILE =
-            new Op.WriteFile(PROGRAM, "0755", "root:root", Content.of(Templates.text("drill")));
+            new Op.WriteFile(Names.DRILL, "0755", "root:root", Content.of(Templates.text("drill")));
     private static final Duration KEEP = Duration.ofSeconds(7);
 
     private static final int TURNS = 5;
@@ -107,7 +107,7 @@ final class Switches {
     }
 
     private static Op run(String verb, Stoppable what) {
-        var argv = List.of(PROGRAM, verb, what.kind(), what.name());
+        var argv = List.of(Names.DRILL, verb, what.kind(), what.name());
         return new Op.Exec(argv, null, null, Duration.ofSeconds(90), Map.of());
     }
 

@@ -18,7 +18,7 @@ public final class EtcdUnit {
     /** The path of {@link #environment} on the host. */
     public static final String ENVIRONMENT = "/etc/kha/etcd.env";
 
-    private static final String SETTINGS = "/etc/etcd/etcd.conf";
+    public static final String SETTINGS = "/etc/etcd/etcd.conf";
 
     private EtcdUnit() {}
 

@@ -13,10 +13,12 @@ import java.util.stream.Stream;
 /** The unit of a program and the files with its settings. Each flag has a line of its own, for the diffs of plans. */
 public final class UnitFiles {
     /** The first line of files that a reset removes, although other software has files of the same names. */
-    static final String HEAD = "# Written by kha for a cluster from binaries.\n";
+    public static final String HEAD = "# Written by kha for a cluster from binaries.\n";
 
     /** kubeadm's drop-in, which would start the kubelet in another way. A file here also hides that of a package. */
     public static final String KUBEADM_DROP_IN = "/etc/systemd/system/kubelet.service.d/10-kubeadm.conf";
+
+    public static final String FLANNELD_SETTINGS = "/etc/sysconfig/flanneld";
 
     private static final String COMMON = "/etc/kubernetes/config";
 
@@ -48,7 +50,7 @@ public final class UnitFiles {
         if (!hasEnvironmentFiles(cluster)) {
             return program.unitPath();
         }
-        return (program == UnitProgram.FLANNELD ? "/etc/sysconfig/" : "/etc/kubernetes/") + program.stem();
+        return program == UnitProgram.FLANNELD ? FLANNELD_SETTINGS : "/etc/kubernetes/" + program.stem();
     }
 
     /** Whether the text of that file has an argument. */

@@ -13,6 +13,24 @@ public final class Names {
 
     public static final String APT_SOURCE = "/etc/apt/sources.list.d/kha-kubernetes.list";
 
+    public static final String MODULES = "/etc/modules-load.d/kha.conf";
+
+    public static final String SYSCTL = "/etc/sysctl.d/90-kha.conf";
+
+    /** A second file, written only if a file between the two overrides the first. */
+    public static final String SYSCTL_LAST = "/etc/sysctl.d/zz-kha.conf";
+
+    public static final String NETWORK_MANAGER = "/etc/NetworkManager/conf.d/kha.conf";
+    public static final String NETWORK_MANAGER_HOOK = "/etc/NetworkManager/dispatcher.d/50-kha-vip";
+
+    public static final String DRILL = "/usr/local/sbin/kha-drill";
+
+    /** The folders that a restore makes beside a member's data. */
+    public static final String RESTORED = "restored";
+
+    public static final String BEFORE_RESTORE = "before-restore";
+    public static final String UNDONE_RESTORE = "undone-restore";
+
     public static final String DESTROY_STEP = "destroy/cluster";
 
     public static final String RESTORE_DONE_STEP = "restore/done";

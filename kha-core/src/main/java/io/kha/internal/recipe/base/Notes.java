@@ -1,10 +1,16 @@
 package io.kha.internal.recipe.base;
 
-/** The files in which kha notes on a host what it has done there. */
+import io.kha.internal.render.Flanneld;
+import java.util.List;
+
+/** The files in which kha and its scripts note on a host what they have done there. */
 public final class Notes {
 
     /** The name of the cluster that has claimed the host. */
     public static final String CLUSTER = "/var/lib/kha/cluster";
+
+    /** The identity of that cluster. */
+    public static final String IDENTITY = "/var/lib/kha/identity";
 
     /** On a master. Only from binaries does it have a text: the settings that cannot change. */
     public static final String MASTER = "/var/lib/kha/control-plane";
@@ -15,6 +21,7 @@ public final class Notes {
     /** On a member of etcd, once etcd has had a quorum. */
     public static final String ETCD_FORMED = "/var/lib/kha/etcd-formed";
 
+    /** Exists once Docker has read its default mode of IPC. */
     public static final String DOCKER_IPC = "/var/lib/kha/docker-ipc";
 
     /** On masters: the addresses of hosts that a definition had and dropped. Other unknown nodes joined by a command. */
@@ -26,27 +33,67 @@ public final class Notes {
     /** The digest of the configuration that NetworkManager has read. */
     public static final String NETWORK_MANAGER = "/var/lib/kha/network-manager";
 
+    /** On a member: a backup's snapshot, until the member's data has been made from it. */
     public static final String SENT_BACKUP = "/var/lib/kha/restore.db.gz";
 
+    /** On masters: the folder of the snapshots that kha keeps. */
     public static final String SNAPSHOTS = "/var/lib/kha/backups";
 
+    /** On a member: what the cluster was before the last restore. */
     public static final String RESTORE_FORMER = "/var/lib/kha/restore-former";
 
+    /** The name of the host's last update. */
     public static final String UPDATED = "/var/lib/kha/updated";
 
-    public static final String IDENTITY = "/var/lib/kha/identity";
-
+    /** How far the last restore has come on the host. */
     public static final String RESTORE = "/var/lib/kha/restore";
 
+    /** Exists from the beginning of a restore to its end. */
     public static final String RESTORE_BEGUN = "/var/lib/kha/unfinished-restore";
 
+    /** On masters: the keys and the stage of a rotation. The markers of its steps begin with this name too. */
     public static final String ROTATION = "/var/lib/kha/rotation";
 
+    /** The folder of the settings that are in force. */
     public static final String SETTINGS = "/var/lib/kha/settings/";
 
+    /** Begins the name of a snapshot's folder while a backup is downloaded. */
     public static final String SNAPSHOT_PREFIX = "/var/lib/kha/snapshot-";
 
+    /** Begins the name of a marker for work that has begun and not ended. */
     static final String UNFINISHED_PREFIX = "/var/lib/kha/unfinished-";
+
+    /** The folder in which scripts keep copies of kubeadm's files while they change them. */
+    static final String BEFORE_KUBEADM = "/var/lib/kha/before-kubeadm";
+
+    /** The name of the last update for which the script {@code reboot-if-needed} has rebooted the host. */
+    static final String REBOOTED = "/var/lib/kha/rebooted";
+
+    /** A copy of the cluster's authority, left by an interrupted reset of an earlier release. */
+    static final String AUTHORITY = "/var/lib/kha/ca.crt";
+
+    /** The folder with the output and the result of each detached command. */
+    static final String RUNS = "/var/lib/kha/runs/";
+
+    /** Patterns for what the script {@code reset} deletes. The runtime's notes stay with its configuration; name and identity go later. */
+    public static final List<String> OF_THE_CLUSTER = List.of(
+            RUNS + "*",
+            SNAPSHOTS,
+            BEFORE_KUBEADM + "*",
+            AUTHORITY,
+            MASTER,
+            WORKER,
+            ETCD_FORMED,
+            NETWORK_MANAGER,
+            SETTINGS.replaceFirst("/$", ""),
+            ROTATION + "*",
+            RESTORE + "*",
+            SNAPSHOT_PREFIX + "*",
+            Flanneld.SUBNET,
+            DROPPED_HOSTS,
+            UPDATED,
+            REBOOTED,
+            UNFINISHED_PREFIX + "*");
 
     private Notes() {}
 }

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.host;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.HostFiles;
+import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.state.Roles;
@@ -21,7 +22,6 @@ import java.util.regex.Pattern;
 
 /** Loads the kernel modules for container networks and file systems, now and at each boot. */
 public final class KernelModules implements Step {
-    private static final String KEPT = "/etc/modules-load.d/kha.conf";
     private static final Read.Command FILE_SYSTEMS = Read.command("cat", "/proc/filesystems");
     private static final Read.Sysctl BRIDGE = new Read.Sysctl("net.bridge.bridge-nf-call-iptables");
 
@@ -46,7 +46,8 @@ public final class KernelModules implements Step {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<Read<?>>(OsRelease.READS);
-        reads.addAll(List.of(Read.text(KEPT), FILE_SYSTEMS, BRIDGE, FOUND, RELEASE, HostFiles.READ, Roles.KUBELET));
+        reads.addAll(
+                List.of(Read.text(Names.MODULES), FILE_SYSTEMS, BRIDGE, FOUND, RELEASE, HostFiles.READ, Roles.KUBELET));
         return reads;
     }
 
@@ -71,7 +72,7 @@ public final class KernelModules implements Step {
         if (blocked.isPresent()) {
             return blocked.get();
         }
-        var ops = new ArrayList<Op>(NeededOps.text(seen, KEPT, "overlay\nbr_netfilter\n"));
+        var ops = new ArrayList<Op>(NeededOps.text(seen, Names.MODULES, "overlay\nbr_netfilter\n"));
         if (seen.get(FILE_SYSTEMS).out().lines().noneMatch(line -> line.strip().endsWith("overlay"))) {
             ops.add(new Op.LoadModule("overlay"));
         }

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.host;
 
 import io.kha.Cluster;
 import io.kha.internal.recipe.base.HostFiles;
+import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -22,10 +23,6 @@ import java.util.stream.Collectors;
 
 /** Sets the kernel settings for routing between pods, now and at each boot, even if other files on the host say otherwise. */
 public final class KernelSettings implements Step {
-    private static final String KEPT = "/etc/sysctl.d/90-kha.conf";
-
-    /** A second file, written only if a file between the two overrides the first. */
-    private static final String LAST = "/etc/sysctl.d/zz-kha.conf";
 
     /** Ubuntu's firewall applies this file after systemd has applied all others. */
     private static final String UFW = "/etc/ufw/sysctl.conf";
@@ -58,8 +55,8 @@ public final class KernelSettings implements Step {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var reads = new ArrayList<Read<?>>(
-                List.of(Read.text(KEPT), Read.text(LAST), HostFiles.READ, new Read.Sysctl(FORWARD_LATER)));
+        var reads = new ArrayList<Read<?>>(List.of(
+                Read.text(Names.SYSCTL), Read.text(Names.SYSCTL_LAST), HostFiles.READ, new Read.Sysctl(FORWARD_LATER)));
         settings(scope.cluster()).keySet().forEach(key -> reads.add(new Read.Sysctl(key)));
         return reads;
     }
@@ -68,16 +65,16 @@ public final class KernelSettings implements Step {
     public Decision decide(Seen seen, Fleet fleet) {
         var settings = settings(fleet.cluster());
         var text = text(settings.keySet());
-        var ops = new ArrayList<Op>(NeededOps.text(seen, KEPT, text));
+        var ops = new ArrayList<Op>(NeededOps.text(seen, Names.SYSCTL, text));
         var reason = "settings are missing, or not set at each boot";
 
         var files = new TreeMap<>(HostFiles.of(seen));
-        files.put(KEPT, text);
-        files.remove(LAST);
-        if (seen.get(Read.text(LAST)).isFile()) {
-            files.put(LAST, seen.text(LAST));
+        files.put(Names.SYSCTL, text);
+        files.remove(Names.SYSCTL_LAST);
+        if (seen.get(Read.text(Names.SYSCTL_LAST)).isFile()) {
+            files.put(Names.SYSCTL_LAST, seen.text(Names.SYSCTL_LAST));
         }
-        var byFirewall = undoing(Map.of(KEPT, files.getOrDefault(UFW, "")), settings.keySet());
+        var byFirewall = undoing(Map.of(Names.SYSCTL, files.getOrDefault(UFW, "")), settings.keySet());
         if (UFW_ON.matcher(files.getOrDefault("/etc/ufw/ufw.conf", "")).find() && !byFirewall.isEmpty()) {
             return Decision.refused(
                     seen.host().name(),
@@ -85,19 +82,20 @@ public final class KernelSettings implements Step {
                     "set them to 1 in that file");
         }
         if (!hold(files, settings.keySet())) {
-            files.remove(LAST);
+            files.remove(Names.SYSCTL_LAST);
             var undoing = undoing(files, settings.keySet());
             var keys = new LinkedHashSet<>(settings.keySet());
             undoing.forEach(line -> keys.add(SysctlFiles.key(line.key())));
-            files.put(LAST, text(keys));
+            files.put(Names.SYSCTL_LAST, text(keys));
             var others = undoing.stream().map(SysctlFiles.Line::file).distinct().collect(Collectors.joining(", "));
             if (!hold(files, settings.keySet())) {
                 return Decision.refused(
                         seen.host().name(),
                         others + " turns off settings that pods need, at each boot: " + names(undoing),
-                        "remove these settings from the file, or rename the file so that it sorts before " + LAST);
+                        "remove these settings from the file, or rename the file so that it sorts before "
+                                + Names.SYSCTL_LAST);
             }
-            ops.addAll(NeededOps.text(seen, LAST, text(keys)));
+            ops.addAll(NeededOps.text(seen, Names.SYSCTL_LAST, text(keys)));
             reason = "the next boot would turn settings off, because of " + others;
         }
         settings.forEach((key, value) -> {

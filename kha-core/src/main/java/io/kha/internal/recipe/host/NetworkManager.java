@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.host;
 
+import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.render.Keepalived;
@@ -20,8 +21,6 @@ import java.util.List;
  */
 public final class NetworkManager implements Step {
     private static final String UNIT = "NetworkManager.service";
-    private static final String CONFIG = "/etc/NetworkManager/conf.d/kha.conf";
-    private static final String HOOK = "/etc/NetworkManager/dispatcher.d/50-kha-vip";
 
     /** Its routes cut pods off in clouds. */
     private static final List<String> CLOUD = List.of("nm-cloud-setup.timer", "nm-cloud-setup.service");
@@ -51,8 +50,11 @@ public final class NetworkManager implements Step {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var reads = new ArrayList<Read<?>>(
-                List.of(new Read.Unit(UNIT), Read.text(CONFIG), Read.text(Notes.NETWORK_MANAGER), Read.text(HOOK)));
+        var reads = new ArrayList<Read<?>>(List.of(
+                new Read.Unit(UNIT),
+                Read.text(Names.NETWORK_MANAGER),
+                Read.text(Notes.NETWORK_MANAGER),
+                Read.text(Names.NETWORK_MANAGER_HOOK)));
         CLOUD.forEach(name -> reads.add(new Read.Unit(name)));
         return reads;
     }
@@ -62,7 +64,7 @@ public final class NetworkManager implements Step {
         if (!seen.unit(UNIT).isActive()) {
             return Decision.satisfied();
         }
-        var ops = new ArrayList<Op>(NeededOps.text(seen, CONFIG, UNMANAGED));
+        var ops = new ArrayList<Op>(NeededOps.text(seen, Names.NETWORK_MANAGER, UNMANAGED));
         var read = NeededOps.text(
                 seen, Notes.NETWORK_MANAGER, Content.of(UNMANAGED).sha256() + "\n");
         if (!ops.isEmpty() || !read.isEmpty()) { // a restart would bring up all links anew, the VIP's too
@@ -71,7 +73,7 @@ public final class NetworkManager implements Step {
         }
         if (fleet.cluster().masters().contains(seen.host())
                 && fleet.cluster().endpoint().vip().isPresent()) {
-            ops.addAll(NeededOps.file(seen, HOOK, "0755", Content.of(KEEPALIVED_AGAIN)));
+            ops.addAll(NeededOps.file(seen, Names.NETWORK_MANAGER_HOOK, "0755", Content.of(KEEPALIVED_AGAIN)));
         }
         CLOUD.forEach(name -> ops.addAll(NeededOps.off(seen, name)));
         return Decision.of("NetworkManager would change the pods' links or remove the VIP", ops);

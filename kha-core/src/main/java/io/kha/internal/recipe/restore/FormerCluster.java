@@ -3,6 +3,7 @@ package io.kha.internal.recipe.restore;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
+import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.etcd.EtcdJoined;
@@ -33,14 +34,8 @@ import java.util.TreeSet;
 record FormerCluster(String text) {
     static final Read.File READ = Read.text(Notes.RESTORE_FORMER);
 
-    /** The folder, beside {@code member}, in which a restore leaves the former data. */
-    static final String ASIDE = "before-restore";
-
-    /** The folder in which undoing leaves the restored data. */
-    static final String UNDONE = "undone-restore";
-
     static List<Read<?>> reads(Cluster cluster) {
-        return List.of(READ, copy("member", cluster), copy(ASIDE, cluster));
+        return List.of(READ, copy("member", cluster), copy(Names.BEFORE_RESTORE, cluster));
     }
 
     static Read.File copy(String folder, Cluster cluster) {
@@ -137,6 +132,6 @@ record FormerCluster(String text) {
 
     /** Whether a member has this cluster's data, in use or aside. */
     boolean isOn(Seen seen, Fleet fleet) {
-        return isIn("member", seen, fleet) || isIn(ASIDE, seen, fleet);
+        return isIn("member", seen, fleet) || isIn(Names.BEFORE_RESTORE, seen, fleet);
     }
 }

@@ -50,7 +50,8 @@ final class RestoreLosses {
         }
         // A run that ended between the swap and its note has left the backup's own data there.
         if (restore.reached(Restore.Stage.PREPARED, seen)
-                && !seen.file(cluster.etcd().dataDir() + "/restored/member").exists()) {
+                && !seen.file(cluster.etcd().dataDir() + "/" + Names.RESTORED + "/member")
+                        .exists()) {
             return List.of();
         }
         return List.of(Loss.of(
@@ -61,8 +62,8 @@ final class RestoreLosses {
                 "etcd's data is replaced by the backup of "
                         + restore.contents().taken().truncatedTo(ChronoUnit.SECONDS)
                         + ", and every change since then is lost"
-                        + (new RestoreProgress(fleet).has(seen, FormerCluster.ASIDE)
-                                ? ", as may be the data from before the last restore, in " + FormerCluster.ASIDE
+                        + (new RestoreProgress(fleet).has(seen, Names.BEFORE_RESTORE)
+                                ? ", as may be the data from before the last restore, in " + Names.BEFORE_RESTORE
                                 : "")));
     }
 }

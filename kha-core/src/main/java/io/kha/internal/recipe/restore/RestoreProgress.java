@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.restore;
 
 import io.kha.Host;
+import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.restore.Restore.Stage;
@@ -105,7 +106,7 @@ public record RestoreProgress(Fleet fleet) {
         return (isStopped() || latest().isEmpty())
                 && FormerCluster.of(fleet)
                         .filter(former -> members().stream()
-                                .anyMatch(seen -> former.isIn(FormerCluster.ASIDE, seen, fleet)
+                                .anyMatch(seen -> former.isIn(Names.BEFORE_RESTORE, seen, fleet)
                                         || has(seen, "member") && !former.isIn("member", seen, fleet)))
                         .isPresent();
     }
@@ -113,7 +114,7 @@ public record RestoreProgress(Fleet fleet) {
     /** Whether the data from before a restore still lies beside a member's own. */
     boolean hasFormerAside() {
         return FormerCluster.of(fleet)
-                .filter(former -> members().stream().anyMatch(seen -> former.isIn(FormerCluster.ASIDE, seen, fleet)))
+                .filter(former -> members().stream().anyMatch(seen -> former.isIn(Names.BEFORE_RESTORE, seen, fleet)))
                 .isPresent();
     }
 
@@ -129,7 +130,7 @@ public record RestoreProgress(Fleet fleet) {
         return fleet.answering(Restore.members(fleet)).stream()
                 .filter(host -> latest().filter(id -> reached(id, Stage.PREPARED, fleet.seen(host)))
                         .isPresent())
-                .filter(host -> Stream.of("member", "restored", FormerCluster.ASIDE)
+                .filter(host -> Stream.of("member", "restored", Names.BEFORE_RESTORE)
                         .noneMatch(name -> has(fleet.seen(host), name)))
                 .toList();
     }

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.restore;
 
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdContainer;
@@ -40,7 +41,7 @@ record RestoreSwap(Restore restore, Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var ops = new ArrayList<Op>();
         if (restore.kind() != Restore.Kind.RESTORE) {
-            return Stream.of(data(), data() + "/restored")
+            return Stream.of(data(), data() + "/" + Names.RESTORED)
                     .filter(path -> !seen.file(path).exists())
                     .<Op>map(path -> new Op.MakeDirectory(path, "0700", NeededOps.ROOT))
                     .toList();
@@ -74,9 +75,9 @@ record RestoreSwap(Restore restore, Seen seen, Fleet fleet) {
                 .attached(
                         Duration.ofHours(1),
                         Map.of(
-                                Read.file(data() + "/restored"),
+                                Read.file(data() + "/" + Names.RESTORED),
                                 FOLDER,
-                                Read.file(data() + "/restored/member"),
+                                Read.file(data() + "/" + Names.RESTORED + "/member"),
                                 FOLDER)));
         ops.add(HostScript.of("restore-alarms", data()).attached(Duration.ofMinutes(10), Map.of()));
         return ops;

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.restore;
 
 import io.kha.Problem;
+import io.kha.internal.recipe.base.Names;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.time.Instant;
@@ -53,7 +54,7 @@ public final class RestoreWarnings {
                                     .map(former -> " of " + Instant.ofEpochSecond(Restore.second(former.id())))
                                     .orElse(""),
                     "make a backup first if you need these changes; the restored data stays in " + data
-                            + FormerCluster.UNDONE);
+                            + Names.UNDONE_RESTORE);
         }
         if (restore.kind() == Restore.Kind.RESTORE
                 && !restore.isBegun(progress)
@@ -63,7 +64,7 @@ public final class RestoreWarnings {
                     "an earlier restore has not ended, and this plan begins anew: the backup or the members differ, or a member has lost its part",
                     "if the API has served since, make a backup first; kha.undoRestore(cluster) goes back to the data from before that restore");
         }
-        for (var folder : List.of(FormerCluster.ASIDE, FormerCluster.UNDONE)) {
+        for (var folder : List.of(Names.BEFORE_RESTORE, Names.UNDONE_RESTORE)) {
             var hosts = progress.members().stream()
                     .filter(seen -> progress.has(seen, folder)
                             && replaced(restore, seen, progress).equals(folder))
@@ -73,11 +74,11 @@ public final class RestoreWarnings {
                 warn.accept(
                         "this plan deletes " + data + folder + " on " + hosts
                                 + ", which may be the only copy of the data "
-                                + (folder.equals(FormerCluster.ASIDE)
+                                + (folder.equals(Names.BEFORE_RESTORE)
                                         ? "from before the last restore"
                                         : "that an earlier undoRestore took back"),
                         "copy the folder elsewhere if you need it and kha.snapshots(cluster) has no snapshot of that time"
-                                + (folder.equals(FormerCluster.ASIDE)
+                                + (folder.equals(Names.BEFORE_RESTORE)
                                         ? "; or go back to that data first, by kha.undoRestore(cluster)"
                                         : ""));
             }
@@ -95,13 +96,13 @@ public final class RestoreWarnings {
         return switch (restore.kind()) {
             case GIVE_UP -> "";
             case UNDO ->
-                former.filter(noted -> noted.isIn("member", seen, fleet)).isPresent() ? "" : FormerCluster.UNDONE;
+                former.filter(noted -> noted.isIn("member", seen, fleet)).isPresent() ? "" : Names.UNDONE_RESTORE;
             case RESTORE ->
                 progress.isStopped()
-                                && former.filter(noted -> noted.isIn(FormerCluster.ASIDE, seen, fleet))
+                                && former.filter(noted -> noted.isIn(Names.BEFORE_RESTORE, seen, fleet))
                                         .isPresent()
-                        ? FormerCluster.UNDONE
-                        : FormerCluster.ASIDE;
+                        ? Names.UNDONE_RESTORE
+                        : Names.BEFORE_RESTORE;
         };
     }
 }

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.restore;
 
+import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.etcdmember.EtcdMembership;
 import io.kha.internal.recipe.state.Apiservers;
@@ -40,7 +41,7 @@ final class UndoObstacles {
                     "restore",
                     "no member has " + FormerCluster.READ.path()
                             + ", which an earlier version of kha did not write, so kha cannot tell whether the data in "
-                            + FormerCluster.ASIDE + " fits",
+                            + Names.BEFORE_RESTORE + " fits",
                     OTHER_WAY));
         }
         var defined = cluster.etcdMembers().stream()

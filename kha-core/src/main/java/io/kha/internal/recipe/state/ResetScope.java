@@ -26,19 +26,14 @@ import java.util.stream.Collectors;
  * @param lines each a word and a path
  */
 public record ResetScope(Host host, List<String> lines) {
-    public static final String FUNCTIONS = Templates.text("scripts/reset-scope.sh");
+    public static final String FUNCTIONS = ResetFiles.arrays() + Templates.text("scripts/reset-scope.sh");
 
     private static final String SURVEY = "set -euo pipefail; export LC_ALL=C\n" + FUNCTIONS + "survey \"$1\"";
 
     private static final Set<String> STEPS = Set.of(Names.DESTROY_STEP, "reset/host", "leaving/reset");
 
     public static Read.Command read(Cluster cluster) {
-        return Read.command(
-                "bash",
-                "-c",
-SURVEY,
-                "reset-scope",
-                cluster.etcd().dataDir());
+        return Read.command("bash", "-c", SURVEY, "reset-scope", cluster.etcd().dataDir());
     }
 
     public static ResetScope of(Seen seen, Cluster cluster) {

@@ -1,4 +1,6 @@
 # What a reset deletes, and what is in its way. The plan asks these functions, and the reset asks them again. They change nothing.
+# kha defines the arrays of ResetFiles. Their words are patterns without spaces, which expand where they have no quotes.
+# shellcheck disable=SC2068,SC2154,SC2206
 shopt -s nullglob
 
 # Sets the arrays points, devices and roots: where something is mounted, and which folder of which file system that is.
@@ -44,26 +46,22 @@ from_binaries() { grep -lsx '# Written by kha for a cluster from binaries.' "$@"
 
 # scope DATA: sets the arrays units, settings and files to what goes, and $data to etcd's folder if that is the cluster's.
 scope() {
-  local folders
+  local folders each
   of_kubelet=(/var/lib/kubelet/*)
   read_mounts
   data=$1 kubelet=$(realpath -m /var/lib/kubelet)
   [ -e /var/lib/kha/etcd-formed ] || [ -e /etc/kubernetes/pki/etcd/peer.crt ] || data='' # the folder may be somebody else's
-  # The first release ran the packages' own nginx and keepalived.
-  units=(/etc/systemd/system/kha-{keepalived,apiservers,nginx,etcd,pod-routes,drill-*}.servic[e])
+  units=()
+  for each in ${own_units[@]}; do [[ ! -e $each && ! -L $each ]] || units+=("$each"); done
   folders=("${units[@]/%/.d}") # the folders of other units may hold users' drop-ins
-  mapfile -t -O ${#units[@]} units < <(from_binaries /etc/systemd/system/{kube*,flanneld}.service)
-  mapfile -t settings < <(from_binaries /etc/etcd/etcd.conf /etc/sysconfig/flanneld /etc/systemd/system/kubelet.service.d/10-kubeadm.conf)
+  mapfile -t -O ${#units[@]} units < <(from_binaries "${marked_units[@]}")
+  mapfile -t settings < <(from_binaries "${marked_settings[@]}")
   # A disk of its own may hold other things too.
   ! elsewhere /var/lib/kubelet || of_kubelet=(/var/lib/kubelet/{pods,plugins,plugins_registry,plugin-containers,pod-resources,device-plugins}
     /var/lib/kubelet/{checkpoints,image_manager,pki,config.yaml,instance-config.yaml,kubeadm-flags.env,*_state})
-  files=(${data:+"$data/member" "$data/restored" "$data/restored.db" "$data/before-restore" "$data/undone-restore"} /etc/kubernetes/* /etc/kha "${of_kubelet[@]}"
-    /var/lib/cni /var/lib/dockershim /run/flannel
-    /var/log/pods /var/log/containers /etc/cni/net.d/*{kha,flannel,calico,cilium}* /etc/keepalived/kha-check /usr/local/sbin/kha-{apiservers,pod-routes,drill}
-    "${settings[@]}" "${folders[@]}" "${units[@]}" /etc/systemd/system/{kube*,flanneld,nginx,keepalived}.service.d/*kha*.conf
-    /etc/systemd/system/docker.service.d/*kha-etcd-data.conf
-    /etc/sysctl.d/*-kha.conf /etc/modules-load.d/kha.conf /etc/NetworkManager/{conf.d/kha.conf,dispatcher.d/50-kha-vip}
-    /var/lib/kha/{runs/*,backups,before-kubeadm*,ca.crt,control-plane,node,etcd-formed,network-manager,settings,rotation*,restore*,snapshot-*,flannel.env,dropped,updated,rebooted,unfinished-*})
+  files=()
+  for each in "${of_data[@]}"; do [ -z "$data" ] || files+=("$data/$each"); done
+  files+=(${own_files[@]} "${of_kubelet[@]}" "${settings[@]}" "${folders[@]}" "${units[@]}" ${notes[@]})
   [ ! -f "$1/member" ] || files+=("$1/member") # a regular file there keeps etcd from starting without its disk
 }
 

@@ -1,7 +1,7 @@
 # plan: delete pods, kha's units, keys, Kubernetes' files and rules, and a member's data in $1
 # Removes a cluster from this host, and fails with a list of what is left. Programs, packages and images stay.
 # kha defines the functions of reset-scope.sh. $4 says that the plan has warned of etcd's absent data.
-# shellcheck disable=SC2154
+# shellcheck disable=SC2068,SC2154
 folder=$1 protocol=$2 pods=$3 warned=${4:-}
 have() { command -v "$1" >/dev/null; }
 
@@ -15,7 +15,7 @@ check() {
 }
 check
 
-for file in "${units[@]}" /etc/systemd/system/{nginx,keepalived}.service.d/*kha*.conf; do
+for file in "${units[@]}" ${package_drop_ins[@]}; do
   unit=${file#/etc/systemd/system/}
   systemctl disable --now "${unit%%.d/*}"
 done

@@ -1,0 +1,82 @@
+package io.kha.internal.recipe.state;
+
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.render.EtcdGuard;
+import io.kha.internal.render.EtcdUnit;
+import io.kha.internal.render.Keepalived;
+import io.kha.internal.render.NginxConfig;
+import io.kha.internal.render.PodRoutes;
+import io.kha.internal.render.ReadyApiservers;
+import io.kha.internal.render.UnitFiles;
+import io.kha.internal.render.UnitProgram;
+import io.kha.internal.shell.Words;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What a reset deletes, beside the kubelet's folder. In these paths, a star stands for any part of a name. */
+public final class ResetFiles {
+    private static final String SYSTEMD = "/etc/systemd/system/";
+
+    /** In etcd's folder. */
+    public static final List<String> DATA =
+            List.of("member", Names.RESTORED, Names.RESTORED + ".db", Names.BEFORE_RESTORE, Names.UNDONE_RESTORE);
+
+    /** They stop in this order, and go with their folders of drop-ins. */
+    public static final List<String> UNITS = List.of(
+            Keepalived.UNIT_PATH,
+            ReadyApiservers.UNIT_PATH,
+            NginxConfig.UNIT_PATH,
+            EtcdUnit.PATH,
+            PodRoutes.UNIT_PATH,
+            SYSTEMD + "kha-drill-*.service");
+
+    /** Packages have files of the same names as a cluster from binaries, so these go only if they have kha's first line. */
+    public static final List<String> MARKED_UNITS =
+            Stream.of(UnitProgram.values()).map(UnitProgram::unitPath).toList();
+
+    public static final List<String> MARKED_SETTINGS =
+            List.of(EtcdUnit.SETTINGS, UnitFiles.FLANNELD_SETTINGS, UnitFiles.KUBEADM_DROP_IN);
+
+    /** The first release ran the packages' own nginx and keepalived. A drop-in of kha's shows that. */
+    private static final List<String> PACKAGE_DROP_INS =
+            List.of(dropIns("nginx.service"), dropIns("keepalived.service"));
+
+    public static final List<String> FILES = Stream.of(
+                    List.of("/etc/kubernetes/*", "/etc/kha", "/var/lib/cni", "/var/lib/dockershim", "/run/flannel"),
+                    List.of("/var/log/pods", "/var/log/containers"),
+                    Stream.of("kha", "flannel", "calico", "cilium")
+                            .map(network -> "/etc/cni/net.d/*" + network + "*")
+                            .toList(),
+                    List.of(Keepalived.PACKAGES_CHECK, ReadyApiservers.PROGRAM, PodRoutes.SCRIPT, Names.DRILL),
+                    Stream.of(UnitProgram.values())
+                            .map(program -> dropIns(program.unit()))
+                            .toList(),
+                    PACKAGE_DROP_INS,
+                    List.of(EtcdGuard.path("docker.service"), Names.SYSCTL, Names.SYSCTL_LAST, Names.MODULES),
+                    List.of(Names.NETWORK_MANAGER, Names.NETWORK_MANAGER_HOOK))
+            .flatMap(List::stream)
+            .toList();
+
+    private ResetFiles() {}
+
+    /** Users may have drop-ins of their own in the same folder. */
+    private static String dropIns(String unit) {
+        return SYSTEMD + unit + ".d/*kha*.conf";
+    }
+
+    /** The lists as arrays of bash. */
+    static String arrays() {
+        return array("of_data", DATA)
+                + array("own_units", UNITS)
+                + array("marked_units", MARKED_UNITS)
+                + array("marked_settings", MARKED_SETTINGS)
+                + array("package_drop_ins", PACKAGE_DROP_INS)
+                + array("own_files", FILES)
+                + array("notes", Notes.OF_THE_CLUSTER);
+    }
+
+    private static String array(String name, List<String> paths) {
+        return name + "=(" + Words.quote(paths) + ")\n";
+    }
+}

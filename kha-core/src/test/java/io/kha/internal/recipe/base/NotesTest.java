@@ -1,0 +1,56 @@
+package io.kha.internal.recipe.base;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.kha.internal.render.Flanneld;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+class NotesTest {
+    private static Set<String> notes() throws IllegalAccessException {
+        var notes = new TreeSet<>(Set.of(Flanneld.SUBNET));
+        for (var field : Notes.class.getDeclaredFields()) {
+            if (field.getType() == String.class) {
+                notes.add((String) field.get(null));
+            }
+        }
+        return notes;
+    }
+
+    @Test
+    void theScriptOfTheResetDeletesAllNotesButFour() throws IllegalAccessException {
+        var left = notes();
+        for (var pattern : Notes.OF_THE_CLUSTER) {
+            left.removeIf(note -> note.matches(pattern.replace("*", "[^/]*") + "/?"));
+        }
+        assertEquals(
+                Set.of(Notes.CLUSTER, Notes.IDENTITY, Notes.CONTAINERD_UNREAD, Notes.DOCKER_IPC),
+                left,
+                "add a new note to Notes.OF_THE_CLUSTER, unless it must outlast a reset");
+    }
+
+    @Test
+    void scriptsNameOnlyFilesThatNotesHas() throws IllegalAccessException, IOException {
+        var named = new TreeSet<String>();
+        try (var files = Files.walk(Path.of("src/main/resources/io/kha/internal/render"))) {
+            for (var file : files.filter(Files::isRegularFile).toList()) {
+                Pattern.compile("/var/lib/kha/[\\w.-]+")
+                        .matcher(Files.readString(file).replaceAll("\\[(\\w)]", "$1"))
+                        .results()
+                        .forEach(path -> named.add(path.group()));
+            }
+        }
+        assertFalse(named.isEmpty());
+        for (var note : notes()) {
+            named.removeIf(
+                    path -> note.endsWith("-") ? path.startsWith(note) : note.matches(Pattern.quote(path) + "/?"));
+        }
+        assertEquals(Set.of(), named, "give these a constant in Notes");
+    }
+}
