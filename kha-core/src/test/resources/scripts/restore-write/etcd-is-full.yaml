@@ -1,0 +1,8 @@
+use: etcdctl
+answers:
+  etcdctl put *: |
+    refuse 'mvcc: database space exceeded'
+reliable: {'*': it fails anyway}
+calls: [etcdctl put *]
+exit: 1
+output: the restored etcd takes no write*database space exceeded
