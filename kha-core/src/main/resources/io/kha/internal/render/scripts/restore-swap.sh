@@ -8,9 +8,13 @@ if [ -d restored/member ]; then
   if [ -e member ]; then
     aside=before-restore
     # An interrupted restore has put the cluster's own data aside already, and that copy has to stay.
-    ! cmp -s /var/lib/kha/restore-former before-restore/kha-former || aside=undone-restore
-    rm -rf $aside
-    mv member $aside
+    if [[ -e /var/lib/kha/restore-former && -e before-restore/kha-former ]]; then
+      noted=$(cat /var/lib/kha/restore-former)
+      kept=$(cat before-restore/kha-former)
+      [ "$noted" != "$kept" ] || aside=undone-restore
+    fi
+    rm -rf "$aside"
+    mv member "$aside"
   fi
   mv restored/member member
 fi
