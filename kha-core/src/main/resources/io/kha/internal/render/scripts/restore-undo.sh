@@ -3,7 +3,12 @@
 [ -d "$1/restored" ] || fail "$1/restored is gone: mount etcd's disk if it is missing, then call undoRestore again"
 cd "$1"
 [ ! -f member ] || rm member # it kept a container from starting without data
-former() { grep -qsxF "restore $2" "$1/kha-former"; }
+former() {
+  local note
+  [ -e "$1/kha-former" ] || return 1
+  note=$(cat "$1/kha-former") || fail "$PWD/$1/kha-former cannot be read, so it is unknown whose data that folder has"
+  [ "${note%%$'\n'*}" = "restore $2" ]
+}
 [ ! -e member/snap/db ] || flock -n member/snap/db true || fail 'etcd runs again, as after a reboot: call undoRestore again, and apply its plan'
 if ! former member "$2"; then
   if [ -e member ]; then
