@@ -33,6 +33,7 @@ sync -f "$part"
 mv -T "$part" "$top/$name"
 sync "$top"
 for each in $old; do
+  [ -e "$top/$each" ] || continue
   mv -T "$top/$each" "$part" # a crash leaves no half of a snapshot under its name
   rm -rf "$part"
 done
