@@ -18,7 +18,11 @@ revision=$(status revision)
 said=$(etcdctl --command-timeout=20m compact --physical "$revision" 2>&1) || [[ $said = *'has been compacted'* ]] || fail "$said"
 # A compaction that another member or an interrupted run has begun may still be freeing pages here.
 used=$(status dbSizeInUse)
-while sleep 1; now=$(status dbSizeInUse); [ "$now" -lt "$used" ]; do used=$now; done
+while sleep 1; do
+  now=$(status dbSizeInUse)
+  [ "$now" -lt "$used" ] || break
+  used=$now
+done
 
 room "$used" "$data" # etcd writes a copy of the database, and may end if that fails
 etcdctl --command-timeout=20m defrag
