@@ -248,9 +248,15 @@ class BinariesTest {
         become(cluster);
     }
 
+    /** Has a part of bin/proof to itself, as it has the most effects. */
+    @Test
+    void anApprovedBringUpGoesOnAfterTheControllerDied() {
+        anApprovedPlanGoesOnAfterTheControllerDied("bring-up");
+    }
+
     /** Every so many effects, so that the test stays short; {@code -Dkha.stride=1} takes all. */
     @ParameterizedTest
-    @ValueSource(strings = {"bring-up", "2015", "upgrade", "renewal"})
+    @ValueSource(strings = {"2015", "upgrade", "renewal"})
     void anApprovedPlanGoesOnAfterTheControllerDied(String work) {
         cluster = work.equals("2015") ? of2015() : cluster;
         var wanted = work.equals("upgrade") ? cluster.with(c -> c.kubernetes("1.36.3")) : cluster;
