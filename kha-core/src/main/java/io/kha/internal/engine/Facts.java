@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,8 @@ final class Facts {
     private static final class OfHost {
         /** Every read that was ever sent, in order. */
         final Map<Read<?>, Answer> answers = new LinkedHashMap<>();
+
+        int forgotten;
 
         @Nullable
         String silent = "not asked yet";
@@ -73,6 +76,13 @@ final class Facts {
     /** Forgets the answers of a host, so that they are read again. */
     void forget(Host host) {
         of(host).answers.clear();
+        of(host).forgotten++;
+    }
+
+    /** To be called when a host is asked. Tells later whether its answers were forgotten meanwhile: then the new ones may be as old. */
+    BooleanSupplier outdated(Host host) {
+        var then = of(host).forgotten;
+        return () -> of(host).forgotten != then;
     }
 
     /** Forgets some reads of a host, so that they are not repeated with the others. */

@@ -283,11 +283,15 @@ final class Runner {
         var watch = batch.watch(host, connections, facts::now, this::needless, listener);
         var epoch = epoch(host);
         var asked = facts.now();
+        var outdated = facts.outdated(host);
         connections
                 .tasks()
                 .<Reply>submit(
                         host, survey.execution(host, () -> batch.toBatch(epoch.run()), watch), (reply, trouble) -> {
                             if (reply != null) {
+                                if (outdated.getAsBoolean()) {
+                                    batch.reads.clear(); // the second check asks again
+                                }
                                 executed(host, batch, asked, reply);
                             } else if (trouble != null) {
                                 recovery.unanswered(host, batch, trouble);

@@ -132,8 +132,12 @@ final class Survey {
             return;
         }
         var asked = facts.now();
+        var outdated = facts.outdated(host);
         connections.tasks().submit(host, execution(host, () -> batch, Watch.NONE), (reply, trouble) -> {
-            if (reply != null) {
+            if (reply != null && outdated.getAsBoolean()) {
+                submit(host, reads, then, again);
+                return;
+            } else if (reply != null) {
                 facts.answered(host, asked, batch.reads(), reply.answers());
             } else if (again) {
                 submit(host, reads, then, false);

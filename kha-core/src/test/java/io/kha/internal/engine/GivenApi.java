@@ -65,6 +65,8 @@ final class GivenApi implements ClusterApi {
 
     /** Called before each operation is carried out. */
     Consumer<Op> before = op -> {};
+    /** Called when the answers of a batch are taken, before they are handed back. */
+    volatile Runnable answering = () -> {};
 
     @Override
     public List<Placement> placements() {
@@ -172,6 +174,7 @@ final class GivenApi implements ClusterApi {
                 var body = mine.get(((Read.Api) read).path());
                 answers.put(read, new ApiAnswer(body == null ? 404 : 200, body == null ? "" : body));
             }
+            answering.run();
             return new Reply(results, answers);
         }
 
