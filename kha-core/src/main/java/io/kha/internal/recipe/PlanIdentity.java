@@ -25,12 +25,7 @@ public final class PlanIdentity {
         recipe.placements().stream()
                 .filter(placement -> placement.step() instanceof HostReset)
                 .flatMap(placement -> placement.where().apply(plan.cluster()).stream())
-                .filter(host -> Ownership.ifKnown(() -> Optional.of(host).filter(ownership::isLeftOver))
-                        .isEmpty())
-                .filter(host -> !plan.cluster().leaving().contains(host)
-                        || Ownership.ifKnown(() -> Optional.of(Ownership.hasName(host, fleet)))
-                                .orElse(false))
-                .flatMap(host -> Ownership.refusal(host, fleet).stream())
+                .flatMap(host -> ownership.whyNotReset(host).stream())
                 .filter(why -> problems.stream()
                         .noneMatch(problem ->
                                 problem.what().equals(why.what()) && problem.severity() == Problem.Severity.ERROR))

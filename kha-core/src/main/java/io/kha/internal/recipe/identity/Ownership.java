@@ -254,6 +254,13 @@ public final class Ownership {
         });
     }
 
+    /** Why a reset leaves a host alone, if the user would not expect that. A leaving host may long have gone to a cluster of another name. */
+    public Optional<Problem> whyNotReset(Host host) {
+        return ifKnown(() -> isLeftOver(host) || cluster.leaving().contains(host) && !hasName(host, fleet)
+                ? Optional.empty()
+                : refusal(host, fleet));
+    }
+
     /** Steps that depend on the answers have made their own problem of an unknown one. */
     public static <A> Optional<A> ifKnown(Supplier<Optional<A>> answer) {
         try {
