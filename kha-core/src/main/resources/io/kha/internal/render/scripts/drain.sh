@@ -36,4 +36,5 @@ done
 
 # Other nodes can attach a volume only when this kubelet has let go of it. Those of DaemonSets stay, so the wait has an end.
 end=$((SECONDS + 60))
-while [ $SECONDS -lt $end ] && [ -n "$(as_node get node "$node" -o 'jsonpath={.status.volumesInUse[*]}')" ]; do sleep 2; done
+released() { said=$(as_node get node "$node" -o 'jsonpath={.status.volumesInUse[*]}') && [ -z "$said" ]; }
+until [ $SECONDS -ge $end ] || released; do sleep 2; done
