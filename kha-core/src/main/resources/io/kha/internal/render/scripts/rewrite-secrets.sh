@@ -7,8 +7,8 @@ ask() { as_admin --server "$apiserver" --request-timeout 60s "$@"; }
 rewrite() {
   local errors
   errors=$({ ask -n "$1" get secrets -o json | ask patch -f - --type merge -p '{}' >/dev/null; } 2>&1) && return
-  # A Secret that somebody deleted meanwhile needs no key.
-  [ -n "$errors" ] && ! grep -vE '^(Error from server \(NotFound\)|Warning:)' <<<"$errors"
+  # A Secret that somebody deleted meanwhile needs no key. It may have been the last of its namespace.
+  [ -n "$errors" ] && ! grep -vE '^(Error from server \(NotFound\)|error: no objects passed to patch|Warning:)' <<<"$errors"
 }
 namespaces() { ask get secrets --all-namespaces --no-headers | awk '{ print "in", $1 }' | uniq; }
 
