@@ -86,7 +86,7 @@ back() {
   local copy=/var/lib/kha/before-kubeadm file
   find $copy -type f -printf '/%P\n' | while read -r file; do cmp -s "$copy$file" "$file" || cp -p "$copy$file" "$file"; done
   sync -f /etc/kubernetes /var/lib/kubelet
-  rm -rf $copy
   systemctl restart kubelet
+  rm -rf $copy
   echo 'The host has its earlier settings again.' >&2
 }

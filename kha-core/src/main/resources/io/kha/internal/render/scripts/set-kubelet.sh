@@ -12,10 +12,9 @@ flags() {
   for word in ${words[@]+"${words[@]}"}; do grep -qxF -e "${word%%=*}" $names || kept+="$word "; done
   printf 'KUBELET_KUBEADM_ARGS="%s%s"\n' "$kept" "$(sed 's/["\\]/\\&/g' <<<"$*")" | replace $file
 }
-ready() { as_node get node "$node" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].reason}' | grep KubeletReady; }
+reason() { as_node get node "$node" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].reason}'; }
+ready() { reason | grep KubeletReady; }
 change() {
-  local was
-  was=$(ready) || was=''
   [ "$fields" != upload ] || within 60 "the kubelets' ConfigMap cannot be written" phase upload-config kubelet
   [ "$fields" = keep ] || within 120 "the kubelets' ConfigMap cannot be read" kubeadm upgrade node phase kubelet-config
   [ $# = 0 ] || flags "$@"
@@ -24,4 +23,7 @@ change() {
   [ -z "$was" ] || within 90 'the node is no longer Ready' ready
   [ ! -e /etc/kubernetes/manifests/kube-apiserver.yaml ] || within 120 'the apiserver is no longer ready' as_master get --raw "$readiness"
 }
+was=KubeletReady # after a change that was cut off, the node's state may be that change's fault
+# The change goes on without an answer, because it may be what brings the API back.
+[ -d /var/lib/kha/before-kubeadm ] || was=$(within 30 'the API does not answer the node' reason && grep KubeletReady <<<"$said") || was=''
 or_back change "$@"
