@@ -2,6 +2,7 @@ package io.kha.internal.render;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kha.internal.recipe.base.HostScript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ class RestoreScriptsTest {
             export ETCDCTL_API=3
             start() { etcd --data-dir data "$@" >>log 2>&1 & running=$!; for _ in $(seq 300); do etcdctl get key >/dev/null 2>&1 && return; sleep 0.1; done; cat log; false; }
             stop() { kill $running; wait $running || true; }
-            kha() { bash "$1.sh" "$PWD/data" "${@:2}"; }
+            kha() { bash "$1.sh" "$1" "$PWD/data" "${@:2}"; }
             prepare() { gzip <snapshot >sent; kha restore-prepare "$PWD/sent" 1 --name=default --initial-cluster-token=$1 --bump-revision=1000 --mark-compacted >>log 2>&1; }
             note() { echo "restore $1" | tee restore-former >data/member/kha-former; }
             value() { start; etcdctl get key --print-value-only; stop; }
@@ -30,9 +31,8 @@ class RestoreScriptsTest {
         for (var name : List.of("prepare", "alarms", "swap", "undo", "discard", "write")) {
             Files.writeString(
                     folder.resolve("restore-" + name + ".sh"),
-                    Templates.text("scripts/common.sh") + "tool() { \"$@\"; }\n"
-                            + Templates.text("scripts/restore-" + name + ".sh")
-                                    .replace("/var/lib/kha", folder.toString()));
+                    ScriptCase.assembled(HostScript.of("restore-" + name).defining("tool", List.of("env")))
+                            .replace("/var/lib/kha", folder.toString()));
         }
         return new Namespace().run(folder, "cd " + folder + "\n" + HELPERS + script);
     }

@@ -163,18 +163,24 @@ record ScriptCase(String script, String name, JsonNode data) {
         return data.has("command")
                 ? Stream.concat(ShellText.command(data.path("command")), texts(data.path("arguments")).stream())
                         .toList()
-                : operation().argv();
+                : operation(call()).argv();
     }
 
     /** The standard input, which is the assembled script. */
     String input() {
-        return data.has("command")
-                ? ""
-                : new String(Objects.requireNonNull(operation().input()).inline(), StandardCharsets.UTF_8);
+        return data.has("command") ? "" : assembled(call());
     }
 
-    /** The operation that a plan would have. */
-    private Op.Exec operation() {
+    /** The text that a host is sent. Its first argument is the script's name. */
+    static String assembled(HostScript call) {
+        return new String(Objects.requireNonNull(operation(call).input()).inline(), StandardCharsets.UTF_8);
+    }
+
+    private static Op.Exec operation(HostScript call) {
+        return call.attached(Duration.ofMinutes(1), Map.of());
+    }
+
+    private HostScript call() {
         var call = HostScript.of(script).with(texts(data.path("arguments")));
         for (var library : texts(data.path("using"))) {
             call = call.using(
@@ -193,6 +199,6 @@ record ScriptCase(String script, String name, JsonNode data) {
         for (var each : data.path("defining").properties()) {
             call = call.defining(each.getKey(), texts(each.getValue()));
         }
-        return call.attached(Duration.ofMinutes(1), Map.of());
+        return call;
     }
 }

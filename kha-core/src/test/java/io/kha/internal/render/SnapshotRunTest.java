@@ -2,6 +2,7 @@ package io.kha.internal.render;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kha.internal.recipe.base.HostScript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,8 +36,8 @@ class SnapshotRunTest {
         Files.writeString(folder.resolve("etcd-log"), Templates.text("etcd-log"));
         Files.writeString(
                 folder.resolve("run"),
-                Templates.text("scripts/common.sh") + Templates.text("scripts/snapshots.sh") + functions + "\n"
-                        + Templates.text("scripts/" + script + ".sh"));
+                ScriptCase.assembled(
+                        HostScript.of(script).using(Templates.text("scripts/snapshots.sh") + functions + "\n")));
         return new Namespace().run(folder, "cd " + folder + "\n" + THREE + lines);
     }
 
@@ -59,7 +60,7 @@ class SnapshotRunTest {
             # The first bytes of a record of 2048, whose other sectors have not reached the disk.
             ! $cut || printf '\\0\\10\\0\\0\\0\\0\\0\\0\\10\\2\\20\\5\\32\\371\\17\\10\\0\\20\\2\\30\\177' | dd of=m3/member/wal/$file bs=1 seek=$offset conv=notrunc status=none
             find m3 -type f -exec cksum {} + >sums
-            bash run $PWD/snapshot-1 $PWD/m3 /registry unshare --net env >said 2>&1 || cat said
+            bash run snapshot-replay $PWD/snapshot-1 $PWD/m3 /registry unshare --net env >said 2>&1 || cat said
             find m3 -type f -exec cksum {} + | cmp - sums && echo unchanged
             cat snapshot-1/nodes
             """));
@@ -82,7 +83,7 @@ class SnapshotRunTest {
             mkdir -p kept/old
             echo secret >key
             keep() {
-              bash run $PWD/kept restore-1 /registry {} old true 'http://127.0.0.1:2371' $PWD/key >said 2>&1 || tail -n 2 said
+              bash run snapshot-keep $PWD/kept restore-1 /registry {} old true 'http://127.0.0.1:2371' $PWD/key >said 2>&1 || tail -n 2 said
               ls -A kept | sed 's/^[0-9]*T[0-9]*Z/T/'
             }
             touch damage
