@@ -1,0 +1,40 @@
+package io.kha.internal.render;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The cases of the scripts notice the mistakes of {@code scripts/mistakes.yaml}. {@link ScriptsTest} shows that they pass without. */
+class PlantedMistakesTest {
+    record Mistake(String mistake, String script, String caughtBy, String right, String wrong) {
+        @Override
+        public String toString() {
+            return script + " with " + mistake;
+        }
+    }
+
+    static List<Mistake> mistakes() throws IOException {
+        return List.of(new YAMLMapper()
+                .readValue(ScriptCase.FOLDER.resolve("mistakes.yaml").toFile(), Mistake[].class));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("mistakes")
+    void isCaught(Mistake planted, @TempDir Path folder) throws IOException {
+        var right = Templates.text("scripts/" + planted.script + ".sh");
+        assertEquals(2, right.split(Pattern.quote(planted.right), -1).length, "the script has the right text once");
+        var wrong = right.replace(planted.right, planted.wrong);
+
+        var given = ScriptCase.read(planted.script, planted.caughtBy);
+
+        assertNotEquals("", ScriptRuns.problem(given, text -> text.replace(right, wrong), folder));
+    }
+}

@@ -1,0 +1,11 @@
+# Mistakes that a tired person makes. PlantedMistakesTest puts each into its script's text, and the named case must then fail.
+- {mistake: a lost quote, script: check-flags, caughtBy: ordinary, right: '"$@" --version', wrong: $@ --version}
+- {mistake: swapped arguments, script: etcd-space, caughtBy: data-does-not-fit, right: quota=$3 most=$4, wrong: most=$3 quota=$4}
+- {mistake: a forgotten return, script: etcd-member, caughtBy: remove, right: member list) || return, wrong: member list)}
+- {mistake: a wrong path, script: restore-discard, caughtBy: ordinary, right: '"$1/restored/member"', wrong: '"$1/member"'}
+- {mistake: a lost negation, script: restore-swap, caughtBy: ordinary, right: '"$noted" != "$kept"', wrong: '"$noted" = "$kept"'}
+- {mistake: a forgotten umask, script: snapshot, caughtBy: ordinary, right: "umask 077\n", wrong: ''}
+- {mistake: a copied call left as it was, script: restore-undo, caughtBy: ordinary, right: former before-restore, wrong: former member}
+- {mistake: a check deleted as a duplicate, script: reset, caughtBy: mounted-meanwhile, right: "mounted.\ncheck\n", wrong: "mounted.\n"}
+- {mistake: a misspelt name, script: drain, caughtBy: ordinary, right: '*DaemonSet*', wrong: '*Daemonset*'}
+- {mistake: a file overwritten instead of extended, script: set-kubelet, caughtBy: ordinary, right: '>>$names', wrong: '>$names'}
