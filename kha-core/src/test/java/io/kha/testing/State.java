@@ -77,6 +77,7 @@ final class State {
         }
         copy.withObject("/metadata").remove(List.of("uid", "resourceVersion", "generation"));
         copy.at("/metadata/ownerReferences").forEach(owner -> ((ObjectNode) owner).remove("uid"));
-        return copy.toString();
+        // Authorities are made by chance, here as in the files.
+        return copy.toString().replaceAll("(CERTIFICATE-----|certificate-authority-data: )[\\w+/=\\\\]+", "$1");
     }
 }
