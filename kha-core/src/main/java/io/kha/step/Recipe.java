@@ -50,7 +50,7 @@ public final class Recipe {
      * @param api provides the steps that use the Kubernetes API; null for a recipe without them
      */
     public static Recipe standard(@Nullable ClusterApi api) {
-        return new Recipe(StandardRecipe.of(api).placements(), api);
+        return new Recipe(StandardRecipe.placements(api), api);
     }
 
     /** Returns a recipe with these steps, in this order. */

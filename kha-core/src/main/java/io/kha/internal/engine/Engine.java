@@ -10,7 +10,6 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Report;
 import io.kha.RunEvent;
-import io.kha.internal.step.Safeguard;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
 import io.kha.step.Fleet;
@@ -74,7 +73,7 @@ public final class Engine implements AutoCloseable {
         if (given.saved()) {
             var before = connections.executions();
             var facts = UnfitWorkers.asIn(given, new Facts(source::now));
-            var recipe = given.format() == 1 ? Safeguard.without(job.recipe()) : job.recipe();
+            var recipe = given.format() == 1 ? SkippedSteps.withoutSafeguards(job.recipe()) : job.recipe();
             var planner = planner(given.cluster(), job, recipe, facts);
             var fresh = planner.result(connections.executions() - before);
             var fleet = view(given.cluster(), facts, Inventory.EMPTY);

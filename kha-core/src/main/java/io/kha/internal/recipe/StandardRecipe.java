@@ -128,7 +128,6 @@ import io.kha.internal.render.UnitProgram;
 import io.kha.step.ClusterApi;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
-import io.kha.step.Recipe;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -169,11 +168,11 @@ public final class StandardRecipe {
 
     private StandardRecipe() {}
 
-    /** The recipe. The given provider adds the steps on the API. */
-    public static Recipe of(@Nullable ClusterApi api) {
+    /** The given provider adds the steps on the API. */
+    public static List<Placement> placements(@Nullable ClusterApi api) {
         var theApi = Where.when(cluster -> api != null, cluster -> List.of(Fleet.API));
         var flagChecks = Stream.of(UnitProgram.values()).map(program -> on(program::hosts, new FlagsKnown(program)).after("binaries/programs")).toList();
-        return Recipe.of(Stream.of(
+        return Stream.of(
             // An adoption comes first: all other steps would take its nodes for bare hosts.
             List.of(
                 on(Where.stacked(theApi), new KubeProxyAdopted()),
@@ -324,7 +323,7 @@ public final class StandardRecipe {
                 oneAtATime(MASTERS, new VipReleased()))),
             // Last come the steps on the API, which kha-k8s brings.
             Stream.ofNullable(api).flatMap(provider -> provider.placements().stream()).map(StandardRecipe::afterHosts).toList())
-        .flatMap(List::stream).toList());
+        .flatMap(List::stream).toList();
     }
     // spotless:on
 

@@ -1,13 +1,7 @@
 package io.kha.internal.step;
 
 import io.kha.Cluster;
-import io.kha.Plan;
-import io.kha.PlannedStep;
-import io.kha.step.Placement;
-import io.kha.step.Recipe;
 import io.kha.step.Step;
-import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * A step that few applies need. An apply leaves such a step out unless the plan shows it on some host, so that hosts do
@@ -27,15 +21,5 @@ public interface MaintenanceStep extends Step {
     /** The id of the step that a plan must show, or this one is left out. */
     default String shownAs() {
         return id();
-    }
-
-    /** Returns a recipe in which maintenance steps that a plan does not show have no hosts. */
-    static Recipe onlyPlanned(Recipe recipe, Plan plan) {
-        var shown = plan.steps().stream().map(PlannedStep::id).collect(Collectors.toSet());
-        return Recipe.of(recipe.placements().stream()
-                .map(p -> p.step() instanceof MaintenanceStep step && !shown.contains(step.shownAs())
-                        ? Placement.on(cluster -> List.of(), p.step())
-                        : p)
-                .toList());
     }
 }

@@ -1,0 +1,33 @@
+package io.kha.internal.engine;
+
+import io.kha.Plan;
+import io.kha.PlannedStep;
+import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.Safeguard;
+import io.kha.step.Placement;
+import io.kha.step.Recipe;
+import io.kha.step.Step;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Takes the hosts away from steps that an apply leaves out. The steps stay in the recipe, because others name them. */
+final class SkippedSteps {
+    private SkippedSteps() {}
+
+    /** Leaves out the maintenance steps that a plan does not show. */
+    static Recipe onlyPlanned(Recipe recipe, Plan plan) {
+        var shown = plan.steps().stream().map(PlannedStep::id).collect(Collectors.toSet());
+        return without(recipe, step -> step instanceof MaintenanceStep rare && !shown.contains(rare.shownAs()));
+    }
+
+    static Recipe withoutSafeguards(Recipe recipe) {
+        return without(recipe, Safeguard.class::isInstance);
+    }
+
+    private static Recipe without(Recipe recipe, Predicate<Step> skipped) {
+        return Recipe.of(recipe.placements().stream()
+                .map(p -> skipped.test(p.step()) ? Placement.on(cluster -> List.of(), p.step()) : p)
+                .toList());
+    }
+}
