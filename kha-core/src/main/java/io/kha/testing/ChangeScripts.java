@@ -2,23 +2,30 @@ package io.kha.testing;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** kha's scripts for settings and rotations, by the files and objects that they leave. Pods and Secrets stay as they are. Called with the fleet's lock held. */
 record ChangeScripts(SimulatedHost host) {
-    private static final Pattern DOCUMENTS =
-            Pattern.compile("(?s)documents\\(\\) \\{ \\S+ \\S+ '(.*)' \"\\$@\"; }\nmain\\(\\)");
     private static final List<String> KUBECONFIGS = List.of("admin", "controller-manager", "scheduler", "kubelet");
 
-    /** Stores a document of the script's in kubeadm's ConfigMap. */
-    void upload(byte[] script, String kind, String configMap, String key) {
-        var documents = DOCUMENTS
+    /** The text that a function of the script prints. */
+    private static Optional<String> printed(byte[] script, String function) {
+        return Pattern.compile("(?sm)^" + function + "\\(\\) \\{ \\S+ \\S+ '(.*?)' \"\\$@\"; }$")
                 .matcher(new String(script, StandardCharsets.UTF_8))
                 .results()
                 .findFirst()
-                .orElseThrow()
-                .group(1)
-                .replace("'\\''", "'");
+                .map(found -> found.group(1).replace("'\\''", "'"));
+    }
+
+    /** Writes the manifest that the script brings for a program, if any. */
+    void manifest(byte[] script, String program) {
+        printed(script, "manifest_" + program).ifPresent(text -> write(StaticPods.FOLDER + "/" + program + ".yaml", text));
+    }
+
+    /** Stores a document of the script's in kubeadm's ConfigMap. */
+    void upload(byte[] script, String kind, String configMap, String key) {
+        var documents = printed(script, "documents").orElseThrow();
         var document = Json.readAll(documents).stream()
                 .filter(each -> each.path("kind").asText().equals(kind))
                 .findFirst()
@@ -35,11 +42,12 @@ record ChangeScripts(SimulatedHost host) {
         KUBECONFIGS.forEach(name -> edit(name, "server", "https://" + hostPort));
     }
 
-    void rotateControlPlane(String stage) {
-        if (stage.equals("issue-new")) {
+    void rotateControlPlane(boolean issues, byte[] script) {
+        if (issues) {
             KubeadmCertificates.renew(host, List.of("renew", "all"));
         }
         KUBECONFIGS.subList(0, 3).forEach(this::trust);
+        manifest(script, "kube-controller-manager");
     }
 
     void rotateEtcd(String stage) {

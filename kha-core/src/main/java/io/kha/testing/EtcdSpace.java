@@ -75,15 +75,4 @@ final class EtcdSpace {
                         "etcd's data takes " + (size >> 20) + " MiB even after compaction: "
                                 + arguments.get(4).replace("BYTES", String.valueOf(larger)));
     }
-
-    /** The script {@code etcd-quota}. */
-    static void setQuota(SimulatedHost host, String bytes) {
-        var manifest = StaticPods.FOLDER + "/etcd.yaml";
-        host.write(
-                manifest,
-                host.text(manifest)
-                        .replaceAll("(?m)^ *- \"?--quota-backend-bytes=.*\n", "")
-                        .replaceFirst("(?m)^( *- )\"?--data-dir=.*", "$0\n$1--quota-backend-bytes=" + bytes));
-        host.parts().files.flush();
-    }
 }

@@ -21,9 +21,11 @@ final class HostScripts implements Program {
             }
             case "uncordon" -> cordon(host, false);
             case "upgrade" -> new KubeadmUpgrade(host).upgrade(arguments.get(0));
-            case "etcd-servers" -> new KubeadmUpgrade(host).etcdServers(arguments.get(0));
-            case "renew" -> KubeadmCertificates.renew(host, List.of("renew", "all"));
-            case "renew-expired" -> {
+            case "etcd-servers" -> {
+                new KubeadmUpgrade(host).etcdServers(arguments.get(0));
+                new ChangeScripts(host).manifest(input, "kube-apiserver");
+            }
+            case "renew" -> {
                 KubeadmCertificates.renew(host, List.of("renew", "all"));
                 host.parts().files.flush();
             }
@@ -34,7 +36,6 @@ final class HostScripts implements Program {
                         "KUBELET_KUBEADM_ARGS=\"--container-runtime-endpoint=" + arguments.get(2) + "\"\n");
                 host.parts().units.restart("kubelet.service", false);
             }
-            case "restart-master" -> host.parts().units.restart("kubelet.service", false);
             case "restart-running" -> restartRunning(host, arguments.get(0));
             case "kubeconfig" -> UnitPrograms.kubeconfig(host, arguments);
             case "request" -> Openssl.request(host, arguments);
@@ -49,7 +50,13 @@ final class HostScripts implements Program {
             case "restore-discard" ->
                 List.of(arguments.get(0) + "/restored/member", arguments.get(1)).forEach(host::delete);
             case "restore-write" -> RestoreScripts.write(host);
-            case "end-control-plane" -> host.stop("kubelet.service"); // simulated static pods end with their kubelet
+            case "end-control-plane" -> { // simulated static pods end with their kubelet
+                if (arguments.get(0).equals("stop")) {
+                    host.stop("kubelet.service");
+                } else {
+                    host.parts().units.restart("kubelet.service", false);
+                }
+            }
             case "set-control-plane" ->
                 new ChangeScripts(host).upload(input, "ClusterConfiguration", "kubeadm-config", "ClusterConfiguration");
             case "set-kubelet" ->
@@ -58,7 +65,7 @@ final class HostScripts implements Program {
                 new ChangeScripts(host).upload(input, "KubeProxyConfiguration", "kube-proxy", "config.conf");
             case "set-names" -> KubeadmCertificates.renew(host, List.of("renew", "apiserver"));
             case "set-endpoint" -> new ChangeScripts(host).endpoint(arguments.get(0));
-            case "rotate-control-plane" -> new ChangeScripts(host).rotateControlPlane(arguments.get(0));
+            case "rotate-control-plane" -> new ChangeScripts(host).rotateControlPlane(!arguments.get(0).isEmpty(), input);
             case "rotate-etcd" -> new ChangeScripts(host).rotateEtcd(arguments.get(0));
             case "rotate-kubelet" -> new ChangeScripts(host).rotateKubelet();
             case "set-dns",
@@ -70,7 +77,7 @@ final class HostScripts implements Program {
                     "rewrite-secrets" -> objects(host); // these only need the API
             case "reboot-if-needed" -> reboot(host);
             case "reset" -> ResetScript.run(host, arguments);
-            case "etcd-quota" -> EtcdSpace.setQuota(host, arguments.get(0));
+            case "etcd-quota" -> new ChangeScripts(host).manifest(input, "etcd");
             case "etcd-space" -> {
                 return EtcdSpace.makeRoom(host, arguments);
             }

@@ -35,7 +35,6 @@ record KubeadmUpgrade(SimulatedHost host) {
     void etcdServers(String servers) {
         configure(cluster -> List.of(servers.split(","))
                 .forEach(cluster.withObject("/etcd/external").putArray("endpoints")::add));
-        edit("kube-apiserver", "--etcd-servers=.*", "--etcd-servers=" + servers);
     }
 
     private void edit(String pod, String pattern, String replacement) {

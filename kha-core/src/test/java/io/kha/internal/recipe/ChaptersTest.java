@@ -36,6 +36,7 @@ class ChaptersTest {
             "node",
             "binaries",
             "kubeadm",
+            "components",
             "certificates",
             "upgrade",
             "settings",

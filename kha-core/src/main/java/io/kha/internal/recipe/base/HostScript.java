@@ -41,7 +41,7 @@ public record HostScript(String name, List<String> arguments, String functions) 
                 "apiserver",
                 Names.apiserver(node, cluster),
                 "readiness",
-                Release.of(cluster).readiness()));
+                Release.of(cluster).previous().readiness()));
         var text = new StringBuilder(functions);
         variables.forEach((variable, value) -> text.append(variable + "=" + Words.quote(List.of(value)) + "\n"));
         return new HostScript(name, arguments, text + Templates.text("scripts/restarts.sh"));

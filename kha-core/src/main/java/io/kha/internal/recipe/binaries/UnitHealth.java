@@ -78,7 +78,7 @@ public record UnitHealth(UnitProgram program, Host host, Cluster cluster) {
         return Read.passing(argv.toArray(String[]::new));
     }
 
-    boolean isWell(Seen seen) {
+    public boolean isWell(Seen seen) {
         return seen.get(read()).ok();
     }
 
@@ -91,7 +91,7 @@ public record UnitHealth(UnitProgram program, Host host, Cluster cluster) {
     }
 
     /** Whether the host's node is Ready after some seconds. */
-    Read.Command nodeReady(int seconds) {
+    public Read.Command nodeReady(int seconds) {
         var get = Apiservers.get(
                 UnitProgram.KUBELET.kubeconfig(),
                 "https://" + cluster.endpoint().hostPort(),
@@ -106,7 +106,7 @@ public record UnitHealth(UnitProgram program, Host host, Cluster cluster) {
     }
 
     /** Waits until some master renews the program's lock. */
-    Op awaitLeader() {
+    public Op awaitLeader() {
         var name = program.flags(cluster, host, NodeFlags.Found.NOTHING)
                 .getOrDefault("leader-elect-resource-name", program.toString());
         var lock = Release.of(cluster).electsByLease()

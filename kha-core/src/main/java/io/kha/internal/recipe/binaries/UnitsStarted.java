@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Starts programs that are off. Programs that run are left to {@link UnitsRestarted}. */
+/** Starts programs that are off. Programs that run are restarted by a later step. */
 public record UnitsStarted(String id, String title, List<UnitProgram> programs) implements Step {
     @Override
     public List<Read<?>> reads(Scope scope) {

@@ -1,11 +1,10 @@
 package io.kha.internal.recipe.certificates;
 
 import io.kha.Cluster;
-import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Expiry;
-import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Unfinished;
+import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.PkiFiles;
@@ -60,8 +59,7 @@ public final class KubeadmExpired implements MaintenanceStep {
         }
         var changed = new ArrayList<>(KubeadmRenewed.CHANGED);
         StackedEtcd.certificates(cluster).forEach(changed::add);
-        var renew = HostScript.of("renew-expired")
-                .with(List.of(Release.of(cluster).renewCertificate().split(" ")))
+        var renew = new StaticPods(cluster).renew(seen.host(), true)
                 .detached(Duration.ofMinutes(15), ApiLists.disturbedAnd(changed));
         return Decision.change(reason.get(), UNFINISHED.around(List.of(NodeBack.AWAITED.begin(), renew)));
     }

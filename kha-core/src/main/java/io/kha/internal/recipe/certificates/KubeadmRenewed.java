@@ -6,12 +6,11 @@ import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.Expiry;
-import io.kha.internal.recipe.base.HostScript;
-import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Unfinished;
+import io.kha.internal.recipe.components.Components;
+import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
-import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Decision;
@@ -31,6 +30,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Renews kubeadm's certificates before their end, one master at a time, and restarts the programs that use them. */
@@ -94,16 +94,9 @@ public final class KubeadmRenewed implements MaintenanceStep, Disruptive {
         if (reason.isEmpty()) {
             return Decision.satisfied();
         }
-        Op renew = HostScript.of("renew", Names.apiserver(seen.host(), cluster))
-                .with(List.of(Release.of(cluster).renewCertificate().split(" ")))
-                .detached(Duration.ofMinutes(25), ApiLists.disturbedAnd(CHANGED));
-        // A master with ended certificates neither asks nor answers before its own turn.
-        var ended = Apiservers.existing(fleet).stream()
-                .dropWhile(m -> !m.equals(seen.host()))
-                .anyMatch(m -> Expiry.passed(certificates(cluster), fleet.seen(m), fleet)
-                        .isPresent());
-        var before = ended ? List.<Op>of() : Apiservers.awaitOthers(seen.host(), fleet);
-        return Decision.change(reason.get(), Apiservers.restart(seen, fleet, UNFINISHED, before, renew));
+        Op renew = new StaticPods(cluster).renew(seen.host(), false).detached(Duration.ofMinutes(25), ApiLists.disturbedAnd(CHANGED));
+        Predicate<Host> expired = master -> Expiry.passed(certificates(cluster), fleet.seen(master), fleet).isPresent();
+        return Decision.change(reason.get(), Components.inTurn(UNFINISHED, List.of(renew), seen, fleet, expired));
     }
 
     private static Stream<Read.Certificates> certificates(Cluster cluster) {

@@ -22,7 +22,7 @@ import java.util.Optional;
 
 /** What is known of an etcd that has reached its quota. */
 public final class FullEtcd {
-    static final String QUOTA = "quota-backend-bytes";
+    public static final String QUOTA = "quota-backend-bytes";
 
     private static final long DEFAULT_QUOTA = 2L << 30;
 
@@ -35,7 +35,7 @@ public final class FullEtcd {
                 : List.of(status);
     }
 
-    static EtcdMember member(Host host, Fleet fleet) {
+    public static EtcdMember member(Host host, Fleet fleet) {
         return new EtcdMember(fleet.cluster(), host, fleet.inventory());
     }
 
@@ -44,7 +44,7 @@ public final class FullEtcd {
     }
 
     /** Whether a master has a stacked member, and a kubelet that runs it. A restore has stopped the kubelet at this point. */
-    static boolean hasStaticPod(Seen seen) {
+    public static boolean hasStaticPod(Seen seen) {
         return seen.get(StackedEtcd.MANIFEST).exists()
                 && seen.unit(Names.KUBELET).isActive();
     }
@@ -74,7 +74,7 @@ public final class FullEtcd {
         return bytes == 0 ? DEFAULT_QUOTA : bytes < 0 ? Long.MAX_VALUE : bytes; // as etcd reads the flag
     }
 
-    static boolean isQuota(String flag) {
+    public static boolean isQuota(String flag) {
         return flag.matches("-?[0-9]{1,18}");
     }
 

@@ -8,15 +8,14 @@ import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
-import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Outage;
-import io.kha.internal.recipe.base.Where;
-import io.kha.internal.recipe.binaries.HostUnit;
+import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.etcdmember.EtcdContainer;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.settings.EncryptionStage;
+import io.kha.internal.recipe.settings.EtcdServersListed;
 import io.kha.internal.recipe.settings.SettingsStep;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.ControlPlane;
@@ -74,18 +73,14 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Destructive
         return stage == Restore.Stage.SWAPPED ? RestoreLosses.of(id(), restore, seen, fleet) : List.of();
     }
 
-    /** Clients first. flanneld too, whose lease is in etcd. */
-    private static List<String> units(Host host, Cluster cluster) {
-        var units = new ArrayList<String>();
-        HostUnit.programs(host, cluster).forEach(program -> units.add(0, program.unit()));
-        return cluster.binaries().isEmpty() && Where.nodes(cluster).contains(host) ? List.of(Names.KUBELET) : units;
-    }
-
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<>(Roles.reads());
         reads.addAll(List.of(Restore.NOTE, RestoreProgress.BEGUN));
-        units(scope.host(), scope.cluster()).forEach(unit -> reads.add(new Read.Unit(unit)));
+        if (stage == Restore.Stage.SERVING) {
+            reads.add(Apiservers.MANIFEST);
+        }
+        Components.of(scope.cluster()).units(scope.host()).forEach(unit -> reads.add(new Read.Unit(unit)));
         if (scope.cluster().etcdMembers().contains(scope.host())) {
             reads.addAll(EtcdMember.of(scope).reads());
             reads.addAll(List.of(
@@ -192,15 +187,13 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Destructive
                         .equals(Optional.of(seen.host()))) {
             ops.add(EncryptionStage.REWRITE.begin());
         }
-        var running = units(seen.host(), cluster).stream()
+        var running = Components.of(cluster).units(seen.host()).stream()
                 .filter(unit -> Roles.isNode(seen)
                         && !List.of("inactive", "failed")
                                 .contains(seen.unit(unit).active()))
                 .toList();
-        if (Roles.isMaster(seen) && cluster.binaries().isEmpty() && (first || !running.isEmpty())) {
-            ops.add(HostScript.of("end-control-plane", "kube-scheduler", "kube-controller-manager", "kube-apiserver")
-                    .with(cluster.etcd().isStacked() ? List.of("etcd") : List.of())
-                    .detached(Duration.ofMinutes(5), ApiLists.DISTURBED));
+        if (Roles.isMaster(seen) && (first || !running.isEmpty())) {
+            ops.addAll(Components.of(cluster).end());
         }
         running.forEach(unit -> ops.add(new Op.Unit(unit, Op.Unit.Action.STOP)));
         if (cluster.etcdMembers().contains(seen.host()) && !cluster.etcd().isStacked()) {
@@ -230,8 +223,7 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Destructive
         }
         var ops = new ArrayList<>(SettingsStep.again(seen));
         if (!cluster.etcd().isStacked()) {
-            ops.add(HostScript.of("etcd-servers", servers, "down")
-                    .detached(Duration.ofMinutes(10), ApiLists.DISTURBED));
+            ops.add(EtcdServersListed.change(servers, false, seen, cluster));
         }
         ops.add(Apiservers.awaitReady(seen.host(), cluster));
         if (Release.of(cluster).stacksEtcd() && ControlPlane.existing(fleet).equals(Optional.of(seen.host()))) {

@@ -7,8 +7,8 @@ import io.kha.internal.recipe.base.BatchedStep;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Outage;
-import io.kha.internal.recipe.binaries.HostUnit;
 import io.kha.internal.recipe.binaries.UnitCertificates;
+import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.state.RotationNote;
@@ -56,9 +56,7 @@ record RotationStep(Rotation stage, String name, String title, Function<Rotation
                     EtcdMember.of(scope).membersRead(), EtcdMember.of(scope).healthRead()));
             reads.addAll(EtcdMember.of(scope).reads());
         }
-        if (scope.cluster().binaries().isPresent()) {
-            reads.addAll(HostUnit.reads(HostUnit.programs(scope.host(), scope.cluster()), scope));
-        }
+        reads.addAll(Components.of(scope.cluster()).reads(scope));
         UnitCertificates.all(scope.host(), scope.cluster()).forEach(leaf -> reads.addAll(leaf.reads()));
         Stream.of(CaFiles.values()).forEach(ca -> reads.add(Read.file(ca.key())));
         return reads;

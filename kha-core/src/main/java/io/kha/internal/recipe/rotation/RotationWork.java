@@ -6,18 +6,16 @@ import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Unfinished;
-import io.kha.internal.recipe.binaries.HostUnit;
-import io.kha.internal.recipe.binaries.KubeconfigsWritten;
 import io.kha.internal.recipe.binaries.UnitCertificates;
 import io.kha.internal.recipe.binaries.UnitHealth;
 import io.kha.internal.recipe.certificates.CertificatesCheck;
 import io.kha.internal.recipe.certificates.KubeletExpired;
+import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.etcd.EtcdCertificates;
 import io.kha.internal.recipe.etcdmember.EtcdContainer;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.pki.EtcdClientCertificate;
 import io.kha.internal.recipe.pki.LeafFiles;
-import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.Flanneld;
@@ -111,7 +109,8 @@ record RotationWork(Rotation stage, Set<Rotation.Key> keys, Seen seen, Fleet fle
 
     /** The apiserver beside a stacked member restarts with it. */
     private List<Op> stackedEtcd(EtcdMember member, List<Op> ops) {
-        ops.add(run(renewing(script("rotate-etcd")), Duration.ofMinutes(10)));
+        var renew = List.of(Release.of(cluster()).renewCertificate().split(" "));
+        ops.add(run(script("rotate-etcd").defining("renew", renew), Duration.ofMinutes(10)));
         ops.add(member.awaitHealthy());
         if (issues()) {
             return ops;
@@ -122,14 +121,8 @@ record RotationWork(Rotation stage, Set<Rotation.Key> keys, Seen seen, Fleet fle
                 seen.get(UNFINISHED.read()).exists() && !member.mayServe(seen)
                         ? List.<Op>of()
                         : member.awaitOthers(seen));
-        all.addAll(Apiservers.restart(
-                seen, fleet, UNFINISHED, Apiservers.awaitOthers(seen.host(), fleet), ops.toArray(Op[]::new)));
+        all.addAll(Components.inTurn(UNFINISHED, ops, seen, fleet));
         return all;
-    }
-
-    private HostScript renewing(HostScript script) {
-        return script.defining(
-                "renew", List.of(Release.of(cluster()).renewCertificate().split(" ")));
     }
 
     List<Op> controlPlane() {
@@ -142,15 +135,8 @@ record RotationWork(Rotation stage, Set<Rotation.Key> keys, Seen seen, Fleet fle
                                         || (issues() && keys.contains(Rotation.Key.SERVICE_ACCOUNTS))
                                 ? 2
                                 : 1);
-        if (cluster().binaries().isPresent()) {
-            ops.addAll(restart(programs));
-        } else {
-            var script = script("rotate-control-plane")
-                    .with(programs.stream().map(UnitProgram::toString).toList());
-            ops.add(run(renewing(script), Duration.ofMinutes(20)));
-        }
-        return Apiservers.restart(
-                seen, fleet, UNFINISHED, Apiservers.awaitOthers(seen.host(), fleet), ops.toArray(Op[]::new));
+        ops.addAll(restart(programs));
+        return Components.inTurn(UNFINISHED, ops, seen, fleet);
     }
 
     /** A kubelet that starts also fetches new tokens for its pods. */
@@ -185,20 +171,7 @@ record RotationWork(Rotation stage, Set<Rotation.Key> keys, Seen seen, Fleet fle
     }
 
     private List<Op> restart(List<UnitProgram> programs) {
-        var ops = new ArrayList<>(
-                keys.contains(Rotation.Key.CLUSTER_CA)
-                        ? KubeconfigsWritten.all(seen.host(), cluster())
-                        : List.<Op>of());
-        for (var unit : HostUnit.of(programs, seen.host(), fleet)) {
-            var restart = List.of(
-                    new Op.Unit(unit.program().unit(), Op.Unit.Action.RESTART),
-                    unit.health().await());
-            HostUnit.ops(List.of(unit), seen, true).stream()
-                    .filter(op -> !restart.contains(op))
-                    .forEach(ops::add);
-            ops.addAll(restart);
-        }
-        return ops;
+        return Components.of(cluster()).rotate(programs, new Components.NewKeys(stage, keys, makes()), seen, fleet);
     }
 
     private HostScript script(String name) {
@@ -210,9 +183,13 @@ record RotationWork(Rotation stage, Set<Rotation.Key> keys, Seen seen, Fleet fle
     }
 
     private Op run(HostScript script, Duration limit) {
+        return script.detached(limit, makes());
+    }
+
+    private Map<Read<?>, Object> makes() {
         var changed = Stream.<Read<?>>concat(
                 CertificatesCheck.paths(seen.host(), cluster()).stream().map(Read.Certificates::new),
                 Stream.of(Roles.ADMIN));
-        return script.detached(limit, ApiLists.disturbedAnd(changed.toList()));
+        return ApiLists.disturbedAnd(changed.toList());
     }
 }

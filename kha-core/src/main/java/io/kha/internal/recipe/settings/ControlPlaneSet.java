@@ -7,9 +7,9 @@ import io.kha.internal.adoption.StaticPod;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.Outage;
+import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.pki.EncryptionFile;
-import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.upgrade.ControlPlaneUpgraded;
 import io.kha.internal.render.EncryptionConfig;
@@ -107,7 +107,7 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive {
             }
         }
         if (programs(due).contains(SettingGroup.APISERVER)) {
-            ops.addAll(Apiservers.awaitOthers(seen.host(), fleet));
+            ops.addAll(Components.awaitOthers(seen, fleet));
         }
         return ops;
     }

@@ -2,21 +2,19 @@ package io.kha.internal.recipe.settings;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Settled;
 import io.kha.internal.recipe.base.Unfinished;
+import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.pki.EncryptionFile;
-import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.SettingGroup;
-import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -163,14 +161,8 @@ public enum EncryptionStage implements MaintenanceStep, Disruptive {
         if (!Roles.isMaster(seen) || (ops.isEmpty() && !interrupted)) {
             return ops;
         }
-        ops.add(
-                fleet.cluster().binaries().isPresent()
-                        ? new Op.Unit(UnitProgram.APISERVER.unit(), Op.Unit.Action.RESTART)
-                        : HostScript.of("restart-pod", "kube-apiserver")
-                                .restarting(seen.host(), fleet.cluster())
-                                .detached(Duration.ofMinutes(10), ApiLists.LEASES));
-        return Apiservers.restart(
-                seen, fleet, restart(), Apiservers.awaitOthers(seen.host(), fleet), ops.toArray(Op[]::new));
+        ops.add(Components.of(fleet.cluster()).restartApiserver(seen.host()));
+        return Components.inTurn(restart(), ops, seen, fleet);
     }
 
     private static Op rewrite(Seen seen, Fleet fleet) {

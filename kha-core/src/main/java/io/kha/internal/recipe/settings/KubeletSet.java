@@ -3,8 +3,8 @@ package io.kha.internal.recipe.settings;
 import io.kha.Kubeadm;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.BatchedStep;
+import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
-import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.SettingGroup;
@@ -42,7 +42,7 @@ public final class KubeletSet extends SettingsStep implements BatchedStep {
                     "KubeletConfiguration", fleet.cluster().kubeadm().kubelet(), seen, fleet));
         }
         if (Roles.isMaster(seen)) {
-            ops.addAll(Apiservers.awaitOthers(seen.host(), fleet));
+            ops.addAll(Components.awaitOthers(seen, fleet));
         }
         return ops;
     }

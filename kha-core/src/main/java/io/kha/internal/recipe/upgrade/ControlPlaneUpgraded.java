@@ -9,9 +9,9 @@ import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.certificates.KubeadmRenewed;
+import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.node.KubernetesPresent;
 import io.kha.internal.recipe.node.VersionSkew;
-import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
@@ -84,10 +84,10 @@ public final class ControlPlaneUpgraded implements MaintenanceStep, Disruptive {
         changed.addAll(KubeadmRenewed.CHANGED);
         changed.add(new Read.Api("/apis/apps/v1/namespaces/kube-system/daemonsets/kube-proxy")); // written anew
 
-        var before = new ArrayList<>(first ? flagChecks(cluster) : List.<Op>of());
-        before.addAll(Apiservers.awaitOthers(seen.host(), fleet));
+        var ops = new ArrayList<>(first && !seen.get(Pending.UPGRADE.read()).exists() ? flagChecks(cluster) : List.<Op>of());
         var upgrade = kubeadm(cluster, first, ApiLists.disturbedAnd(changed));
-        return Decision.change(reason.get(), Apiservers.restart(seen, fleet, Pending.UPGRADE, before, upgrade));
+        ops.addAll(Components.inTurn(Pending.UPGRADE, List.of(upgrade), seen, fleet));
+        return Decision.change(reason.get(), ops);
     }
 
     private static Optional<Decision> refusal(Seen seen, Fleet fleet) {

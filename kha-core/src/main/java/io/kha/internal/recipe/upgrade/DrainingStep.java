@@ -11,6 +11,7 @@ import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.binaries.ProgramsPlaced;
+import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.workloads.Workloads;
@@ -85,7 +86,7 @@ public abstract class DrainingStep implements BatchedStep, Destructive, Disrupti
                     .attached(Duration.ofMinutes(13), ApiLists.DISTURBED));
         }
         if (Roles.isMaster(seen)) {
-            ops.addAll(0, Apiservers.awaitOthers(host, fleet));
+            ops.addAll(0, Components.awaitOthers(seen, fleet));
             ops.add(Apiservers.awaitReady(host, cluster));
         }
         return Decision.change(reason.get(), unfinished.around(ops));

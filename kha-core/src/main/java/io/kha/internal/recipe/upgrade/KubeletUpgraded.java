@@ -1,9 +1,9 @@
 package io.kha.internal.recipe.upgrade;
 
 import io.kha.AptPrograms;
-import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.binaries.HostUnit;
+import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.recipe.node.KubernetesFiles;
 import io.kha.internal.recipe.node.KubernetesPackages;
 import io.kha.internal.recipe.state.Pending;
@@ -12,7 +12,6 @@ import io.kha.internal.render.UnitProgram;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +65,7 @@ public final class KubeletUpgraded extends DrainingStep {
         ops.add(new Op.Unit(Names.KUBELET, Op.Unit.Action.RELOAD));
         ops.add(
                 Roles.isMaster(seen)
-                        ? HostScript.of("restart-master").detached(Duration.ofMinutes(3), Map.of())
+                        ? StaticPods.restartKubelet()
                         : new Op.Unit(Names.KUBELET, Op.Unit.Action.RESTART));
         return ops;
     }

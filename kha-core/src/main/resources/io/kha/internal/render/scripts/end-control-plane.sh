@@ -1,3 +1,5 @@
-# plan: stop the kubelet, and end $1..
+# plan: end $2.. gently, and $1 the kubelet
+[ "$1" = stop ] || trap 'systemctl start kubelet' EXIT
+shift
 systemctl stop kubelet
 for program; do end "$program"; done

@@ -1,6 +1,6 @@
 # plan: write $1 into kubeadm-config and the manifest; the apiserver restarts
 # Gives this master's apiserver another list of etcd members.
-servers=$1 api=${2:-up}
+servers=$1 api=$2
 manifest=/etc/kubernetes/manifests/kube-apiserver.yaml
 
 # kubeadm writes manifests from this ConfigMap at each join and upgrade, so the ConfigMap comes first.
@@ -15,10 +15,7 @@ tell_kubeadm() {
 }
 [ "$api" != up ] || within 120 'the ConfigMap kubeadm-config cannot be changed' tell_kubeadm
 
-umask 077
-sed "s|--etcd-servers=.*|--etcd-servers=$servers|" $manifest >/etc/kubernetes/kha-apiserver.new
-sync /etc/kubernetes/kha-apiserver.new
-mv /etc/kubernetes/kha-apiserver.new $manifest
+[ "$(grep -oe '--etcd-servers=.*' $manifest)" = "--etcd-servers=$servers" ] || replace_pod kube-apiserver
 restarted() { grep -qzxF -e "--etcd-servers=$servers" "/proc/$(process kube-apiserver)/cmdline"; }
 within 360 'the kubelet has not started the apiserver with the new list' restarted
 # After a restore the old list may have no member that lives, so the API comes only now.

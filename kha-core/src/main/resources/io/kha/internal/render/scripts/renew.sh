@@ -1,24 +1,15 @@
-# plan: $2.., restart the control plane, and see the new certificate at $1
-# Renews kubeadm's certificates by the given command, and has the kubelet start the control plane's programs anew.
-apiserver=$1
-shift
-renew() {
-  local name
-  for name in apiserver apiserver-kubelet-client front-proxy-client admin.conf controller-manager.conf scheduler.conf; do "$@" $name; done
-  # A stacked etcd reads its certificates for each connection, and needs no restart.
-  [ ! -e /etc/kubernetes/manifests/etcd.yaml ] || for name in etcd-{server,peer,healthcheck-client} apiserver-etcd-client; do "$@" "$name"; done
-}
-guarded renew "$@"
+# plan: $3.., and restart the control plane $1
+how=$1 names=$2
+shift 2
+guarded renew_each "$names" "$@"
 
-restart() {
-  end "$1"
-  within 360 "the kubelet has not started $1 again" process "$1"
-}
-restart kube-apiserver
-# With the file as the only authority, only this very certificate is accepted.
-pinned=/run/kha-renewed.conf
-trap 'rm -f $pinned' EXIT
-(umask 077 && sed 's|certificate-authority-data: .*|certificate-authority: /etc/kubernetes/pki/apiserver.crt|' /etc/kubernetes/admin.conf >$pinned)
-within 360 'the apiserver does not answer with its new certificate' as_admin --kubeconfig $pinned --server "$apiserver" get --raw /healthz
-restart kube-controller-manager
-restart kube-scheduler
+# A stacked etcd reads its certificates for each connection, and needs no restart.
+programs=(kube-apiserver kube-controller-manager kube-scheduler)
+if [ "$how" = in-turn ]; then
+  for program in "${programs[@]}"; do replace_pod "$program"; done
+else
+  # With expired certificates the kubelet may be down, and a stacked etcd has no quorum before most masters are done. So nothing waits.
+  for program in "${programs[@]}"; do end "$program"; done
+  # A kubelet waits up to five minutes before it starts a container that has failed often, but not after its own restart.
+  systemctl try-restart kubelet
+fi

@@ -1,14 +1,21 @@
 # For scripts that change what runs on a node. They are given $node, $endpoint, and a master's own $apiserver with its $readiness path.
 as_master() { as_admin --server "$apiserver" "$@"; }
 
-# edit FILE EXPRESSION: no crash leaves half of the file. The kubelet ignores manifests whose names begin with a dot.
-edit() {
-  local new=${1%/*}/.kha-new
-  (umask 077 && sed -E "$2" "$1" >"$new")
+# rewrite FILE COMMAND..: gives the file the command's output. No crash leaves half of it.
+rewrite() {
+  local new=${1%/*}/.kha-new # the kubelet ignores manifests whose names begin with a dot
+  (umask 077 && "${@:2}" >"$new")
   chmod --reference "$1" "$new"
   sync "$new"
   mv "$new" "$1"
   sync "${1%/*}"
+}
+edit() { rewrite "$1" sed -E "$2" "$1"; }
+
+# renew_each NAMES COMMAND..: runs kubeadm's command for each of its certificates with these names.
+renew_each() {
+  local name
+  for name in $1; do "${@:2}" "$name"; done
 }
 
 # edit_cluster_info EXPRESSION: changes what hosts that join by a token are told.
@@ -42,6 +49,7 @@ replaced() {
 }
 
 # replace_pod PROGRAM [COMMAND..]: has the kubelet start a new static pod, after a command that may change the manifest.
+# The function manifest_PROGRAM, if there is one, prints a new manifest.
 # A container that is only killed would wait longer for each further restart.
 replace_pod() {
   local manifest=/etc/kubernetes/manifests/$1.yaml old pod was
@@ -49,6 +57,7 @@ replace_pod() {
   pod=$(pod_of "$1") || pod=''
   was=$(grep -v '^ *#' "$manifest")
   "${@:2}"
+  ! declare -F "manifest_$1" >/dev/null || rewrite "$manifest" "manifest_$1"
   [ "$was" != "$(grep -v '^ *#' "$manifest")" ] ||
     edit "$manifest" "/io.kha.restarted:/d; s|^( *)component: .*|&\n\1io.kha/restarted: \"$(date +%s%N)\"|"
   # Requests under way end meanwhile. Watches would keep an apiserver for half a minute.

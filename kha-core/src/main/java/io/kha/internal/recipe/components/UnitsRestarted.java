@@ -1,4 +1,4 @@
-package io.kha.internal.recipe.binaries;
+package io.kha.internal.recipe.components;
 
 import io.kha.Cluster;
 import io.kha.Host;
@@ -6,6 +6,8 @@ import io.kha.internal.recipe.base.BatchedStep;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Unfinished;
+import io.kha.internal.recipe.binaries.HostUnit;
+import io.kha.internal.recipe.binaries.UnitHealth;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.render.UnitProgram;
@@ -19,6 +21,7 @@ import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -63,7 +66,7 @@ public record UnitsRestarted(String id, String title, List<UnitProgram> programs
                     : Decision.change("a program is not healthy", healthy);
         }
         var restarted = programs.stream()
-                .filter(program -> changes.contains(new Op.Unit(program.unit(), Op.Unit.Action.RESTART)))
+                .filter(program -> changes.contains(Units.restart(program)))
                 .toList();
         var ops = new ArrayList<Op>();
         if (restarted.contains(UnitProgram.APISERVER)) {
@@ -71,18 +74,14 @@ public record UnitsRestarted(String id, String title, List<UnitProgram> programs
                 return ControlPlane.UPGRADE_NEEDS_ALL;
             }
             var masters = fleet.answering(fleet.cluster().masters());
-            var well = masters.stream()
-                    .map(master -> new UnitHealth(UnitProgram.APISERVER, master, fleet.cluster()))
-                    .filter(apiserver -> apiserver.isWell(fleet.seen(apiserver.host())))
-                    .toList();
-            if (masters.size() > 1
-                    && well.stream().map(UnitHealth::host).toList().equals(List.of(seen.host()))) {
+            Predicate<Host> well = master -> new UnitHealth(UnitProgram.APISERVER, master, fleet.cluster()).isWell(fleet.seen(master));
+            if (masters.size() > 1 && masters.stream().filter(well).toList().equals(List.of(seen.host()))) {
                 return Decision.refused(
                         seen.host().name(),
                         "the only apiserver that is ready would restart",
                         "run `systemctl stop kube-apiserver` on the other masters; an apply starts stopped units first, with the definition's settings");
             }
-            well.stream().filter(other -> !other.host().equals(seen.host())).forEach(other -> ops.add(other.await()));
+            ops.addAll(Components.awaitOthers(seen, fleet, well.negate()));
         }
         ops.addAll(unfinished()
                 .around(Stream.of(changes, healthy, atWork(units, seen, changes.isEmpty()))

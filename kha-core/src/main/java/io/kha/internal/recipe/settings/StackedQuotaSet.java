@@ -1,4 +1,4 @@
-package io.kha.internal.recipe.etcd;
+package io.kha.internal.recipe.settings;
 
 import io.kha.Cluster;
 import io.kha.Host;
@@ -9,6 +9,8 @@ import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Unfinished;
+import io.kha.internal.recipe.components.StaticPods;
+import io.kha.internal.recipe.etcd.FullEtcd;
 import io.kha.internal.recipe.etcdmember.EtcdHealth;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.step.MaintenanceStep;
@@ -73,8 +75,8 @@ public final class StackedQuotaSet implements MaintenanceStep, Disruptive {
                 EtcdHealth.of(FullEtcd.member(seen.host(), fleet).local("endpoint", "health", "--cluster")),
                 Duration.ofMinutes(3),
                 Duration.ofSeconds(1));
-        var restart = HostScript.of("etcd-quota", wanted)
-                .restarting(seen.host(), cluster)
+        var script = HostScript.of("etcd-quota", wanted).restarting(seen.host(), cluster);
+        var restart = StaticPods.withFlag(script, seen, "etcd", FullEtcd.QUOTA, wanted)
                 .detached(Duration.ofMinutes(10), ApiLists.LEASES);
         var ops = new ArrayList<>(UNFINISHED.around(List.of(restart, healthy)));
         ops.add(0, healthy);

@@ -1,4 +1,4 @@
-package io.kha.internal.recipe.etcd;
+package io.kha.internal.recipe.settings;
 
 import io.kha.Cluster;
 import io.kha.Host;
@@ -8,6 +8,9 @@ import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Unfinished;
+import io.kha.internal.recipe.components.Components;
+import io.kha.internal.recipe.components.StaticPods;
+import io.kha.internal.recipe.etcd.EtcdServersCheck;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
@@ -68,10 +71,18 @@ public final class EtcdServersListed implements MaintenanceStep, Disruptive {
         if (reason.isEmpty()) {
             return Decision.satisfied();
         }
-        var change = HostScript.of("etcd-servers", String.join(",", wanted))
-                .detached(Duration.ofMinutes(10), ApiLists.DISTURBED);
-        return Decision.change(
-                reason.get(),
-                Apiservers.restart(seen, fleet, UNFINISHED, Apiservers.awaitOthers(seen.host(), fleet), change));
+        var change = change(String.join(",", wanted), true, seen, cluster);
+        return Decision.change(reason.get(), Components.inTurn(UNFINISHED, List.of(change), seen, fleet));
+    }
+
+    /**
+     * Gives a master's apiserver and kubeadm's ConfigMap a list of members.
+     *
+     * @param serves whether the API answers with the former list
+     */
+    public static Op change(String servers, boolean serves, Seen master, Cluster cluster) {
+        var script = HostScript.of("etcd-servers", servers, serves ? "up" : "down").restarting(master.host(), cluster);
+        return StaticPods.withFlag(script, master, "kube-apiserver", "etcd-servers", servers)
+                .detached(Duration.ofMinutes(15), ApiLists.DISTURBED);
     }
 }

@@ -1,0 +1,121 @@
+package io.kha.internal.recipe.components;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.Rotation;
+import io.kha.internal.model.Release;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.pki.CaFiles;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.render.UnitProgram;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The programs of kubeadm's control plane, which the kubelet runs. Each script restarts them by {@code replace_pod} of restarts.sh. */
+public record StaticPods(Cluster cluster) implements Components {
+    private static final String MANAGER = UnitProgram.CONTROLLER_MANAGER.toString();
+    private static final String KUBECONFIGS = "admin.conf controller-manager.conf scheduler.conf";
+
+    @Override
+    public Op restartApiserver(Host master) {
+        return HostScript.of("restart-pod", "kube-apiserver")
+                .restarting(master, cluster)
+                .detached(Duration.ofMinutes(10), ApiLists.LEASES);
+    }
+
+    /** Restarts a master's kubelet. One of another minor version replaces the static pods with two seconds of grace, which would cut requests off. */
+    public static Op restartKubelet() {
+        return HostScript.of("end-control-plane", "restart", "kube-apiserver").detached(Duration.ofMinutes(3), Map.of());
+    }
+
+    /**
+     * Renews kubeadm's certificates, and restarts the programs.
+     *
+     * @param expired whether the programs serve nobody; then they end at once, and nothing waits for them
+     */
+    public HostScript renew(Host master, boolean expired) {
+        var names = "apiserver apiserver-kubelet-client front-proxy-client " + KUBECONFIGS
+                + (cluster.etcd().isStacked() ? " etcd-server etcd-peer etcd-healthcheck-client apiserver-etcd-client" : "");
+        return HostScript.of("renew", expired ? "at-once" : "in-turn", names)
+                .with(renewal())
+                .restarting(master, cluster);
+    }
+
+    private List<String> renewal() {
+        return List.of(Release.of(cluster).renewCertificate().split(" "));
+    }
+
+    @Override
+    public List<Op> rotate(List<UnitProgram> programs, NewKeys keys, Seen seen, Fleet fleet) {
+        var authority = keys.contains(Rotation.Key.CLUSTER_CA);
+        var kubeconfigs = authority ? KUBECONFIGS + (seen.get(Roles.SUPER_ADMIN).exists() ? " super-admin.conf" : "") : "";
+        var issued = (authority ? "apiserver apiserver-kubelet-client " + kubeconfigs : "")
+                + (keys.contains(Rotation.Key.FRONT_PROXY_CA) ? " front-proxy-client" : "");
+        var script = HostScript.of("rotate-control-plane", keys.stage() == Rotation.ISSUE_NEW ? issued.strip() : "", kubeconfigs)
+                .with(programs.stream().map(UnitProgram::toString).toList())
+                .restarting(seen.host(), cluster)
+                .defining("renew", renewal());
+        if (authority) {
+            var signer = keys.stage() == Rotation.DISTRUST_OLD ? CaFiles.CLUSTER.certificate() : RotationNote.SIGNER;
+            script = withFlag(script, seen, MANAGER, "cluster-signing-cert-file", signer);
+        }
+        return List.of(script.detached(Duration.ofMinutes(20), keys.makes()));
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return cluster.masters().contains(scope.host())
+                ? List.of(Roles.SUPER_ADMIN, Apiservers.manifest(MANAGER))
+                : List.of();
+    }
+
+    /** Has a script restart a program with a flag in its manifest. The rest of the manifest stays as it is written. */
+    public static HostScript withFlag(HostScript script, Seen seen, String program, String flag, String value) {
+        var file = Apiservers.manifest(program);
+        var text = withFlag(seen.text(file.path()), program, flag, value)
+                .orElseThrow(() -> new UnknownRead(
+                        seen.host(),
+                        file,
+                        UnknownRead.Why.UNANSWERED,
+                        "the command is no list with one word a line: add --" + flag + "=" + value + " by hand"));
+        return script.defining("manifest_" + program, List.of("printf", "%s", text));
+    }
+
+    /** Without the label of an earlier restart, so that the text is the same when a script is run again. */
+    static Optional<String> withFlag(String manifest, String program, String flag, String value) {
+        var text = manifest.replaceAll("(?m)^ *io\\.kha/restarted:.*\n", "");
+        var line = "$1" + Matcher.quoteReplacement("--" + flag + "=" + value);
+        var old = Pattern.compile("(?m)^( *- )[\"']?--" + flag + "=.*").matcher(text);
+        var command = Pattern.compile("(?m)^( *- )[\"']?(\\S*/)?" + program + "[\"']?$").matcher(text);
+        return old.find()
+                ? Optional.of(old.replaceAll(line))
+                : command.find() ? Optional.of(command.replaceFirst("$0\n" + line)) : Optional.empty();
+    }
+
+    @Override
+    public List<String> units(Host host) {
+        return Where.nodes(cluster).contains(host) ? List.of(Names.KUBELET) : List.of();
+    }
+
+    @Override
+    public List<Op> end() {
+        return List.of(HostScript.of("end-control-plane", "stop", "kube-scheduler", MANAGER, "kube-apiserver")
+                .with(cluster.etcd().isStacked() ? List.of("etcd") : List.of())
+                .detached(Duration.ofMinutes(5), ApiLists.DISTURBED));
+    }
+}

@@ -1,0 +1,8 @@
+# Both manifests are taken back, and the ConfigMap gets nothing.
+use: ordinary
+helpers: |
+  pod_works() { [[ $1 != kube-scheduler || $(<"$2") != *--v=4* ]]; }
+calls: [..., kubeadm init phase control-plane scheduler *, systemctl restart kubelet]
+exit: 1
+output: ['kube-scheduler does not work after its restart: last words of kube-scheduler', The host has its earlier settings again.]
+after: {/run/kha-settings.yaml: {}}
