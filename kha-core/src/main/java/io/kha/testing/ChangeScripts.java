@@ -20,7 +20,8 @@ record ChangeScripts(SimulatedHost host) {
 
     /** Writes the manifest that the script brings for a program, if any. */
     void manifest(byte[] script, String program) {
-        printed(script, "manifest_" + program).ifPresent(text -> write(StaticPods.FOLDER + "/" + program + ".yaml", text));
+        printed(script, "manifest_" + program)
+                .ifPresent(text -> write(StaticPods.FOLDER + "/" + program + ".yaml", text));
     }
 
     /** Stores a document of the script's in kubeadm's ConfigMap. */

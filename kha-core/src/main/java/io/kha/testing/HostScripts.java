@@ -65,7 +65,8 @@ final class HostScripts implements Program {
                 new ChangeScripts(host).upload(input, "KubeProxyConfiguration", "kube-proxy", "config.conf");
             case "set-names" -> KubeadmCertificates.renew(host, List.of("renew", "apiserver"));
             case "set-endpoint" -> new ChangeScripts(host).endpoint(arguments.get(0));
-            case "rotate-control-plane" -> new ChangeScripts(host).rotateControlPlane(!arguments.get(0).isEmpty(), input);
+            case "rotate-control-plane" ->
+                new ChangeScripts(host).rotateControlPlane(!arguments.get(0).isEmpty(), input);
             case "rotate-etcd" -> new ChangeScripts(host).rotateEtcd(arguments.get(0));
             case "rotate-kubelet" -> new ChangeScripts(host).rotateKubelet();
             case "set-dns",

@@ -59,7 +59,8 @@ public final class KubeadmExpired implements MaintenanceStep {
         }
         var changed = new ArrayList<>(KubeadmRenewed.CHANGED);
         StackedEtcd.certificates(cluster).forEach(changed::add);
-        var renew = new StaticPods(cluster).renew(seen.host(), true)
+        var renew = new StaticPods(cluster)
+                .renew(seen.host(), true)
                 .detached(Duration.ofMinutes(15), ApiLists.disturbedAnd(changed));
         return Decision.change(reason.get(), UNFINISHED.around(List.of(NodeBack.AWAITED.begin(), renew)));
     }

@@ -94,8 +94,11 @@ public final class KubeadmRenewed implements MaintenanceStep, Disruptive {
         if (reason.isEmpty()) {
             return Decision.satisfied();
         }
-        Op renew = new StaticPods(cluster).renew(seen.host(), false).detached(Duration.ofMinutes(25), ApiLists.disturbedAnd(CHANGED));
-        Predicate<Host> expired = master -> Expiry.passed(certificates(cluster), fleet.seen(master), fleet).isPresent();
+        Op renew = new StaticPods(cluster)
+                .renew(seen.host(), false)
+                .detached(Duration.ofMinutes(25), ApiLists.disturbedAnd(CHANGED));
+        Predicate<Host> expired = master ->
+                Expiry.passed(certificates(cluster), fleet.seen(master), fleet).isPresent();
         return Decision.change(reason.get(), Components.inTurn(UNFINISHED, List.of(renew), seen, fleet, expired));
     }
 

@@ -83,7 +83,8 @@ public sealed interface Components permits StaticPods, Units {
         return down.test(seen.host())
                 ? List.of()
                 : masters.stream()
-                        .filter(master -> masters.indexOf(master) < own || !master.equals(seen.host()) && !down.test(master))
+                        .filter(master ->
+                                masters.indexOf(master) < own || !master.equals(seen.host()) && !down.test(master))
                         .map(master -> Apiservers.awaitReady(master, fleet.cluster()))
                         .toList();
     }

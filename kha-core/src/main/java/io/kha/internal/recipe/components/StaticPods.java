@@ -40,7 +40,8 @@ public record StaticPods(Cluster cluster) implements Components {
 
     /** Restarts a master's kubelet. One of another minor version replaces the static pods with two seconds of grace, which would cut requests off. */
     public static Op restartKubelet() {
-        return HostScript.of("end-control-plane", "restart", "kube-apiserver").detached(Duration.ofMinutes(3), Map.of());
+        return HostScript.of("end-control-plane", "restart", "kube-apiserver")
+                .detached(Duration.ofMinutes(3), Map.of());
     }
 
     /**
@@ -50,7 +51,9 @@ public record StaticPods(Cluster cluster) implements Components {
      */
     public HostScript renew(Host master, boolean expired) {
         var names = "apiserver apiserver-kubelet-client front-proxy-client " + KUBECONFIGS
-                + (cluster.etcd().isStacked() ? " etcd-server etcd-peer etcd-healthcheck-client apiserver-etcd-client" : "");
+                + (cluster.etcd().isStacked()
+                        ? " etcd-server etcd-peer etcd-healthcheck-client apiserver-etcd-client"
+                        : "");
         return HostScript.of("renew", expired ? "at-once" : "in-turn", names)
                 .with(renewal())
                 .restarting(master, cluster);
@@ -63,10 +66,12 @@ public record StaticPods(Cluster cluster) implements Components {
     @Override
     public List<Op> rotate(List<UnitProgram> programs, NewKeys keys, Seen seen, Fleet fleet) {
         var authority = keys.contains(Rotation.Key.CLUSTER_CA);
-        var kubeconfigs = authority ? KUBECONFIGS + (seen.get(Roles.SUPER_ADMIN).exists() ? " super-admin.conf" : "") : "";
+        var kubeconfigs =
+                authority ? KUBECONFIGS + (seen.get(Roles.SUPER_ADMIN).exists() ? " super-admin.conf" : "") : "";
         var issued = (authority ? "apiserver apiserver-kubelet-client " + kubeconfigs : "")
                 + (keys.contains(Rotation.Key.FRONT_PROXY_CA) ? " front-proxy-client" : "");
-        var script = HostScript.of("rotate-control-plane", keys.stage() == Rotation.ISSUE_NEW ? issued.strip() : "", kubeconfigs)
+        var script = HostScript.of(
+                        "rotate-control-plane", keys.stage() == Rotation.ISSUE_NEW ? issued.strip() : "", kubeconfigs)
                 .with(programs.stream().map(UnitProgram::toString).toList())
                 .restarting(seen.host(), cluster)
                 .defining("renew", renewal());
@@ -101,7 +106,8 @@ public record StaticPods(Cluster cluster) implements Components {
         var text = manifest.replaceAll("(?m)^ *io\\.kha/restarted:.*\n", "");
         var line = "$1" + Matcher.quoteReplacement("--" + flag + "=" + value);
         var old = Pattern.compile("(?m)^( *- )[\"']?--" + flag + "=.*").matcher(text);
-        var command = Pattern.compile("(?m)^( *- )[\"']?(\\S*/)?" + program + "[\"']?$").matcher(text);
+        var command = Pattern.compile("(?m)^( *- )[\"']?(\\S*/)?" + program + "[\"']?$")
+                .matcher(text);
         return old.find()
                 ? Optional.of(old.replaceAll(line))
                 : command.find() ? Optional.of(command.replaceFirst("$0\n" + line)) : Optional.empty();

@@ -74,7 +74,8 @@ public record UnitsRestarted(String id, String title, List<UnitProgram> programs
                 return ControlPlane.UPGRADE_NEEDS_ALL;
             }
             var masters = fleet.answering(fleet.cluster().masters());
-            Predicate<Host> well = master -> new UnitHealth(UnitProgram.APISERVER, master, fleet.cluster()).isWell(fleet.seen(master));
+            Predicate<Host> well =
+                    master -> new UnitHealth(UnitProgram.APISERVER, master, fleet.cluster()).isWell(fleet.seen(master));
             if (masters.size() > 1 && masters.stream().filter(well).toList().equals(List.of(seen.host()))) {
                 return Decision.refused(
                         seen.host().name(),

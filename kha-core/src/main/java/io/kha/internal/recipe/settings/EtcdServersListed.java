@@ -81,7 +81,8 @@ public final class EtcdServersListed implements MaintenanceStep, Disruptive {
      * @param serves whether the API answers with the former list
      */
     public static Op change(String servers, boolean serves, Seen master, Cluster cluster) {
-        var script = HostScript.of("etcd-servers", servers, serves ? "up" : "down").restarting(master.host(), cluster);
+        var script =
+                HostScript.of("etcd-servers", servers, serves ? "up" : "down").restarting(master.host(), cluster);
         return StaticPods.withFlag(script, master, "kube-apiserver", "etcd-servers", servers)
                 .detached(Duration.ofMinutes(15), ApiLists.DISTURBED);
     }

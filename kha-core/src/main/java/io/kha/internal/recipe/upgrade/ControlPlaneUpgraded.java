@@ -84,7 +84,8 @@ public final class ControlPlaneUpgraded implements MaintenanceStep, Disruptive {
         changed.addAll(KubeadmRenewed.CHANGED);
         changed.add(new Read.Api("/apis/apps/v1/namespaces/kube-system/daemonsets/kube-proxy")); // written anew
 
-        var ops = new ArrayList<>(first && !seen.get(Pending.UPGRADE.read()).exists() ? flagChecks(cluster) : List.<Op>of());
+        var ops = new ArrayList<>(
+                first && !seen.get(Pending.UPGRADE.read()).exists() ? flagChecks(cluster) : List.<Op>of());
         var upgrade = kubeadm(cluster, first, ApiLists.disturbedAnd(changed));
         ops.addAll(Components.inTurn(Pending.UPGRADE, List.of(upgrade), seen, fleet));
         return Decision.change(reason.get(), ops);
