@@ -116,7 +116,7 @@ public record UnitsRestarted(String id, String title, List<UnitProgram> programs
 
     @Override
     public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
-        return ops.contains(new Op.Unit(UnitProgram.APISERVER.unit(), Op.Unit.Action.RESTART))
+        return ops.contains(Units.restart(UnitProgram.APISERVER))
                 ? Set.of(Outage.APISERVER_RESTART)
                 : Set.of();
     }
