@@ -6,6 +6,6 @@
 - {mistake: a lost negation, script: restore-swap, caughtBy: ordinary, right: '"$noted" != "$kept"', wrong: '"$noted" = "$kept"'}
 - {mistake: a forgotten umask, script: snapshot, caughtBy: ordinary, right: "umask 077\n", wrong: ''}
 - {mistake: a copied call left as it was, script: restore-undo, caughtBy: ordinary, right: former before-restore, wrong: former member}
-- {mistake: a check deleted as a duplicate, script: reset, caughtBy: mounted-meanwhile, right: "mounted.\ncheck\n", wrong: "mounted.\n"}
+- {mistake: a check deleted as a duplicate, script: reset, caughtBy: mounted-meanwhile, right: "\ncheck\nwithin 30 'the", wrong: "\nwithin 30 'the"}
 - {mistake: a misspelt name, script: drain, caughtBy: ordinary, right: '*DaemonSet*', wrong: '*Daemonset*'}
 - {mistake: a file overwritten instead of extended, script: set-kubelet, caughtBy: ordinary, right: '>>$names', wrong: '>$names'}

@@ -29,7 +29,7 @@ class PlantedMistakesTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("mistakes")
     void isCaught(Mistake planted, @TempDir Path folder) throws IOException {
-        var right = Templates.text("scripts/" + planted.script + ".sh");
+        var right = ScriptText.of(planted.script);
         assertEquals(2, right.split(Pattern.quote(planted.right), -1).length, "the script has the right text once");
         var wrong = right.replace(planted.right, planted.wrong);
 

@@ -183,10 +183,7 @@ record ScriptCase(String script, String name, JsonNode data) {
     private HostScript call() {
         var call = HostScript.of(script).with(texts(data.path("arguments")));
         for (var library : texts(data.path("using"))) {
-            call = call.using(
-                    library.equals("reset-scope")
-                            ? ResetScope.FUNCTIONS
-                            : Templates.text("scripts/" + library + ".sh"));
+            call = call.using(library.equals("reset-scope") ? ResetScope.FUNCTIONS : ScriptText.of(library));
         }
         call = call.using(text("functions"));
         if (data.has("restarting")) {

@@ -62,7 +62,7 @@ class ScriptsTest {
         assertFalse(without.isEmpty());
         for (var each : allCases()) {
             var text = read(each).input();
-            without.removeIf(script -> text.contains(Templates.text("scripts/" + script + ".sh")));
+            without.removeIf(script -> text.contains(ScriptText.of(script)));
         }
         assertEquals(List.of(), without, "scripts without a case, see " + ScriptCase.FOLDER.resolve("README.md"));
     }

@@ -1,7 +1,7 @@
 package io.kha.internal.recipe.backup;
 
 import io.kha.internal.recipe.base.HostScript;
-import io.kha.internal.render.Templates;
+import io.kha.internal.render.ScriptText;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.Locale;
@@ -34,6 +34,6 @@ public record SnapshotFolder(String path) {
 
     /** A script that may call the function {@code save}, which fills such a folder. */
     static HostScript script(String name, String... arguments) {
-        return new HostScript(name, List.of(arguments), Templates.text("scripts/snapshots.sh"));
+        return new HostScript(name, List.of(arguments), ScriptText.of("snapshots"));
     }
 }

@@ -3,7 +3,7 @@ package io.kha.internal.recipe.base;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Release;
-import io.kha.internal.render.Templates;
+import io.kha.internal.render.ScriptText;
 import io.kha.internal.shell.Words;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -44,7 +44,7 @@ public record HostScript(String name, List<String> arguments, String functions) 
                 Release.of(cluster).previous().readiness()));
         var text = new StringBuilder(functions);
         variables.forEach((variable, value) -> text.append(variable + "=" + Words.quote(List.of(value)) + "\n"));
-        return new HostScript(name, arguments, text + Templates.text("scripts/restarts.sh"));
+        return new HostScript(name, arguments, text + ScriptText.of("restarts"));
     }
 
     /** Gives the script more functions. */
@@ -69,8 +69,8 @@ public record HostScript(String name, List<String> arguments, String functions) 
 
     private Op.Exec exec(@Nullable String run, Duration limit, Map<Read<?>, Object> makes) {
         // One function, so that bash has read all before a program could read the same input.
-        var text = Templates.text("scripts/common.sh") + functions + "main() {\n"
-                + Templates.text("scripts/" + name + ".sh") + "}\nmain \"${@:2}\" </dev/null\n";
+        var text = ScriptText.of("common") + functions + "main() {\n" + ScriptText.of(name)
+                + "}\nmain \"${@:2}\" </dev/null\n";
         var argv =
                 Stream.concat(Stream.of("bash", "-s", name), arguments.stream()).toList();
         return new Op.Exec(argv, Content.of(text), run, limit, makes);

@@ -8,7 +8,7 @@ import io.kha.internal.model.Shown;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Where;
-import io.kha.internal.render.Templates;
+import io.kha.internal.render.ScriptText;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
  * @param lines each a word and a path
  */
 public record ResetScope(Host host, List<String> lines) {
-    public static final String FUNCTIONS = ResetFiles.arrays() + Templates.text("scripts/reset-scope.sh");
+    public static final String FUNCTIONS = ResetFiles.arrays() + ScriptText.of("reset-scope");
 
     private static final String SURVEY = "set -euo pipefail; export LC_ALL=C\n" + FUNCTIONS + "survey \"$1\"";
 

@@ -1,0 +1,59 @@
+package io.kha.internal.render;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ScriptTextTest {
+    @Test
+    void commentsGoAndTheLineForPlansStays() {
+        assertEquals(
+                "# plan: it's $1\na\n  b\n",
+                ScriptText.withoutComments("# plan: it's $1\n# it's\na # \"why\n\n  # more\n  b\n"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "echo 'a\n# b\n\nc'\n",
+                "echo \"a \\\" '\n# b\"\n",
+                "echo \"$(echo \"a\n# b\")\"\n",
+                "echo $'a \\'\n# b'\n",
+                "cat <<'END'\n# it's\n\nEND\n",
+                "cat <<-A <<B\n\t# a\n\tA\n# b\nB\n",
+                "echo $# ${a// #/} $((10#1 << 2)) a\\ #b <<<a\n"
+            })
+    void textStays(String script) {
+        assertEquals(script + "b\n", ScriptText.withoutComments(script + "# gone\nb # gone\n"));
+    }
+
+    static List<String> scripts() {
+        return ScriptCase.names(Path.of("src/main/resources/io/kha/internal/render/scripts"), ".sh");
+    }
+
+    @ParameterizedTest
+    @MethodSource("scripts")
+    void bashReadsTheSameProgram(String name) throws IOException, InterruptedException {
+        var text = ScriptText.of(name);
+        assertEquals(parsed(Templates.text("scripts/" + name + ".sh")), parsed(text));
+        assertFalse(text.lines().anyMatch(line -> line.matches(" *# (?!plan: ).*")), text);
+    }
+
+    /** Bash prints a function without comments, and does not run it. */
+    private static String parsed(String script) throws IOException, InterruptedException {
+        var bash = new ProcessBuilder("bash", "-c", "f() {\n" + script + "}\ndeclare -f f")
+                .redirectErrorStream(true)
+                .start();
+        var printed = new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, bash.waitFor(), printed);
+        return printed;
+    }
+}
