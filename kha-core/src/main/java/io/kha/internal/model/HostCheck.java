@@ -81,13 +81,16 @@ final class HostCheck implements Check {
             }
             var known = given.filter(n -> n.contains(address.get()));
             var network = known.orElse(address.get().toPrefixBlock(24));
+            if (!EndpointCheck.isEdge(address.get(), network, network.getNetworkPrefixLength())) {
+                continue;
+            }
             var other = all.stream()
                     .filter(n -> !n.host().address().equals(named.host().address()))
                     .filter(n -> Ip.address(n.host().address())
                             .filter(network::contains)
                             .isPresent())
                     .findFirst();
-            if (!EndpointCheck.isEdge(address.get(), network, network.getNetworkPrefixLength()) || other.isEmpty()) {
+            if (other.isEmpty()) {
                 continue;
             }
             var what = address.get() + " cannot be a host address in " + network + ", the network of "
