@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.transport.Digests;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ final class Controllers {
     private final SimulatedFleet fleet;
     private final ApiObjects objects;
     private final Leases leases;
+    private final Map<String, Boolean> living = new HashMap<>(); // an instance serves one request
 
     Controllers(SimulatedFleet fleet, ApiObjects objects) {
         this.fleet = fleet;
@@ -73,13 +75,13 @@ final class Controllers {
     }
 
     private boolean alive(String node) {
-        return fleet.hosts().stream()
-                .anyMatch(h -> h.name().equals(node)
+        return living.computeIfAbsent(node, name -> fleet.hosts().stream()
+                .anyMatch(h -> h.name().equals(name)
                         && h.reachable()
                         && !fleet.world().apis.isElsewhere(h, objects)
                         && h.unit("kubelet.service").isActive()
                         && h.file(Kubelet.KUBECONFIG)
-                                .isFile()); // with less it asks for a certificate, and posts nothing
+                                .isFile())); // with less it asks for a certificate, and posts nothing
     }
 
     private boolean cordoned(String name) {
@@ -268,7 +270,7 @@ final class Controllers {
         var name = podName(owner, which, replicas);
         var from = template instanceof ObjectNode t ? t.deepCopy() : Json.object();
         Credentials.mount(from);
-        var hash = digest(template.toString(), 10);
+        var hash = replicas ? digest(template.toString(), 10) : "";
         from.withArray("/metadata/ownerReferences")
                 .addObject()
                 .put("apiVersion", "apps/v1")

@@ -29,8 +29,9 @@ public final class FileText {
 
     /** The bytes that a text is. */
     public static byte[] bytes(String text) {
-        if (text.codePoints().noneMatch(FileText::isByte)) {
-            return text.getBytes(StandardCharsets.UTF_8);
+        var plain = text.getBytes(StandardCharsets.UTF_8);
+        if (new String(plain, StandardCharsets.UTF_8).equals(text)) { // it has no single surrogate
+            return plain;
         }
         var bytes = new ByteArrayOutputStream();
         text.codePoints().forEach(c -> {

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +14,6 @@ final class Pem {
     private static final String BEGIN = "-----BEGIN ";
     private static final String END = "-----END ";
     private static final String DASHES = "-----";
-    private static final Pattern LINE_END = Pattern.compile("\r\n|\n|\r");
 
     private Pem() {}
 
@@ -49,7 +47,7 @@ final class Pem {
         var base64 = new StringBuilder();
         var last = false;
         var number = 0;
-        for (var line : LINE_END.split(text, -1)) {
+        for (var line : text.lines().toList()) {
             number++;
             if (line.startsWith(BEGIN)) {
                 if (label != null || !line.endsWith(DASHES) || line.length() <= BEGIN.length() + DASHES.length()) {

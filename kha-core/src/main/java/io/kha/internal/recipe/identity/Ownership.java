@@ -16,7 +16,9 @@ import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -49,6 +51,7 @@ public final class Ownership {
 
     private final Fleet fleet;
     private final Cluster cluster;
+    private final Map<Host, ClusterIdentity> identities = new HashMap<>();
 
     /** Judges by what hosts have now: a plan's own changes must not make a host change sides. */
     public Ownership(Fleet planned) {
@@ -77,7 +80,7 @@ public final class Ownership {
     }
 
     public ClusterIdentity of(Host host) {
-        return ClusterIdentity.of(fleet.seen(host));
+        return identities.computeIfAbsent(host, each -> ClusterIdentity.of(fleet.seen(each)));
     }
 
     private boolean isMaster(Host host) {
