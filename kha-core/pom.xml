@@ -11,10 +11,6 @@
   <name>kha-core</name>
   <description>The model, the engine, the standard recipe, the local transport and the simulated fleet.</description>
 
-  <properties>
-    <forkCount>2</forkCount><!-- of the tests: seeds keep one processor busy, shells wait -->
-  </properties>
-
   <dependencies>
     <!-- What several libraries bring in several versions is left out there and named here: a program that uses kha has no dependencyManagement of it. -->
     <dependency>

@@ -11,6 +11,13 @@
   <name>kha-ssh</name>
   <description>The SSH transport.</description>
 
+  <properties>
+    <!-- The tests count the threads of their JVM, so each class that runs has a JVM to itself. -->
+    <test.parallel>false</test.parallel>
+    <forkCount>2</forkCount>
+    <argLine>-XX:+UseG1GC</argLine><!-- FloodTest measures the heap, which this collector hands out in small pieces -->
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.kha</groupId><artifactId>kha-core</artifactId></dependency>
     <!-- slf4j and Bouncy Castle come in one version, from kha-core. -->

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** What a run still sends by a client of the caller's after it has ended or was put out: no host stands in between. */
 @Timeout(90)
+@OpensTunnels
 class CallersClientTest {
     private final Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
             .masters(Host.of("m1", "10.0.0.1"), Host.of("m2", "10.0.0.2"), Host.of("m3", "10.0.0.3"))

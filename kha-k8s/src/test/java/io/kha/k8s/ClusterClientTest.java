@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A client of the official library through the masters. */
 @Timeout(60)
+@OpensTunnels
 class ClusterClientTest {
     private final LoopbackHost host = new LoopbackHost();
     private final Transport ssh = new Transport() {

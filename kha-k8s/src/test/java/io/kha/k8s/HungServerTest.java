@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A server that stops answering at any point ends by a deadline, by an interrupt and by close. */
 @Timeout(90)
+@OpensTunnels
 class HungServerTest {
     private static final Deadlines SHORT =
             new Deadlines(Duration.ofMillis(1500), Duration.ofMillis(2500), Duration.ofSeconds(5));

@@ -29,8 +29,10 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** No private key lives on the heap when all is closed. */
+@Isolated("searches the heap")
 class MemoryTest {
     private static final Pattern KEY_DATA = Pattern.compile("client-key-data: \"?([^\\s\"]+)");
 

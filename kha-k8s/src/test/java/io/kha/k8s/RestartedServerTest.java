@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A server that ends a connection between two requests, as one that is restarted does, and one whose certificate has ended. */
 @Timeout(30)
+@OpensTunnels
 class RestartedServerTest {
     private static Connection connect(TlsServer server, LoopbackHost host) throws InterruptedException {
         host.route("192.168.60.80:8443", server.port());

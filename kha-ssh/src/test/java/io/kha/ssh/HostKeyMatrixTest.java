@@ -149,6 +149,7 @@ class HostKeyMatrixTest {
         for (String option : List.of(
                 "BatchMode=yes",
                 "IdentityFile=none",
+                "KexAlgorithms=curve25519-sha256", // its default is slow, and judges host keys no differently
                 "PreferredAuthentications=none",
                 "StrictHostKeyChecking=yes",
                 "UpdateHostKeys=no",

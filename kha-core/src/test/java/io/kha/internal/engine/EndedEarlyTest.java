@@ -30,11 +30,13 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A run that does not come to its end: interrupted, cancelled, put out, or broken off by its listener. */
 @Timeout(60)
+@Isolated("counts threads")
 class EndedEarlyTest {
     private static final Duration SOON = Duration.ofSeconds(5); // of a wait that would last 20
 

@@ -35,8 +35,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Whose threads do what. */
+@Isolated("counts threads")
 class ThreadsTest {
     private final Cluster cluster = new Bench()
             .cluster.with(c -> c.workers(IntStream.range(0, 9)

@@ -23,11 +23,14 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** One writer, by a lock and an epoch on the host. */
 @Timeout(120)
+@Execution(ExecutionMode.CONCURRENT) // most of them wait for a heartbeat
 class ShellLeaseTest {
     @TempDir
     Path folder;

@@ -33,7 +33,7 @@ class SilentShellTest {
     private LocalShell shell;
 
     private ShellConnection connect(String silent) {
-        shell = new LocalShell("here", List.of("/bin/sh", "-c", silent + " #"));
+        shell = new LocalShell("silent", List.of("/bin/sh", "-c", silent + " #"));
         return new ShellConnection(shell, Elevation.NONE, "/nowhere", LITTLE);
     }
 
@@ -55,9 +55,10 @@ class SilentShellTest {
         assertEquals(0, threads());
     }
 
+    /** Those of the host "silent", which no other class has. */
     private static long threads() {
         return Thread.getAllStackTraces().keySet().stream()
-                .filter(t -> t.getName().startsWith("kha-here"))
+                .filter(t -> t.getName().startsWith("kha-silent"))
                 .count();
     }
 
@@ -66,7 +67,7 @@ class SilentShellTest {
     void a_read_ends_by_its_deadline(String silent) throws Exception {
         var c = connect(silent);
         timeout(
-                "here: no answer within 3 s; the running operation may have taken effect",
+                "silent: no answer within 3 s; the running operation may have taken effect",
                 Duration.ofSeconds(3),
                 () -> c.execute(
                         Batch.reading(List.of(new Read.Command(List.of("true"), Duration.ofSeconds(2)))), Watch.NONE));
@@ -79,7 +80,7 @@ class SilentShellTest {
         var input = Content.of("x".repeat(1 << 20)); // more than any pipe holds
         var op = new Op.Exec(List.of("true"), input, null, Duration.ofSeconds(2), Map.of());
         timeout(
-                "here: no answer within 3 s; the running operation may have taken effect",
+                "silent: no answer within 3 s; the running operation may have taken effect",
                 Duration.ofSeconds(3),
                 () -> c.execute(new Batch(List.of(op), List.of(), 1), Watch.NONE));
     }
@@ -88,7 +89,10 @@ class SilentShellTest {
     @ValueSource(strings = {TAKES_ALL, TAKES_NOTHING})
     void a_lease_ends_by_its_deadline(String silent) throws Exception {
         var c = connect(silent);
-        timeout("here: no answer to the lock request within 2 s", Duration.ofSeconds(2), () -> c.lease("alice", false));
+        timeout(
+                "silent: no answer to the lock request within 2 s",
+                Duration.ofSeconds(2),
+                () -> c.lease("alice", false));
     }
 
     /** It says nothing, but the connection is there: a host that ended it would be out of reach at once. */
@@ -102,7 +106,7 @@ class SilentShellTest {
 
     @Test
     void the_usual_deadline_is_what_is_asked_and_some() {
-        shell = new LocalShell("here");
+        shell = new LocalShell("silent");
         var op = new Op.Exec(List.of("true"), null, null, Duration.ofSeconds(100), Map.of());
         var reads = List.<Read<?>>of(new Read.Command(List.of("true"), Duration.ofSeconds(7)), Read.file("/etc/hosts"));
         assertEquals(Duration.ofSeconds(60 + 2 * 130), TimeLimits.USUAL.of(new Batch(List.of(op, op), List.of(), 1)));

@@ -2,6 +2,7 @@ package io.kha.k8s.internal.application;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kha.k8s.OpensTunnels;
 import io.kha.k8s.PlainServer;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.json.Yamls;
@@ -11,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What is said of pods that do not become ready. */
+@OpensTunnels
 class PodTroubleTest {
 
     private static String said(String status, String event, String log) throws IOException {

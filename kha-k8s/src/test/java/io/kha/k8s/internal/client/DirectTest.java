@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.kha.k8s.OpensTunnels;
 import io.kha.k8s.PlainServer;
 import io.kha.transport.TransportException;
 import io.kha.transport.TransportException.Kind;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A request by a caller's client ends, and says why, whatever comes back. */
 @Timeout(30)
+@OpensTunnels
 class DirectTest {
     private static final String PODS = "/api/v1/namespaces/kube-system/pods?labelSelector=k8s-app%3Dkube-proxy";
 

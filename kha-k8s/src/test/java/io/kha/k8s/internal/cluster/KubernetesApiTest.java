@@ -24,6 +24,7 @@ import io.kha.k8s.Leftovers;
 import io.kha.k8s.Loopback;
 import io.kha.k8s.LoopbackHost;
 import io.kha.k8s.Nodes;
+import io.kha.k8s.OpensTunnels;
 import io.kha.k8s.internal.application.Api;
 import io.kha.k8s.internal.application.Deployed;
 import io.kha.k8s.internal.json.Doc;
@@ -61,6 +62,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Against a real kube-apiserver. */
+@OpensTunnels
 class KubernetesApiTest {
     private static final String VIP = ApiServer.VIP + ":8443";
     private static final String MASTER = ApiServer.MASTER + ":6443";
