@@ -35,9 +35,17 @@
   <build>
     <plugins>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
-        <!-- A collection compacts everything: what it leaves where it is has dead bytes in it, which a dump of the heap shows as filler. -->
-        <configuration><argLine>-XX:MarkSweepDeadRatio=0</argLine></configuration>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <!-- The fixtures of kha-core's tests, as source: a test jar would be missing in a build that skips tests. -->
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <compileSourceRoots><root>${project.basedir}/src/test/java</root><root>${project.basedir}/../kha-core/src/test/java</root></compileSourceRoots>
+              <testIncludes><include>io/kha/k8s/**/*.java</include><include>io/kha/fixtures/*.java</include></testIncludes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>

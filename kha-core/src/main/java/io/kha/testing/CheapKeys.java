@@ -7,7 +7,6 @@ import java.security.KeyPair;
 import java.security.spec.RSAPrivateCrtKeySpec;
 import java.security.spec.RSAPublicKeySpec;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -22,10 +21,9 @@ final class CheapKeys {
     private static final int RADIX = 36;
 
     /** Enough for 66 keys: to search for prime numbers takes longer than all else that a simulated apply does. */
-    private final Iterator<String> known =
-            Json.text("primes.txt", Map.of()).lines().iterator();
+    private static final List<String> KNOWN =
+            Json.text("primes.txt", Map.of()).lines().toList();
 
-    private final Random random = new Random(2048);
     private final List<BigInteger> primes = new ArrayList<>();
     private int with;
 
@@ -42,9 +40,10 @@ final class CheapKeys {
 
     /** With both of its first bits set, so that the product of two has all of its bits. */
     private BigInteger prime() {
-        if (known.hasNext()) {
-            return new BigInteger(known.next(), RADIX);
+        if (primes.size() < KNOWN.size()) {
+            return new BigInteger(KNOWN.get(primes.size()), RADIX);
         }
+        var random = new Random(primes.size());
         BigInteger prime;
         do {
             prime = BigInteger.probablePrime(1024, random);

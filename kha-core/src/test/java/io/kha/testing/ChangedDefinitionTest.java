@@ -45,8 +45,7 @@ class ChangedDefinitionTest {
 
     @Test
     void anEarlierPatchReleaseIsOneProblemForAllHosts() {
-        var lab = new Lab();
-        lab.apply().orThrow();
+        var lab = Lab.built();
         try (var kha = lab.kha()) {
             var plan = kha.plan(lab.cluster.with(c -> c.kubernetes("1.36.1")));
             var lines =
@@ -62,8 +61,7 @@ class ChangedDefinitionTest {
 
     @Test
     void anotherEndpointIsNoticedWithoutTheFoundersDocument() {
-        var lab = new Lab();
-        lab.apply().orThrow();
+        var lab = Lab.built();
         var other = lab.cluster.with(c -> c.endpoint(Endpoint.vip("10.0.0.81").on("eth0")));
 
         assertEquals("", problems(lab, lab.cluster));
@@ -143,8 +141,7 @@ class ChangedDefinitionTest {
     /** It is the one that the member was started with: nothing else comes under its data. */
     @Test
     void anEtcdThatIsGoneFromAMemberIsPutBack() {
-        var lab = new Lab();
-        lab.apply().orThrow();
+        var lab = Lab.built();
         lab.fleet.host("ip-10-0-0-2").uninstall("etcd-server");
         assertEquals("", problems(lab, lab.cluster));
         assertEquals(

@@ -40,10 +40,10 @@ class FullDatabaseTest {
     private Lab lab = new Lab();
 
     @TempDir
-    Path folder;
+    static Path folder;
 
     private void build(String kind) {
-        lab = new Lab(lab.cluster.with(c -> {
+        var cluster = lab.cluster.with(c -> {
             switch (kind) {
                 case "container" -> c.kubernetes("1.20.2");
                 case "stacked" -> c.etcd(Etcd.stacked());
@@ -53,8 +53,8 @@ class FullDatabaseTest {
                 case "single" -> c.masters("10.0.0.1");
                 default -> {}
             }
-        }));
-        lab.apply().orThrow();
+        });
+        lab = Lab.built(cluster);
     }
 
     private Path programs() {
@@ -246,7 +246,7 @@ class FullDatabaseTest {
         build(kind);
         fill(GIB);
         try (var kha = lab.kha()) {
-            var backup = Backup.at(folder.resolve("backup"));
+            var backup = Backup.at(folder.resolve("backup of " + kind));
             kha.backup(lab.cluster, backup);
             kha.apply(kha.restore(lab.cluster, backup)).orThrow();
         }

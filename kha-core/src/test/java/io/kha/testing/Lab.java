@@ -11,6 +11,7 @@ import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Secret;
+import io.kha.fixtures.Fleets;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
 import io.kha.step.Decision;
@@ -43,16 +44,18 @@ final class Lab {
 
     static final ClusterApi API = new MapsApi(new NodesOnly());
 
+    private static final Cluster USUAL = Cluster.of("prod", c -> c.kubernetes("1.36.2")
+            .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
+            .workers("10.0.0.11")
+            .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))
+            .network(Cni.bridge("10.244.0.0/16"))
+            .programs(io.kha.Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+
     final Cluster cluster;
     final SimulatedFleet fleet;
 
     Lab() {
-        this(Cluster.of("prod", c -> c.kubernetes("1.36.2")
-                .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
-                .workers("10.0.0.11")
-                .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))
-                .network(Cni.bridge("10.244.0.0/16"))
-                .programs(io.kha.Programs.apt(a -> a.uri("https://packages.example.org/k8s")))));
+        this(USUAL);
     }
 
     Lab(Cluster cluster) {
@@ -62,6 +65,24 @@ final class Lab {
     Lab(Cluster cluster, SimulatedFleet fleet) {
         this.cluster = cluster;
         this.fleet = fleet;
+    }
+
+    /** Hosts on which a cluster has been built: a copy of those on which it was built first. */
+    static Lab built(Cluster cluster) {
+        return new Lab(
+                cluster,
+                Fleets.builtOnce(
+                        () -> {
+                            var lab = new Lab(cluster);
+                            lab.apply().orThrow();
+                            return lab.fleet;
+                        },
+                        cluster));
+    }
+
+    /** The usual cluster, built. */
+    static Lab built() {
+        return built(USUAL);
     }
 
     /** Another writer puts out who writes to a host, and lives. */

@@ -40,8 +40,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PlantedBugsTest {
     private static final int SEEDS = 2000;
 
-    /** Where the search for a rare bug begins, shortly before a seed that finds it. */
-    private static final Map<Bug, Long> RARE = Map.of(Bug.BLIND_RETRY_OF_INIT, 1110L, Bug.NO_SECOND_CHECK, 345L);
+    /** Where the search for a bug begins: at a seed that has found it. When the recipe changes, the search goes on from there. */
+    private static final Map<Bug, Long> FIRST = Map.of(
+            Bug.BLIND_RETRY_OF_INIT,
+            1110L,
+            Bug.NO_SECOND_CHECK,
+            363L,
+            Bug.NO_FENCING,
+            10L,
+            Bug.FILES_IN_PLACE,
+            18L,
+            Bug.RESTART_FORGOTTEN,
+            11L);
 
     /** A bug, what there is to do while it is looked for, and the invariants that may find it. */
     enum Bug implements Plant {
@@ -127,7 +137,7 @@ class PlantedBugsTest {
     @MethodSource("bugs")
     void isFound(Bug bug) {
         var wanted = Trial.undisturbed(bug.kind);
-        long first = Long.getLong("kha.bug.first", RARE.getOrDefault(bug, 0L));
+        long first = Long.getLong("kha.bug.first", FIRST.getOrDefault(bug, 0L));
         for (long seed = first; seed < first + SEEDS; seed++) {
             var trial = new Trial(seed, bug.kind, bug);
             var found = trial.run(wanted);

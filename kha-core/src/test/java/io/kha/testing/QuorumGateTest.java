@@ -11,10 +11,10 @@ import io.kha.Etcd;
 import io.kha.KhaException;
 import io.kha.Outcome;
 import io.kha.Programs;
+import io.kha.fixtures.Fleets;
 import io.kha.step.Recipe;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
-import io.kha.transport.Transport;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -168,16 +168,22 @@ class QuorumGateTest {
         }
     }
 
-    /** What it takes to bring up an etcd of so many, to be done for every case. */
-    private Job broughtUp(int n) {
-        var lab = new Lab(cluster(n, Etcd.external()));
-        var recording = new Recording(lab.fleet);
-        assertInstanceOf(Outcome.Applied.class, apply(lab, recording, lab.cluster));
-        return new Job(recording.done());
+    /** Hosts with an etcd of so many members. */
+    private static Lab broughtUp(int n) {
+        var cluster = cluster(n, Etcd.external());
+        return new Lab(
+                cluster,
+                Fleets.builtOnce(
+                        () -> {
+                            var lab = new Lab(cluster);
+                            assertInstanceOf(Outcome.Applied.class, apply(lab, cluster));
+                            return lab.fleet;
+                        },
+                        n));
     }
 
-    private static Outcome apply(Lab lab, Transport transport, Cluster to) {
-        try (var kha = lab.kha(transport, 1, o -> o.recipe(etcdOnly()))) {
+    private static Outcome apply(Lab lab, Cluster to) {
+        try (var kha = lab.kha(lab.fleet, 1, o -> o.recipe(etcdOnly()))) {
             return kha.apply(kha.plan(to));
         }
     }
@@ -191,11 +197,10 @@ class QuorumGateTest {
         private int restarts;
         private final Set<SimulatedHost> checked = new HashSet<>();
 
-        /** @param made how its etcd was brought up */
-        Case(Cluster cluster, Lab made, Job job, List<State> states, Reason reason) {
+        /** @param made hosts on which etcd runs */
+        Case(Cluster cluster, Lab made, List<State> states, Reason reason) {
             this.cluster = cluster;
             lab = made;
-            job.on(lab);
             if (reason.certificates()) {
                 lab.nearTheEndOfCertificates();
             }
@@ -281,12 +286,12 @@ class QuorumGateTest {
     }
 
     /** What is wrong in a case; empty when nothing is. */
-    private static List<String> wrong(Cluster cluster, Lab made, Job job, List<State> states, Reason reason) {
-        var each = new Case(cluster, made, job, states, reason);
+    private static List<String> wrong(Cluster cluster, Lab made, List<State> states, Reason reason) {
+        var each = new Case(cluster, made, states, reason);
         boolean applied = false;
         var refused = "";
         try {
-            applied = apply(each.lab, each.lab.fleet, cluster) instanceof Outcome.Applied;
+            applied = apply(each.lab, cluster) instanceof Outcome.Applied;
         } catch (KhaException e) {
             refused = String.valueOf(e.getMessage());
         }
@@ -313,8 +318,6 @@ class QuorumGateTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 5, 7})
     void nothingCostsTheQuorum(int n) throws Exception {
-        var named = broughtUp(n);
-        var more = broughtUp(n + 2);
         var all = orders(n);
         assertTrue(n > 5 || all.size() == 1 << 2 * n);
         int step = n < 5 || Boolean.getBoolean("kha.orders.all") ? 1 : 17; // prime to how the orders repeat
@@ -326,8 +329,7 @@ class QuorumGateTest {
         var took = Seeds.each(0, orders.size(), i -> {
             for (var reason : Reason.values()) {
                 boolean up = reason.name().startsWith("STRANGERS");
-                var made = new Lab(cluster(up ? n + 2 : n, Etcd.external()));
-                wrong.addAll(wrong(cluster(n, reason), made, up ? more : named, orders.get((int) i), reason));
+                wrong.addAll(wrong(cluster(n, reason), broughtUp(up ? n + 2 : n), orders.get((int) i), reason));
                 cases.incrementAndGet();
             }
         });

@@ -6,7 +6,9 @@ import io.kha.transport.Op;
 import io.kha.transport.Read;
 import io.kha.transport.Reply;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -17,6 +19,9 @@ import java.util.stream.Stream;
 final class Sayings {
     private static final List<String> PROGRAMS = List.of("kubeadm", "etcdctl");
     private final TreeSet<String> all = new TreeSet<>();
+    private final Set<Call> heard = new HashSet<>();
+
+    private record Call(List<String> argv, CommandAnswer answer) {}
 
     /** All of them, in order. */
     TreeSet<String> all() {
@@ -58,6 +63,9 @@ final class Sayings {
     }
 
     private void add(List<String> argv, CommandAnswer answer) {
+        if (!heard.add(new Call(argv, answer))) {
+            return;
+        }
         var shape = Shapes.of(argv);
         var program = shape.replaceFirst(" .*", "");
         if (PROGRAMS.contains(program) && !answer.err().equals("injected")) { // that says who lets things go wrong

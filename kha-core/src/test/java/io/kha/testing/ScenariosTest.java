@@ -74,8 +74,7 @@ class ScenariosTest {
     }
 
     private static Lab built() {
-        var lab = new Lab();
-        lab.apply().orThrow();
+        var lab = Lab.built();
         lab.isDone();
         lab.fleet.forget();
         return lab;

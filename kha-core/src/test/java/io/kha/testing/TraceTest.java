@@ -60,7 +60,14 @@ class TraceTest {
         var traces = folder.resolve("traces-" + number);
         var said = folder.resolve("said-" + number);
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        var process = new ProcessBuilder(java, "-cp", classPath(), TraceTest.class.getName(), traces.toString())
+        var process = new ProcessBuilder(
+                        java,
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        classPath(),
+                        TraceTest.class.getName(),
+                        traces.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(said.toFile())
                 .start();

@@ -9,16 +9,19 @@ import io.kha.KhaException;
 import io.kha.Outcome;
 import io.kha.Problem;
 import io.kha.Programs;
+import io.kha.fixtures.Fleets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /** One seed: a fleet, a schedule of faults while kha works on it, and one apply more in peace. */
 final class Trial {
     private static final int ATTEMPTS = 4;
     private static final Secrets SECRETS = new Secrets(Lab.KEYS);
-    private static final Job BROUGHT_UP = Job.of(new Lab(Kind.NOTHING.cluster()));
+    private static final Map<Kind, Map<String, String>> UNDISTURBED = new ConcurrentHashMap<>();
 
     /** What there is to do while things go wrong. */
     enum Kind {
@@ -95,14 +98,24 @@ final class Trial {
                         .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s")))));
     }
 
+    private static SimulatedFleet bareHosts() {
+        return SimulatedFleet.of(Kind.WORKER_ADDED.cluster());
+    }
+
+    private static SimulatedFleet broughtUp() {
+        var lab = new Lab(Kind.NOTHING.cluster(), bareHosts());
+        lab.apply().orThrow();
+        lab.fleet.forget();
+        return lab.fleet;
+    }
+
     /** A fleet as it is before things go wrong. */
     static Lab prepared(Kind kind) {
-        var fleet = SimulatedFleet.of(Kind.WORKER_ADDED.cluster());
-        var lab = new Lab(kind.cluster(), fleet);
         if (kind == Kind.BRING_UP) {
-            return lab;
+            return new Lab(kind.cluster(), bareHosts());
         }
-        BROUGHT_UP.on(new Lab(Kind.NOTHING.cluster(), fleet));
+        var fleet = Fleets.builtOnce(Trial::broughtUp);
+        var lab = new Lab(kind.cluster(), fleet);
         switch (kind) {
             case CERTIFICATES -> lab.nearTheEndOfCertificates();
             case BY_HAND -> {
@@ -124,10 +137,12 @@ final class Trial {
 
     /** The state that a kind ends in when nothing goes wrong. */
     static Map<String, String> undisturbed(Kind kind) {
-        var lab = prepared(kind);
-        lab.apply().orThrow();
-        lab.isDone();
-        return State.of(lab.fleet);
+        return UNDISTURBED.computeIfAbsent(kind, each -> {
+            var lab = prepared(each);
+            lab.apply().orThrow();
+            lab.isDone();
+            return Collections.unmodifiableMap(State.of(lab.fleet));
+        });
     }
 
     /** What is wrong, in one line; empty when nothing is. */

@@ -46,7 +46,7 @@ class BinariesTest {
     private final List<Host> hosts = Hosts.range("10.0.0.1", 6);
 
     @TempDir
-    Path folder;
+    static Path folder;
 
     private Cluster cluster;
     private SimulatedFleet fleet;
@@ -70,7 +70,14 @@ class BinariesTest {
 
     private void bareHosts() {
         fleet = SimulatedFleet.of(cluster.with(c -> c.masters(hosts.subList(0, 5))));
-        kha = Kha.over(fleet, o -> o.executor(Runnable::run));
+        kha = Built.kha(fleet);
+    }
+
+    private void builtHosts() {
+        kha.close();
+        fleet = Built.fleet(
+                cluster, cluster.with(c -> c.masters(hosts.subList(0, 5))).hosts());
+        kha = Built.kha(fleet);
     }
 
     @AfterEach
@@ -126,7 +133,7 @@ class BinariesTest {
 
     @Test
     void aBadSettingStaysOnOneMasterAndCanBeTakenBack() {
-        become(cluster);
+        builtHosts();
         fleet.forget();
         var bad = withFlag(Kubeadm.Component.SCHEDULER, "config", "/etc/missing.yaml");
         for (int run = 0; run < 2; run++) {
@@ -165,7 +172,7 @@ class BinariesTest {
 
     @Test
     void anUpgradeTakesControlPlanesFirstAndLeavesNoOldProgram() {
-        become(cluster);
+        builtHosts();
         host(5).stop("kubelet.service");
         refuses(cluster.with(c -> c.kubernetes("1.37.0")), "upgrade to 1.36 first");
         var plan = become(cluster.with(c -> c.kubernetes("1.36.3")));
@@ -211,7 +218,7 @@ class BinariesTest {
 
     @Test
     void lastingSettingsAndTheWayOfBuildingStay() {
-        become(cluster);
+        builtHosts();
         refuses(cluster.with(c -> c.serviceSubnet("10.112.0.0/16")), "serviceSubnet (10.96.0.0/12 -> 10.112.0.0/16)");
         var kubeadm = Cluster.of("prod", c -> c.kubernetes("1.35.6")
                 .masters(cluster.masters())
@@ -261,10 +268,11 @@ class BinariesTest {
         cluster = work.equals("2015") ? of2015() : cluster;
         var wanted = work.equals("upgrade") ? cluster.with(c -> c.kubernetes("1.36.3")) : cluster;
         for (int last = 1; ; last += Integer.getInteger("kha.stride", 89)) {
-            bareHosts();
             if (work.equals("upgrade") || work.equals("renewal")) {
-                kha.apply(kha.plan(cluster)).orThrow();
+                builtHosts();
                 fleet.advance(Duration.ofDays(work.equals("renewal") ? 350 : 0));
+            } else {
+                bareHosts();
             }
             var plan = kha.plan(wanted);
             if (!dies(plan, last)) {
@@ -302,7 +310,7 @@ class BinariesTest {
 
     @Test
     void secretsAreEncryptedAndKeysRotated() {
-        become(cluster);
+        builtHosts();
         cluster = cluster.with(c -> c.kubeadm(k -> k.encryptionKeys(Secret.of("A".repeat(43) + "="))));
         become(cluster);
         assertEquals(

@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,13 +41,9 @@ class ChangedClusterTest {
             .endpoint(Endpoint.vip("10.0.0.80"))
             .network(Cni.flannel("10.244.0.0/16"))
             .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
-    private final SimulatedFleet fleet = SimulatedFleet.of(cluster.with(c -> c.masters(masters)));
-    private final Kha kha = Kha.over(fleet, o -> o.executor(Runnable::run));
-
-    @BeforeEach
-    void build() {
-        Converged.to(kha, cluster);
-    }
+    private final SimulatedFleet fleet =
+            Built.fleet(cluster, cluster.with(c -> c.masters(masters)).hosts());
+    private final Kha kha = Built.kha(fleet);
 
     @AfterEach
     void close() {

@@ -30,7 +30,7 @@ class ExpiredCertificatesTest {
     private static final String KUBELET = "/var/lib/kubelet/pki/kubelet-client-current.pem";
 
     @TempDir
-    Path folder;
+    static Path folder;
 
     private Cluster cluster;
     private SimulatedFleet fleet;
@@ -39,10 +39,9 @@ class ExpiredCertificatesTest {
 
     private void build(Layout layout) {
         cluster = layout.cluster(folder);
-        fleet = SimulatedFleet.of(cluster);
-        kha = Kha.over(fleet, o -> o.executor(Runnable::run));
+        fleet = Built.fleet(cluster);
+        kha = Built.kha(fleet);
         worker = fleet.host(cluster.workers().get(1).name());
-        kha.apply(kha.plan(cluster)).orThrow();
     }
 
     @AfterEach

@@ -41,9 +41,16 @@ class KeptClusterTest {
             .network(Cni.flannel("10.244.0.0/16"))
             .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     private final Cluster newer = cluster.with(c -> c.kubernetes("1.36.3"));
-    private final SimulatedFleet fleet =
-            SimulatedFleet.of(cluster.with(c -> c.masters(masters).workers(workers)));
-    private final Kha kha = Kha.over(fleet, o -> o.executor(Runnable::run));
+    private final List<Host> hosts =
+            cluster.with(c -> c.masters(masters).workers(workers)).hosts();
+    private SimulatedFleet fleet;
+    private Kha kha;
+
+    /** Starts with hosts that have this cluster. */
+    private void given(Cluster built) {
+        fleet = Built.fleet(built, hosts);
+        kha = Built.kha(fleet);
+    }
 
     @AfterEach
     void close() {
@@ -94,7 +101,7 @@ class KeptClusterTest {
 
     @Test
     void controlPlanesAreUpgradedBeforeAnyKubelet() {
-        become(cluster);
+        given(cluster);
         become(newer);
         var order = done("kubeadm upgrade|script drain");
         assertTrue(
@@ -106,7 +113,7 @@ class KeptClusterTest {
 
     @Test
     void workersGoInBatchesAfterAFirstOne() {
-        become(cluster.with(c -> c.workers(workers)));
+        given(cluster.with(c -> c.workers(workers)));
         var plan = kha.plan(newer.with(c -> c.workers(workers).maintenance(m -> m.maxUnavailable("50%"))));
         var counts = atOnce(plan, "upgrade/kubelet");
         assertEquals(List.of(1, 1, 1, 1, 1, 2), counts.subList(0, 6));
@@ -115,7 +122,7 @@ class KeptClusterTest {
 
     @Test
     void anAbsentWorkerLetsNoTwoGoAtOnce() {
-        become(cluster.with(c -> c.workers(workers)));
+        given(cluster.with(c -> c.workers(workers)));
         fleet.crash(host(workers.get(1)));
         var plan = kha.plan(newer.with(c -> c.workers(workers)), workers.get(1).name());
         assertEquals(Collections.nCopies(7, 1), atOnce(plan, "upgrade/kubelet"));
@@ -123,7 +130,7 @@ class KeptClusterTest {
 
     @Test
     void anOperatorsCordonStays() {
-        become(cluster);
+        given(cluster);
         var node = "/api/v1/nodes/" + workers.get(0).name();
         fleet.ask("PATCH", node, "application/merge-patch+json", "{spec: {unschedulable: true}}");
         kha.apply(kha.plan(newer)).orThrow();
@@ -132,7 +139,7 @@ class KeptClusterTest {
 
     @Test
     void upgradesThatCannotWorkAreRefused() {
-        become(cluster);
+        given(cluster);
         refuses(kha.plan(cluster.with(c -> c.kubernetes("1.37.0"))), "upgrade to 1.36 first");
         refuses(kha.plan(cluster.with(c -> c.kubernetes("1.35.5"))), "no way back");
         fleet.ask(
@@ -148,7 +155,7 @@ class KeptClusterTest {
 
     @Test
     void dockerIsLeftOnTheWayTo124() {
-        become(cluster.with(c -> c.kubernetes("1.23.17")));
+        given(cluster.with(c -> c.kubernetes("1.23.17")));
         become(cluster.with(c -> c.kubernetes("1.24.17")));
         assertEquals(Map.of(), host(masters.get(0)).containers());
         assertFalse(fleet.ask("GET", "/api/v1/nodes", "", "").body().contains("docker://"));
@@ -158,7 +165,8 @@ class KeptClusterTest {
     @ValueSource(strings = {"1.20.2", "1.35.6"})
     void mastersComeAndGo(String version) {
         var base = cluster.with(c -> c.kubernetes(version).network(Cni.bridge("10.244.0.0/16")));
-        for (int count : List.of(1, 3, 5)) {
+        given(base.with(c -> c.masters(masters.get(0))));
+        for (int count : List.of(3, 5)) {
             become(base.with(c -> c.masters(masters.subList(0, count))));
         }
         become(base.with(c -> c.masters(masters.subList(2, 5)).leaving(masters.subList(0, 2))));
@@ -172,7 +180,7 @@ class KeptClusterTest {
 
     @Test
     void aDeadFounderIsReplacedAndResetWhenItComesBack() {
-        become(cluster);
+        given(cluster);
         var founder = host(masters.get(0));
         fleet.crash(founder);
         var replaced = cluster.with(c -> c.masters(masters.subList(1, 4)).leaving(founder.address()));
@@ -184,7 +192,7 @@ class KeptClusterTest {
 
     @Test
     void aMasterThatDiesInAnUpgradeIsReplaced() {
-        become(cluster);
+        given(cluster);
         fleet.failAt(
                 point -> point.host().equals(masters.get(1).name())
                         && point.op() != null
@@ -199,7 +207,7 @@ class KeptClusterTest {
 
     @Test
     void membersAreNotReplacedWithoutAQuorum() {
-        become(cluster);
+        given(cluster);
         masters.subList(0, 2).forEach(master -> fleet.crash(host(master)));
         refuses(
                 kha.plan(cluster.with(c -> c.masters(masters.subList(2, 5)).leaving(masters.subList(0, 2)))),
@@ -208,7 +216,7 @@ class KeptClusterTest {
 
     @Test
     void aLeavingHostOfAnotherClusterIsLeftAlone() {
-        become(cluster);
+        given(cluster);
         var smaller = cluster.with(c -> c.workers(workers.get(0)).leaving(List.of(workers.get(1))));
         become(smaller);
         host(workers.get(1)).write("/var/lib/kha/cluster", "other\n");
@@ -217,7 +225,7 @@ class KeptClusterTest {
 
     @Test
     void onlyAnUpgradeNamesNodesThatJoinedByACommand() {
-        become(cluster);
+        given(cluster);
         fleet.ask("POST", "/api/v1/nodes", "application/json", "{metadata: {name: far}}");
         assertEquals(List.of(), kha.plan(cluster).problems());
         assertTrue(kha.plan(newer).problems().toString().contains("kha did not join: far"));
@@ -226,7 +234,7 @@ class KeptClusterTest {
     @ParameterizedTest
     @ValueSource(ints = {350, 400})
     void certificatesAreRenewed(int days) {
-        become(cluster);
+        given(cluster);
         fleet.advance(Duration.ofDays(days));
         become(cluster);
         assertEquals(3, done("certs renew").size());
@@ -234,7 +242,7 @@ class KeptClusterTest {
 
     @Test
     void hostsAreUpdatedOnceForEachName() {
-        become(cluster.with(c -> c.maintenance(m -> m.hostUpdate("2026-11"))));
+        given(cluster.with(c -> c.maintenance(m -> m.hostUpdate("2026-11"))));
         assertEquals(List.of(), done("script drain"));
         fleet.hosts().forEach(host -> host.write("/run/reboot-required", ""));
         become(cluster.with(c -> c.maintenance(m -> m.hostUpdate("2026-12"))));
@@ -244,7 +252,7 @@ class KeptClusterTest {
 
     @Test
     void hostsAndClustersAreReset() {
-        become(cluster);
+        given(cluster);
         refuses(kha.resetHosts(cluster, masters.get(0).name()), "the host is a member of etcd");
         kha.apply(Plan.read(
                         cluster, kha.resetHosts(cluster, workers.get(0).name()).toJson()))

@@ -7,6 +7,7 @@ import io.kha.Cni;
 import io.kha.Endpoint;
 import io.kha.Kubeadm;
 import io.kha.Secret;
+import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -29,8 +30,10 @@ class StaleDefinitionTest extends WithSnapshots {
                 .extraVolumes(
                         Kubeadm.Component.APISERVER,
                         layout.equals("units") ? List.of(new Kubeadm.Volume("/srv/keys", "/keys", true)) : List.of())));
+        define(layout);
+        start(SimulatedFleet.of(hosts));
         host(0).write(KEYS, "the Secrets' keys");
-        build(layout);
+        apply(kha.plan(cluster));
         var stale = cluster.with(c -> c.kubernetes("1.35.1")
                 .workers(hosts.get(3))
                 .endpoint(Endpoint.vip("10.0.0.90"))

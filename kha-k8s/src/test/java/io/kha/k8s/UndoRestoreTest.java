@@ -27,7 +27,6 @@ import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
 import io.kha.transport.Op;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -53,8 +52,8 @@ class UndoRestoreTest {
             .endpoint(Endpoint.vip("10.0.0.80"))
             .network(Cni.flannel("10.244.0.0/16"))
             .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
-    private final SimulatedFleet fleet = SimulatedFleet.of(cluster.with(c -> c.workers(hosts.subList(3, 5))));
-    private final Kha kha = Kha.over(fleet, o -> o.executor(Runnable::run));
+    private SimulatedFleet fleet;
+    private Kha kha;
 
     @TempDir
     Path folder;
@@ -64,13 +63,9 @@ class UndoRestoreTest {
         kha.close();
     }
 
-    private void layout(String kind) throws IOException {
-        for (var name : "kube-apiserver kube-controller-manager kube-scheduler kubelet kube-proxy kubectl".split(" ")) {
-            Files.writeString(folder.resolve(name), "#!/bin/sh\n");
-        }
+    private void layout(String kind) {
         cluster = switch (kind) {
-            case "binaries" ->
-                cluster.with(c -> c.programs(Programs.folder(folder)).binaries(Binaries.units()));
+            case "binaries" -> cluster.with(c -> c.programs(Built.PROGRAMS).binaries(Binaries.units()));
             case "containers" -> cluster.with(c -> c.kubernetes("1.20.2"));
             case "stacked" -> cluster.with(c -> c.etcd(Etcd.stacked()));
             default -> cluster;
@@ -85,7 +80,8 @@ class UndoRestoreTest {
 
     /** Builds the cluster, makes a backup, and creates the object "later". */
     private Backup backedUp() {
-        kha.apply(kha.plan(cluster)).orThrow();
+        fleet = Built.fleet(cluster, hosts);
+        kha = Built.kha(fleet);
         var backup = backUp("backup");
         create("later");
         return backup;
@@ -250,7 +246,8 @@ class UndoRestoreTest {
 
     @Test
     void aSavedUndoGoesOnAfterFailures() {
-        applied(kha.restore(cluster, backedUp()));
+        var backup = backedUp();
+        applied(kha.restore(cluster, backup));
         Converged.stumbling(kha, fleet, kha.undoRestore(cluster), () -> {});
         has("later");
     }
@@ -274,7 +271,8 @@ class UndoRestoreTest {
     @Test
     void aStackedMasterWithoutTheFormerDataIsInstalledAnew() throws IOException {
         layout("stacked");
-        applied(kha.restore(cluster, backedUp()));
+        var backup = backedUp();
+        applied(kha.restore(cluster, backup));
         host(1).delete(DATA + "/before-restore");
         says(
                 kha.undoRestore(cluster).errors(),
@@ -289,7 +287,8 @@ class UndoRestoreTest {
     @Test
     void formerDataThatNoLongerFitsIsRefused() {
         cluster = cluster.with(c -> c.kubeadm(k -> k.encryptionKeys(key('A'))));
-        applied(kha.restore(cluster, backedUp()));
+        var backup = backedUp();
+        applied(kha.restore(cluster, backup));
         says(
                 kha.undoRestore(cluster.with(c -> c.masters(hosts.get(0)))).errors(),
                 "members that the definition lacks: https://10.0.0.2:2380");

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class UnfitWorkerTest {
 
     @TempDir
-    Path folder;
+    static Path folder;
 
     private Cluster cluster;
     private SimulatedFleet fleet;
@@ -38,10 +38,9 @@ class UnfitWorkerTest {
 
     private void build(Layout layout) {
         cluster = layout.cluster(folder);
-        fleet = SimulatedFleet.of(cluster);
-        kha = Kha.over(fleet, o -> o.executor(Runnable::run));
+        fleet = Built.fleet(cluster);
+        kha = Built.kha(fleet);
         worker = fleet.host(cluster.workers().get(1).name());
-        kha.apply(kha.plan(cluster)).orThrow();
     }
 
     @AfterEach

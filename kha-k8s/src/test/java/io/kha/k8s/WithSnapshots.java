@@ -18,8 +18,6 @@ import io.kha.Plan;
 import io.kha.Programs;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -31,8 +29,8 @@ abstract class WithSnapshots {
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
 
     final List<Host> hosts = Hosts.range("10.0.0.1", 6);
-    final SimulatedFleet fleet = SimulatedFleet.of(hosts);
-    final Kha kha = Kha.over(fleet, o -> o.executor(Runnable::run));
+    SimulatedFleet fleet;
+    Kha kha;
     Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.35.6")
             .masters(hosts.get(0))
             .workers(hosts.get(5))
@@ -50,21 +48,26 @@ abstract class WithSnapshots {
         kha.close();
     }
 
-    void build(String layout) throws IOException {
+    /** Starts with hosts that have the cluster in this layout. */
+    void build(String layout) {
+        define(layout);
+        start(Built.fleet(cluster, hosts));
+    }
+
+    void start(SimulatedFleet given) {
+        fleet = given;
+        kha = Built.kha(fleet);
+    }
+
+    void define(String layout) {
         switch (layout) {
             case "containers" -> cluster = cluster.with(c -> c.kubernetes("1.20.2"));
             case "stacked" -> cluster = cluster.with(c -> c.etcd(Etcd.stacked()));
             case "apart" -> cluster = cluster.with(c -> c.etcd(Etcd.external("10.0.0.5")));
-            case "binaries" -> {
-                for (var name :
-                        "kube-apiserver kube-controller-manager kube-scheduler kubelet kube-proxy kubectl".split(" ")) {
-                    Files.writeString(folder.resolve(name), "#!/bin/sh\n");
-                }
-                cluster = cluster.with(c -> c.programs(Programs.folder(folder)).binaries(Binaries.units()));
-            }
+            case "binaries" ->
+                cluster = cluster.with(c -> c.programs(Built.PROGRAMS).binaries(Binaries.units()));
             default -> assertEquals("units", layout);
         }
-        apply(kha.plan(cluster));
     }
 
     void apply(Plan plan) {
