@@ -3,6 +3,7 @@
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 lab=$root/kha-examples/lab/lab
 cache=${KHA_LAB_CACHE:-$HOME/.cache/kha-lab}
+short_run=(-XX:+UseSerialGC -XX:TieredStopAtLevel=1) # for a JVM that ends before optimizing would pay
 more_releases="install micromamba, with which the lab takes releases from conda-forge, or give it a release's programs: $lab programs FOLDER"
 
 say() { printf '\n== %s\n' "$*"; }
