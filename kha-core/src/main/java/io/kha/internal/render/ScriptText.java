@@ -9,8 +9,9 @@ public final class ScriptText {
     private static final String PIECE = "\\\\.|'[^']*'|\\$'(?:[^'\\\\]|\\\\.)*+'|\\$[{(]|<<<";
 
     /** The line that plans show stays. */
-    private static final Pattern CODE = Pattern.compile("(?s)(?<=^|\n)# plan: [^\n]*|(?<comment>(?:(?<=^|\n) *| +)#[^\n]*)|"
-            + "<<-? *['\"\\\\]?(?<document>[A-Za-z_]\\w*)['\"]?|" + PIECE + "|.");
+    private static final Pattern CODE =
+            Pattern.compile("(?s)(?<=^|\n)# plan: [^\n]*|(?<comment>(?:(?<=^|\n) *| +)#[^\n]*)|"
+                    + "<<-? *['\"\\\\]?(?<document>[A-Za-z_]\\w*)['\"]?|" + PIECE + "|.");
 
     private static final Pattern IN_BRACES = Pattern.compile("(?s)" + PIECE + "|.");
     private static final Pattern IN_QUOTES = Pattern.compile("(?s)\\\\.|\\$[{(]|.");
@@ -49,10 +50,12 @@ public final class ScriptText {
             } else if (place == CODE && piece.equals("\n")) {
                 int start = at;
                 while (!documents.isEmpty()) {
-                    var end = Pattern.compile("(?m)^\t*" + documents.remove() + "\n").matcher(script);
+                    var end = Pattern.compile("(?m)^\t*" + documents.remove() + "\n")
+                            .matcher(script);
                     at = end.find(at) ? end.end() : script.length();
                 }
-                piece = (out.isEmpty() || out.charAt(out.length() - 1) == '\n' ? "" : "\n") + script.substring(start, at);
+                piece = (out.isEmpty() || out.charAt(out.length() - 1) == '\n' ? "" : "\n")
+                        + script.substring(start, at);
             }
             out.append(piece);
         }

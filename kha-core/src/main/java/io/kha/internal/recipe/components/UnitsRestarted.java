@@ -116,8 +116,6 @@ public record UnitsRestarted(String id, String title, List<UnitProgram> programs
 
     @Override
     public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
-        return ops.contains(Units.restart(UnitProgram.APISERVER))
-                ? Set.of(Outage.APISERVER_RESTART)
-                : Set.of();
+        return ops.contains(Units.restart(UnitProgram.APISERVER)) ? Set.of(Outage.APISERVER_RESTART) : Set.of();
     }
 }
