@@ -71,11 +71,6 @@ final class Containers {
         return boxes.containsKey(name);
     }
 
-    boolean runs(String name) {
-        var box = boxes.get(name);
-        return box != null && runs(box);
-    }
-
     /** The programs that run now, by container. */
     Map<String, Launch> launches() {
         var launches = new TreeMap<String, Launch>();

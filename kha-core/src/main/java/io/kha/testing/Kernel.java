@@ -62,10 +62,6 @@ final class Kernel {
         withPaths(paths -> SysctlFiles.set(paths, path(key), value));
     }
 
-    boolean loaded(String module) {
-        return modules.contains(module);
-    }
-
     java.util.SortedSet<String> modules() {
         return new TreeSet<>(modules);
     }

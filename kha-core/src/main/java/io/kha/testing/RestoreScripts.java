@@ -1,9 +1,10 @@
 package io.kha.testing;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.util.Lists;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** kha's scripts that move a member's data in a restore. Called with the fleet's lock held. */
 final class RestoreScripts {
@@ -69,8 +70,7 @@ final class RestoreScripts {
         }
         var files = host.parts().files;
         host.delete(to);
-        for (var path :
-                Stream.concat(Stream.of(from), host.below(from).stream()).toList()) {
+        for (var path : Lists.concat(List.of(from), host.below(from))) {
             var node = Objects.requireNonNull(files.node(path));
             var target = to + path.substring(from.length());
             if (files.isFile(path)) {

@@ -2,6 +2,7 @@ package io.kha.internal.definition;
 
 import io.kha.KhaException;
 import io.kha.internal.model.Shown;
+import io.kha.internal.util.Lists;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,7 +12,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Reads and writes values of several kinds. A kind is a mapping with a key of its own, such as {@code vip}, or a single word. Immutable. */
 final class ChoiceCodec<T> implements Codec<T> {
@@ -45,10 +45,7 @@ final class ChoiceCodec<T> implements Codec<T> {
 
     /** Adds a kind that is a mapping. The function returns the value if the value is of this kind. */
     <K extends T> ChoiceCodec<T> or(Section<K, K> section, Function<T, Optional<K>> as) {
-        return new ChoiceCodec<>(
-                Stream.concat(kinds.stream(), Stream.of(new Kind<T, K>(section, as)))
-                        .toList(),
-                words);
+        return new ChoiceCodec<>(Lists.with(kinds, new Kind<T, K>(section, as)), words);
     }
 
     /** Adds a kind without settings, written as a word. */

@@ -1,5 +1,6 @@
 package io.kha.internal.definition;
 
+import io.kha.internal.util.Lists;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,7 +10,6 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * The keys of a mapping. Immutable: every method that adds a key returns a new section.
@@ -96,8 +96,7 @@ final class Section<R, W> {
     }
 
     private Section<R, W> with(Key<R, W, ?> key) {
-        return new Section<>(
-                start, defaults, Stream.concat(keys.stream(), Stream.of(key)).toList());
+        return new Section<>(start, defaults, Lists.with(keys, key));
     }
 
     /** Returns the names of the keys. A required key is the first. */

@@ -13,12 +13,12 @@ import io.kha.internal.adoption.Obstacles;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.Remedies;
 import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Reads the definition of a cluster of kubeadm: first the API through one master, then every node.
@@ -56,7 +56,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         require(Obstacles.of(found));
         var masters = withPort(found.hosts(true));
         var workers = withPort(found.hosts(false));
-        var hosts = Stream.concat(masters.stream(), workers.stream()).toList();
+        var hosts = Lists.concat(masters, workers);
         var fleet = engine.read(entry, hosts, host -> NodeFiles.reads(masters.contains(host)));
         var nodes = new ArrayList<NodeFiles>();
         var obstacles = new ArrayList<Problem>();

@@ -10,19 +10,17 @@ import io.kha.internal.engine.Job;
 import io.kha.internal.inventory.TemporaryFolder;
 import io.kha.internal.recipe.backup.SnapshotName;
 import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.util.Lists;
 import io.kha.step.UnknownRead;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.BiFunction;
-import java.util.stream.Stream;
 
 /** Finds the snapshots that masters keep, and plans a restore from one. */
 public record KeptSnapshots(Engine engine, Cluster cluster) {
     /** The snapshots on the cluster's masters that answer. */
     public <T> List<T> list(BiFunction<Host, SnapshotName, T> as) throws InterruptedException {
-        var fleet = engine.read(cluster, cluster.masters(), host -> Stream.concat(
-                        Ownership.READS.stream(), Stream.of(SnapshotName.LIST))
-                .toList());
+        var fleet = engine.read(cluster, cluster.masters(), host -> Lists.with(Ownership.READS, SnapshotName.LIST));
         if (fleet.answering(cluster.masters()).isEmpty()) {
             throw new KhaException(
                     "no master of " + cluster.name() + " answers: make one reachable, then list the snapshots again");

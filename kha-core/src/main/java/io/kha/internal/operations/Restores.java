@@ -13,6 +13,7 @@ import io.kha.internal.recipe.restore.RestoreFinished;
 import io.kha.internal.recipe.restore.RestoreRecipe;
 import io.kha.internal.recipe.restore.RestoreWarnings;
 import io.kha.internal.shell.Sha256;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
@@ -24,7 +25,6 @@ import java.security.DigestOutputStream;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.bouncycastle.crypto.io.InvalidCipherTextIOException;
 import org.jspecify.annotations.Nullable;
 
@@ -72,10 +72,7 @@ public final class Restores implements AutoCloseable {
     }
 
     private static Plan with(Plan plan, List<Problem> warnings) {
-        return plan.with(
-                plan.steps(),
-                Stream.concat(plan.problems().stream(), warnings.stream()).toList(),
-                plan.executions());
+        return plan.with(plan.steps(), Lists.concat(plan.problems(), warnings), plan.executions());
     }
 
     public Plan plan(Cluster cluster, Job apply, Backup backup) throws InterruptedException {

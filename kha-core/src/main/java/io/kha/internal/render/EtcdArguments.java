@@ -4,6 +4,7 @@ import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Ip;
+import io.kha.internal.util.Lists;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -86,11 +87,11 @@ public record EtcdArguments(List<String> lasting, String members, String state, 
 
     /** All arguments as flags, for a container, which has no environment file. etcd ignores the last three once it has data. */
     public List<String> all() {
-        var all = new ArrayList<>(lasting);
-        all.add("--initial-cluster=" + members);
-        all.add("--initial-cluster-state=" + state);
-        all.add("--initial-cluster-token=" + token);
-        return all;
+        return Lists.with(
+                lasting,
+                "--initial-cluster=" + members,
+                "--initial-cluster-state=" + state,
+                "--initial-cluster-token=" + token);
     }
 
     private static List<String> list(Map<String, String> flags) {

@@ -3,9 +3,9 @@ package io.kha.internal.render;
 import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.util.Lists;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** The programs that a cluster from binaries runs as units, etcd aside. */
 public enum UnitProgram {
@@ -55,10 +55,7 @@ public enum UnitProgram {
         if (cluster.binaries().isEmpty() || this == FLANNELD && !Flanneld.isUsed(cluster)) {
             return List.of();
         }
-        return CONTROL_PLANE.contains(this)
-                ? cluster.masters()
-                : Stream.concat(cluster.masters().stream(), cluster.workers().stream())
-                        .toList();
+        return CONTROL_PLANE.contains(this) ? cluster.masters() : Lists.concat(cluster.masters(), cluster.workers());
     }
 
     /** The program's version according to the definition. */

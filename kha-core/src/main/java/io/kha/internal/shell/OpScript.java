@@ -1,5 +1,6 @@
 package io.kha.internal.shell;
 
+import io.kha.internal.util.Lists;
 import io.kha.transport.ContainerSpec;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -133,9 +134,7 @@ final class OpScript {
     }
 
     private static List<String> words(String first, String second, List<String> rest) {
-        var all = new ArrayList<>(List.of(first, second));
-        all.addAll(rest);
-        return all;
+        return Lists.concat(List.of(first, second), rest);
     }
 
     private static List<String> words(String a, String b, String c, String d, List<String> rest) {

@@ -1,5 +1,6 @@
 package io.kha.internal.shell;
 
+import io.kha.internal.util.Lists;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import java.nio.ByteBuffer;
@@ -52,14 +53,14 @@ final class SmallFiles {
 
     /** The shell words that write the files. */
     List<String> words() {
-        var words = new ArrayList<>(List.of(
-                "files",
-                list(Op.WriteFile::path),
-                list(Op.WriteFile::mode),
-                list(Op.WriteFile::owner),
-                list(f -> f.content().sha256())));
-        words.addAll(texts);
-        return words;
+        return Lists.concat(
+                List.of(
+                        "files",
+                        list(Op.WriteFile::path),
+                        list(Op.WriteFile::mode),
+                        list(Op.WriteFile::owner),
+                        list(f -> f.content().sha256())),
+                texts);
     }
 
     private String list(Function<Op.WriteFile, String> word) {

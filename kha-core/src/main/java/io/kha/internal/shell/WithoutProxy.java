@@ -1,8 +1,8 @@
 package io.kha.internal.shell;
 
+import io.kha.internal.util.Lists;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Keeps the proxy of a host's environment from the programs that ask the cluster. kubectl and etcdctl would send their requests there, and kubeadm
@@ -23,8 +23,6 @@ final class WithoutProxy {
 
     /** The command that runs in the place of another. */
     static List<String> of(List<String> argv) {
-        return argv.stream().anyMatch(PROGRAM.asPredicate())
-                ? Stream.concat(PREFIX.stream(), argv.stream()).toList()
-                : argv;
+        return argv.stream().anyMatch(PROGRAM.asPredicate()) ? Lists.concat(PREFIX, argv) : argv;
     }
 }

@@ -16,6 +16,7 @@ import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.render.EtcdUnit;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -29,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * A snapshot of etcd on a member's host, for as long as the controller reads it.
@@ -100,8 +100,7 @@ public record BackupSnapshot(SnapshotFolder folder, String prefix, Work work) im
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return Stream.concat(EtcdMember.of(scope).reads().stream(), Stream.of(folder.count()))
-                .toList();
+        return Lists.with(EtcdMember.of(scope).reads(), folder.count());
     }
 
     @Override

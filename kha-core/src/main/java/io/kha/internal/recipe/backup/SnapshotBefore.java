@@ -21,6 +21,7 @@ import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.Safeguard;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
@@ -81,9 +82,7 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements Safeguard {
                 return List.of();
             }
             var member = EtcdMember.of(scope);
-            return Stream.of(member.reads(), EtcdData.reads(scope.cluster()), List.of(member.healthRead()))
-                    .<Read<?>>flatMap(List::stream)
-                    .toList();
+            return Lists.concat(member.reads(), EtcdData.reads(scope.cluster()), List.of(member.healthRead()));
         }
 
         @Override
@@ -142,7 +141,7 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements Safeguard {
         if (able.isEmpty()) {
             return occasion.withoutQuorum(fleet);
         }
-        var source = member(sources.get(0), fleet);
+        var source = EtcdMember.of(sources.get(0), fleet);
         long needed = (2
                                 * EtcdStatus.of(fleet.seen(source.host()).get(source.statusRead()))
                                         .size()
@@ -184,13 +183,9 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements Safeguard {
         return occasion.attempted(name.operation()).equals(occasion.attempted(operation));
     }
 
-    private static EtcdMember member(Host host, Fleet fleet) {
-        return new EtcdMember(fleet.cluster(), host, fleet.inventory());
-    }
-
     /** A member that is about to become a unit, or to get another etcd, may not have the etcdctl that would tell. */
     private boolean serves(Host host, Fleet fleet) {
-        var health = fleet.seen(host).get(member(host, fleet).healthRead());
+        var health = fleet.seen(host).get(EtcdMember.of(host, fleet).healthRead());
         return health.ok() || health.exit() == CommandAnswer.NO_PROGRAM && !occasion.mendsEtcd();
     }
 

@@ -112,7 +112,7 @@ public record Distribution(List<String> ids, int version) {
         var docker = ids.get(0).equals("fedora")
                 ? YumRepository.docker("fedora", version)
                 : YumRepository.docker("centos", Math.max(version, 8)); // some count their releases in another way
-        return List.of(new Op.WriteFile(docker.path(), "0644", NeededOps.ROOT, Content.of(docker.text())));
+        return List.of(NeededOps.written(docker.path(), "0644", Content.of(docker.text())));
     }
 
     /** The name of a package here, given as in Debian; empty if the family does not need the package. */

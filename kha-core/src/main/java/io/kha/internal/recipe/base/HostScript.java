@@ -5,6 +5,7 @@ import io.kha.Host;
 import io.kha.internal.model.Release;
 import io.kha.internal.render.ScriptText;
 import io.kha.internal.shell.Words;
+import io.kha.internal.util.Lists;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -13,7 +14,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +27,7 @@ public record HostScript(String name, List<String> arguments, String functions) 
     }
 
     public HostScript with(Collection<String> more) {
-        return new HostScript(
-                name, Stream.concat(arguments.stream(), more.stream()).toList(), functions);
+        return new HostScript(name, Lists.concat(arguments, more), functions);
     }
 
     /** Gives the script the functions that restart a static pod or the kubelet. */
@@ -71,8 +70,7 @@ public record HostScript(String name, List<String> arguments, String functions) 
         // One function, so that bash has read all before a program could read the same input.
         var text = ScriptText.of("common") + functions + "main() {\n" + ScriptText.of(name)
                 + "}\nmain \"${@:2}\" </dev/null\n";
-        var argv =
-                Stream.concat(Stream.of("bash", "-s", name), arguments.stream()).toList();
+        var argv = Lists.concat(List.of("bash", "-s", name), arguments);
         return new Op.Exec(argv, Content.of(text), run, limit, makes);
     }
 }

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.base;
 
+import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
 import io.kha.transport.ContainerState;
 import io.kha.transport.Content;
@@ -28,7 +29,12 @@ public final class NeededOps {
                 && now.mode().equals(mode)
                 && now.owner().equals(ROOT)
                 && now.sha256().equals(content.sha256());
-        return right ? List.of() : List.of(new Op.WriteFile(path, mode, ROOT, content));
+        return right ? List.of() : List.of(written(path, mode, content));
+    }
+
+    /** Writes a file of root, whatever the host has there. */
+    public static Op.WriteFile written(String path, String mode, Content content) {
+        return new Op.WriteFile(path, mode, ROOT, content);
     }
 
     /** Writes a file of mode 0644 unless the host has it. */
@@ -51,9 +57,14 @@ public final class NeededOps {
                 .toList();
     }
 
+    /** Runs a command that has no input and ends with the connection. */
+    public static Op.Exec command(List<String> argv, Duration limit, Map<Read<?>, Object> makes) {
+        return new Op.Exec(argv, null, null, limit, makes);
+    }
+
     /** Makes a service read its configuration again without a restart. */
     public static Op reloaded(String unit) {
-        return new Op.Exec(List.of("systemctl", "reload", unit), null, null, Duration.ofMinutes(1), Map.of());
+        return command(List.of("systemctl", "reload", unit), Duration.ofMinutes(1), Map.of());
     }
 
     /** Stops a service, and keeps it from starting at boot. */
@@ -91,14 +102,12 @@ public final class NeededOps {
     public static List<Op> containerRemoved(String name) {
         Map<Read<?>, Object> gone = Map.of(new Read.Container(name), ContainerState.ABSENT);
         return Stream.of("stop", "rm")
-                .<Op>map(verb -> new Op.Exec(List.of("docker", verb, name), null, null, Duration.ofMinutes(1), gone))
+                .<Op>map(verb -> command(List.of("docker", verb, name), Duration.ofMinutes(1), gone))
                 .toList();
     }
 
     /** Programs read all flags before they tell their version. */
     public static List<String> flagQuestion(String path, List<String> flags) {
-        return Stream.of(List.of(path), flags, List.of("--version"))
-                .flatMap(List::stream)
-                .toList();
+        return Lists.concat(List.of(path), flags, List.of("--version"));
     }
 }

@@ -53,11 +53,8 @@ public record Service(String unit, Map<String, String> files, List<String> execu
                 .forEach((path, text) -> ops.addAll(
                         NeededOps.file(seen, path, executable.contains(path) ? "0755" : "0644", Content.of(text))));
         var dropIn = uses.contains("")
-                ? List.<Op>of(new Op.WriteFile(
-                        dropIn(),
-                        "0644",
-                        NeededOps.ROOT,
-                        new Content.Later("the digest of the settings and certificates")))
+                ? List.<Op>of(NeededOps.written(
+                        dropIn(), "0644", new Content.Later("the digest of the settings and certificates")))
                 : NeededOps.text(seen, dropIn(), DigestDropIn.dropIn(digest()));
         ops.addAll(dropIn);
         var state = seen.unit(unit);

@@ -21,7 +21,7 @@ public record Unfinished(String work) {
     }
 
     public Op begin() {
-        return new Op.WriteFile(read().path(), "0644", NeededOps.ROOT, Content.of(""));
+        return NeededOps.written(read().path(), "0644", Content.of(""));
     }
 
     public List<Op> around(List<Op> ops) {

@@ -2,11 +2,10 @@ package io.kha.internal.recipe.base;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import java.util.ArrayList;
+import io.kha.internal.util.Lists;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Selects the hosts on which a step runs. */
 public final class Where {
@@ -14,15 +13,12 @@ public final class Where {
 
     /** The masters, then the workers. */
     public static List<Host> nodes(Cluster cluster) {
-        var nodes = new ArrayList<>(cluster.masters());
-        nodes.addAll(cluster.workers());
-        return nodes;
+        return Lists.concat(cluster.masters(), cluster.workers());
     }
 
     /** The hosts of a cluster and those that leave it. */
     public static List<Host> withLeaving(Cluster cluster) {
-        return Stream.concat(cluster.hosts().stream(), cluster.leaving().stream())
-                .toList();
+        return Lists.concat(cluster.hosts(), cluster.leaving());
     }
 
     public static Function<Cluster, List<Host>> when(

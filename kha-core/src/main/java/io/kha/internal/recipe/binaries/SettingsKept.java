@@ -6,6 +6,7 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.Flanneld;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -17,7 +18,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Notes in a node's marker file the settings that a running cluster cannot change, and refuses others. kubeadm's nodes have an empty marker. */
 public final class SettingsKept implements Step {
@@ -33,8 +33,7 @@ public final class SettingsKept implements Step {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return Stream.concat(Roles.reads().stream(), Stream.of(Read.text(Notes.MASTER), Read.text(Notes.WORKER)))
-                .toList();
+        return Lists.with(Roles.reads(), Read.text(Notes.MASTER), Read.text(Notes.WORKER));
     }
 
     private static Map<String, Object> settings(boolean master, Cluster cluster) {

@@ -48,8 +48,7 @@ public final class TrustPlaced implements Step {
                 return refusal.get();
             }
             if (!here.exists()) {
-                ops.add(new Op.WriteFile(
-                        ca.certificate(), "0644", NeededOps.ROOT, outside.orElseGet(() -> ca.trusted(fleet))));
+                ops.add(NeededOps.written(ca.certificate(), "0644", outside.orElseGet(() -> ca.trusted(fleet))));
             } else if (!here.sha256().isEmpty()
                     && !known.contains(here.sha256())
                     && RotationNote.of(fleet).isEmpty()) { // a file that is only planned has no digest yet

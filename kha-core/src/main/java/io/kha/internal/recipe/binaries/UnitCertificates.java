@@ -14,6 +14,7 @@ import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.util.Lists;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,16 +64,16 @@ public final class UnitCertificates {
                 .getLower()
                 .withoutPrefixLength()
                 .increment(1);
-        var names = new ArrayList<>(own);
-        names.addAll(List.of(
-                cluster.endpoint().address(),
-                service.toCanonicalString(),
-                "kubernetes",
-                "kubernetes.default",
-                "kubernetes.default.svc",
-                "kubernetes.default.svc." + cluster.dnsDomain()));
-        names.addAll(cluster.kubeadm().certSans());
-        return names;
+        return Lists.concat(
+                own,
+                List.of(
+                        cluster.endpoint().address(),
+                        service.toCanonicalString(),
+                        "kubernetes",
+                        "kubernetes.default",
+                        "kubernetes.default.svc",
+                        "kubernetes.default.svc." + cluster.dnsDomain()),
+                cluster.kubeadm().certSans());
     }
 
     private static LeafFiles client(String path, CaFiles ca, String user, String... groups) {

@@ -16,6 +16,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.util.Lists;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -65,10 +66,7 @@ public final class KubeletExpired implements MaintenanceStep {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var reads = new ArrayList<>(Roles.reads());
-        reads.addAll(READS);
-        reads.add(UNFINISHED.read());
-        return reads;
+        return Lists.concat(Roles.reads(), READS, List.of(UNFINISHED.read()));
     }
 
     @Override
@@ -124,10 +122,9 @@ public final class KubeletExpired implements MaintenanceStep {
         var cell = new Cells.Cell<Leaf>(
                 "kubelet-" + use + "@" + node, "a new certificate", making -> CaFiles.issuer(making, fleet.cluster())
                         .leaf(making.value(CaFiles.CLUSTER.cell(fleet)), request, making.now()));
-        return new Op.WriteFile(
+        return NeededOps.written(
                 PKI + "kubelet-" + use + "-kha.pem",
                 "0600",
-                NeededOps.ROOT,
                 fleet.cells()
                         .content(
                                 cell,

@@ -4,6 +4,7 @@ import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -13,7 +14,6 @@ import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Waits until a node whose certificates had expired works again. Its Node object proves nothing: after all hosts were off, it still says
@@ -41,7 +41,7 @@ public final class NodeBack implements MaintenanceStep {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return Stream.concat(Roles.reads().stream(), Stream.of(AWAITED.read())).toList();
+        return Lists.with(Roles.reads(), AWAITED.read());
     }
 
     @Override

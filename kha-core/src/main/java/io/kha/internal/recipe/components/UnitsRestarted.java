@@ -11,6 +11,7 @@ import io.kha.internal.recipe.binaries.UnitHealth;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Restarts the programs whose version, settings or certificates have changed, host by host. The step is done on a host only when the
@@ -33,10 +33,7 @@ public record UnitsRestarted(String id, String title, List<UnitProgram> programs
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return Stream.concat(
-                        HostUnit.reads(programs, scope).stream(),
-                        Stream.of(unfinished().read()))
-                .toList();
+        return Lists.with(HostUnit.reads(programs, scope), unfinished().read());
     }
 
     @Override
@@ -84,10 +81,7 @@ public record UnitsRestarted(String id, String title, List<UnitProgram> programs
             }
             ops.addAll(Components.awaitOthers(seen, fleet, well.negate()));
         }
-        ops.addAll(unfinished()
-                .around(Stream.of(changes, healthy, atWork(units, seen, changes.isEmpty()))
-                        .flatMap(List::stream)
-                        .toList()));
+        ops.addAll(unfinished().around(Lists.concat(changes, healthy, atWork(units, seen, changes.isEmpty()))));
         return Decision.change(
                 changes.isEmpty()
                         ? "an earlier run did not finish"

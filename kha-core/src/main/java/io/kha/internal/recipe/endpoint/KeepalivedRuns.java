@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.PackageUnit;
 import io.kha.internal.recipe.base.Service;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.render.Keepalived;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -64,9 +65,11 @@ public record KeepalivedRuns(boolean keepsPeers) implements Step {
 
     /** The reads for {@link #runs} and {@link #config}. */
     static List<Read<?>> states() {
-        var reads = new ArrayList<>(PACKAGES.reads());
-        reads.addAll(List.of(new Read.Unit(UNIT), Read.text(Keepalived.CONFIG), Read.text(Keepalived.PACKAGES_CONFIG)));
-        return reads;
+        return Lists.with(
+                PACKAGES.reads(),
+                new Read.Unit(UNIT),
+                Read.text(Keepalived.CONFIG),
+                Read.text(Keepalived.PACKAGES_CONFIG));
     }
 
     /** Whether kha's keepalived runs on a host. */

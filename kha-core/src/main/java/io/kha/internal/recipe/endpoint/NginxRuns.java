@@ -11,6 +11,7 @@ import io.kha.internal.recipe.base.Service;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.render.NginxConfig;
 import io.kha.internal.render.ReadyApiservers;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -74,9 +75,7 @@ public final class NginxRuns implements Step {
     }
 
     private static List<Read<?>> units() {
-        var reads = new ArrayList<>(PACKAGES.reads());
-        reads.add(new Read.Unit(UNIT));
-        return reads;
+        return Lists.with(PACKAGES.reads(), new Read.Unit(UNIT));
     }
 
     private static boolean unit(Seen seen) {
@@ -90,15 +89,14 @@ public final class NginxRuns implements Step {
         if (vip.isEmpty()) {
             return List.of();
         }
-        var reads = new ArrayList<>(states(cluster, vip.get()));
-        reads.addAll(
+        return Lists.concat(
+                states(cluster, vip.get()),
                 container(cluster, vip.get())
                         ? List.of(Read.text(CONFIG))
-                        : service(cluster, "").reads());
-        reads.addAll(OsRelease.READS);
-        reads.add(Read.file(ReadyApiservers.LIST));
-        reads.addAll(modeReads(cluster, vip.get()));
-        return reads;
+                        : service(cluster, "").reads(),
+                OsRelease.READS,
+                List.of(Read.file(ReadyApiservers.LIST)),
+                modeReads(cluster, vip.get()));
     }
 
     /** The reads that show whether nginx runs as a container but should be a unit, or the reverse. Only Docker allows both. */
@@ -135,13 +133,7 @@ public final class NginxRuns implements Step {
             if (config
                     || !seen.file(ReadyApiservers.LIST)
                             .exists()) { // nginx needs the list to start; later kha-apiservers updates it
-                ops.add(
-                        0,
-                        new Op.WriteFile(
-                                ReadyApiservers.LIST,
-                                "0644",
-                                NeededOps.ROOT,
-                                Content.of(ReadyApiservers.all(cluster))));
+                ops.add(0, NeededOps.written(ReadyApiservers.LIST, "0644", Content.of(ReadyApiservers.all(cluster))));
             }
             return Decision.of("the load balancer is missing or runs with another configuration", ops);
         });

@@ -6,6 +6,7 @@ import io.kha.Finding.Severity;
 import io.kha.Host;
 import io.kha.internal.recipe.base.HostAddresses;
 import io.kha.internal.recipe.base.IpFailure;
+import io.kha.internal.util.Lists;
 import io.kha.step.Check;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -31,10 +32,7 @@ public final class VipCheck implements Check {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var vip = scope.cluster().endpoint().vip().orElseThrow();
-        var reads = new ArrayList<>(NginxRuns.states(scope.cluster(), vip));
-        reads.addAll(KeepalivedRuns.states());
-        reads.add(ADDRESSES);
-        return reads;
+        return Lists.concat(NginxRuns.states(scope.cluster(), vip), KeepalivedRuns.states(), List.of(ADDRESSES));
     }
 
     /** Whether the output of {@link HostAddresses#READ} contains an address. */

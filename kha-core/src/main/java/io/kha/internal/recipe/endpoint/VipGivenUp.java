@@ -6,6 +6,7 @@ import io.kha.internal.recipe.base.PackageUnit;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.render.Keepalived;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -30,9 +31,7 @@ public final class VipGivenUp implements MaintenanceStep {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var reads = new ArrayList<>(KeepalivedRuns.states());
-        reads.add(Read.text(Notes.CLUSTER));
-        return reads;
+        return Lists.with(KeepalivedRuns.states(), Read.text(Notes.CLUSTER));
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.pki.LeafFiles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -47,10 +48,10 @@ public final class EtcdCertificates implements Step {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var reads = new ArrayList<Read<?>>(reads(scope.host()));
-        reads.add(EtcdMember.of(scope).healthRead());
-        reads.addAll(EtcdMember.of(scope).reads());
-        return reads;
+        return Lists.concat(
+                reads(scope.host()),
+                List.of(EtcdMember.of(scope).healthRead()),
+                EtcdMember.of(scope).reads());
     }
 
     /** The reads for the renewal of a member's certificates. */
@@ -78,7 +79,7 @@ public final class EtcdCertificates implements Step {
         var renewal = new ArrayList<Op>();
         var reason = LeafFiles.renewal(
                 leaves(seen.host()), seen, fleet, fleet.cluster().pki().renewBefore(), renewal);
-        if (!renewal.isEmpty() && !new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory()).serves(seen)) {
+        if (!renewal.isEmpty() && !EtcdMember.of(seen.host(), fleet).serves(seen)) {
             reasons.add(reason);
             ops.addAll(renewal);
         }
@@ -93,7 +94,7 @@ public final class EtcdCertificates implements Step {
         if (leaves.stream().noneMatch(leaf -> leaf.unsettled(unknown))) {
             return Step.super.bound(seen, fleet, unknown);
         }
-        return new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory()).serves(seen)
+        return EtcdMember.of(seen.host(), fleet).serves(seen)
                 ? Decision.satisfied()
                 : LeafFiles.mayRenew(leaves, seen, fleet);
     }
@@ -116,6 +117,6 @@ public final class EtcdCertificates implements Step {
             return List.of();
         }
         var content = CaFiles.ETCD.trusted(fleet);
-        return List.of(new Op.WriteFile(CaFiles.ETCD.certificate(), "0644", NeededOps.ROOT, content));
+        return List.of(NeededOps.written(CaFiles.ETCD.certificate(), "0644", content));
     }
 }

@@ -11,6 +11,7 @@ import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.identity.IdentityCheck;
+import io.kha.internal.util.Lists;
 import io.kha.step.Check;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Checks that every member is healthy, that all have the same leader, and that etcd has no other members and no alarms. Reports how
@@ -44,8 +44,7 @@ public final class EtcdCheck implements Check {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var member = EtcdMember.of(scope);
-        return Stream.concat(EtcdUndivided.readsOf(member).stream(), EtcdData.reads(scope.cluster()).stream())
-                .toList();
+        return Lists.concat(EtcdUndivided.readsOf(member), EtcdData.reads(scope.cluster()));
     }
 
     @Override
@@ -62,7 +61,7 @@ public final class EtcdCheck implements Check {
         var alarms = new EtcdAlarms();
         for (var host : fleet.answering(fleet.cluster().etcdMembers())) {
             var seen = fleet.seen(host);
-            var member = new EtcdMember(fleet.cluster(), host, fleet.inventory());
+            var member = EtcdMember.of(host, fleet);
             var trouble = EtcdData.trouble(seen, fleet);
             if (trouble.isPresent()) {
                 findings.add(IdentityCheck.finding(ID, trouble.get(), fleet.cluster()));

@@ -5,6 +5,7 @@ import io.kha.Host;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -13,7 +14,6 @@ import io.kha.step.Step;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -39,14 +39,12 @@ public final class EtcdConfigured implements Step, Disruptive {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var member = EtcdMember.of(scope);
-        var reads = new ArrayList<Read<?>>(member.reads());
-        reads.add(member.membersRead());
-        return reads;
+        return Lists.with(member.reads(), member.membersRead());
     }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        var member = new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory());
+        var member = EtcdMember.of(seen.host(), fleet);
         if (member.configured(seen)) {
             return Decision.satisfied();
         }
@@ -59,7 +57,7 @@ public final class EtcdConfigured implements Step, Disruptive {
     /** The answer of etcd can only lead to fewer operations. */
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
-        var member = new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory());
+        var member = EtcdMember.of(seen.host(), fleet);
         return unknown.why() == UnknownRead.Why.UNSETTLED && unknown.read().equals(member.membersRead())
                 ? Decision.change(REASON, member.restart(seen))
                 : Step.super.bound(seen, fleet, unknown);

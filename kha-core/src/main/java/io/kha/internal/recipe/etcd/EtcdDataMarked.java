@@ -48,15 +48,14 @@ public record EtcdDataMarked(String id) implements Safeguard {
         return Decision.change(
                 "the data does not have it yet",
                 // Without the disk, the write would make a folder that looks like data.
-                new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory()).awaitHealthy(),
-                new Op.WriteFile(
-                        file.path(), "0600", NeededOps.ROOT, fleet.cells().content(identity, Content::of)),
+                EtcdMember.of(seen.host(), fleet).awaitHealthy(),
+                NeededOps.written(file.path(), "0600", fleet.cells().content(identity, Content::of)),
                 // With the mark alone, every later plan would refuse the member's own data.
                 new Op.Await(
                         "the data has the identity",
                         List.of("test", "-f", file.path()),
                         Duration.ofSeconds(5),
                         Duration.ofSeconds(1)),
-                new Op.WriteFile(Notes.ETCD_FORMED, "0644", NeededOps.ROOT, Content.of(EtcdData.MARKED)));
+                NeededOps.written(Notes.ETCD_FORMED, "0644", Content.of(EtcdData.MARKED)));
     }
 }

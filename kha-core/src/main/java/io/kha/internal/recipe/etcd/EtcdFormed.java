@@ -5,13 +5,13 @@ import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.etcdmember.EtcdImage;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.Step;
 import io.kha.transport.Read;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -33,15 +33,13 @@ public final class EtcdFormed implements Step {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var reads = new ArrayList<Read<?>>(EtcdMember.of(scope).reads());
-        reads.add(Read.file(Notes.ETCD_FORMED));
-        reads.addAll(EtcdImage.reads(scope.cluster()));
-        return reads;
+        return Lists.concat(
+                EtcdMember.of(scope).reads(), List.of(Read.file(Notes.ETCD_FORMED)), EtcdImage.reads(scope.cluster()));
     }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        var member = new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory());
+        var member = EtcdMember.of(seen.host(), fleet);
         var refusal = member.modeChange(seen)
                 .or(() -> member.imageRefusal(seen))
                 .or(() -> EtcdImage.arm64Refusal(seen, fleet.cluster()));

@@ -36,7 +36,7 @@ public final class EtcdHealthy implements Step {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        var member = new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory());
+        var member = EtcdMember.of(seen.host(), fleet);
         if (EtcdHealth.corrupt(seen.get(member.healthRead()))) {
             return Decision.refused(
                     seen.host().name(),
@@ -50,7 +50,7 @@ public final class EtcdHealthy implements Step {
             reason = "the member is not healthy yet";
         }
         if (!seen.file(Notes.ETCD_FORMED).exists()) {
-            ops.add(new Op.WriteFile(Notes.ETCD_FORMED, "0644", NeededOps.ROOT, Content.of("")));
+            ops.add(NeededOps.written(Notes.ETCD_FORMED, "0644", Content.of("")));
         }
         return Decision.of(reason, ops);
     }

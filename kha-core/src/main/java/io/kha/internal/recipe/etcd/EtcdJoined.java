@@ -11,6 +11,7 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -40,14 +41,12 @@ public final class EtcdJoined implements MaintenanceStep {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var member = EtcdMember.of(scope);
-        var reads = new ArrayList<>(member.reads());
-        reads.addAll(List.of(Read.file(Notes.ETCD_FORMED), member.healthRead(), member.membersRead()));
-        return reads;
+        return Lists.with(member.reads(), Read.file(Notes.ETCD_FORMED), member.healthRead(), member.membersRead());
     }
 
     /** Whether etcd exists, and nothing was done yet to make this host a member. */
     static boolean isNew(Seen seen, Fleet fleet) {
-        var member = member(seen.host(), fleet);
+        var member = EtcdMember.of(seen.host(), fleet);
         return !seen.file(Notes.ETCD_FORMED).exists()
                 && !member.added(seen)
                 && !seen.file(member.data()).exists()
@@ -57,19 +56,15 @@ public final class EtcdJoined implements MaintenanceStep {
 
     /** Whether kha has begun to make this host a member. An operator's own file is what etcdctl printed, and that member is just started. */
     static boolean isBegun(Seen seen, Fleet fleet) {
-        return member(seen.host(), fleet).added(seen)
+        return EtcdMember.of(seen.host(), fleet).added(seen)
                 && !seen.file(Notes.ETCD_FORMED).exists()
                 && seen.text(EtcdUnit.ENVIRONMENT).startsWith("# Written by kha");
-    }
-
-    private static EtcdMember member(Host host, Fleet fleet) {
-        return new EtcdMember(fleet.cluster(), host, fleet.inventory());
     }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var host = seen.host();
-        var member = member(host, fleet);
+        var member = EtcdMember.of(host, fleet);
         var begun = isBegun(seen, fleet) && !member.healthy(seen);
         if (!begun && !isNew(seen, fleet)) {
             return Decision.satisfied();
@@ -103,18 +98,14 @@ public final class EtcdJoined implements MaintenanceStep {
                 .filter(m -> !live.contains(m) && list.mayHave(m, cluster))
                 .toList();
         if (dead.size() >= voters.size() + live.size()
-                && voters.stream().noneMatch(m -> member(m, fleet).mayServe(fleet.seen(m)))) {
+                && voters.stream().noneMatch(m -> EtcdMember.of(m, fleet).mayServe(fleet.seen(m)))) {
             return Decision.refused(
                     "etcd", "a member is to be added, but etcd has no quorum", SurvivingMembers.remedy(fleet));
         }
         var etcdctl = Etcdctl.apart(seen, fleet);
         var ops = new ArrayList<>(List.of(etcdctl.awaitHealthy(voters)));
         dead.forEach(gone -> ops.add(etcdctl.change("remove", gone, voters)));
-        var entering = EtcdArguments.of(
-                cluster,
-                host,
-                Stream.of(voters, live, List.of(host)).flatMap(List::stream).toList(),
-                true);
+        var entering = EtcdArguments.of(cluster, host, Lists.concat(voters, live, List.of(host)), true);
         var environment = NeededOps.text(seen, EtcdUnit.ENVIRONMENT, EtcdUnit.environment(entering));
         ops.addAll(environment);
         ops.add(etcdctl.change("add", host, voters));
@@ -135,7 +126,7 @@ public final class EtcdJoined implements MaintenanceStep {
     /** etcd's member list, from the first of these members that has told it. */
     public static EtcdMembership membership(List<Host> members, Fleet fleet) {
         return members.stream()
-                .map(m -> member(m, fleet).membership(fleet.seen(m)))
+                .map(m -> EtcdMember.of(m, fleet).membership(fleet.seen(m)))
                 .filter(EtcdMembership::known)
                 .findFirst()
                 .orElseGet(() -> new EtcdMembership(false, Map.of(), Map.of(), Map.of(), Set.of(), Map.of()));

@@ -1,13 +1,13 @@
 package io.kha.internal.recipe.etcd;
 
 import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.Step;
 import io.kha.transport.Read;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -30,15 +30,12 @@ public final class EtcdMembersKnown implements Step {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var member = EtcdMember.of(scope);
-        var reads = new ArrayList<Read<?>>(member.reads());
-        reads.add(member.membersRead());
-        reads.add(member.healthRead());
-        return reads;
+        return Lists.with(member.reads(), member.membersRead(), member.healthRead());
     }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        var member = new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory());
+        var member = EtcdMember.of(seen.host(), fleet);
         return member.configured(seen) || member.membership(seen).known() || member.alone() && !member.mayServe(seen)
                 ? Decision.satisfied()
                 : Decision.change("a member needs a restart, but etcd's member list is unknown", member.awaitMembers());

@@ -62,7 +62,7 @@ public final class EtcdMovedToUnit implements MaintenanceStep, Disruptive {
     }
 
     private static Decision move(Seen seen, Fleet fleet) {
-        var member = new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory());
+        var member = EtcdMember.of(seen.host(), fleet);
         var ops = new ArrayList<Op>();
         if (seen.get(EtcdContainer.READ).running()) {
             ops.addAll(member.awaitOthers(seen));

@@ -7,12 +7,12 @@ import io.kha.Leader;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdMembership;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.StatusPart;
 import io.kha.transport.Read;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
@@ -27,9 +27,7 @@ public final class EtcdPart implements StatusPart {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var member = EtcdMember.of(scope);
-        var reads = new ArrayList<>(member.reads());
-        reads.addAll(List.of(member.membersRead(), member.healthRead(), member.statusRead()));
-        return reads;
+        return Lists.with(member.reads(), member.membersRead(), member.healthRead(), member.statusRead());
     }
 
     @Override
@@ -39,7 +37,7 @@ public final class EtcdPart implements StatusPart {
 
     @Override
     public void add(Seen seen, Fleet fleet, ClusterStatus.Builder status) {
-        var member = new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory());
+        var member = EtcdMember.of(seen.host(), fleet);
         var all = member.membership(seen);
         all.members().forEach((id, name) -> status.member(name)
                 .learner(all.learners().contains(id)));
@@ -80,13 +78,13 @@ public final class EtcdPart implements StatusPart {
     }
 
     private static EtcdStatus status(Host host, Fleet fleet) {
-        var member = new EtcdMember(fleet.cluster(), host, fleet.inventory());
+        var member = EtcdMember.of(host, fleet);
         return EtcdStatus.of(fleet.seen(host).get(member.statusRead()));
     }
 
     private static boolean noneRuns(Fleet fleet) {
         return fleet.cluster().etcdMembers().stream()
-                .allMatch(host -> fleet.answers(host)
-                        && !new EtcdMember(fleet.cluster(), host, fleet.inventory()).mayServe(fleet.seen(host)));
+                .allMatch(host ->
+                        fleet.answers(host) && !EtcdMember.of(host, fleet).mayServe(fleet.seen(host)));
     }
 }

@@ -56,7 +56,8 @@ public final class EtcdQuorum implements MaintenanceStep {
         var survivors = SurvivingMembers.of(fleet);
         if (survivors.indexOf(seen.host()) != 0
                 || !seen.file(Notes.ETCD_FORMED).exists()
-                || survivors.stream().anyMatch(host -> member(host, fleet).mayServe(fleet.seen(host)))) {
+                || survivors.stream()
+                        .anyMatch(host -> EtcdMember.of(host, fleet).mayServe(fleet.seen(host)))) {
             return Decision.satisfied();
         }
         var leaving = cluster.leaving().stream()
@@ -76,14 +77,10 @@ public final class EtcdQuorum implements MaintenanceStep {
                         SurvivingMembers.remedy(fleet));
     }
 
-    private static EtcdMember member(Host host, Fleet fleet) {
-        return new EtcdMember(fleet.cluster(), host, fleet.inventory());
-    }
-
     /** From 3.5 on, etcd tells its members only with a quorum. Then the files of those who use them tell. */
     private static boolean isMember(Host leaving, Seen survivor, Fleet fleet) {
         var cluster = fleet.cluster();
-        var member = member(survivor.host(), fleet);
+        var member = EtcdMember.of(survivor.host(), fleet);
         var list = member.membership(survivor);
         if (list.known()) {
             return list.mayHave(leaving, cluster);

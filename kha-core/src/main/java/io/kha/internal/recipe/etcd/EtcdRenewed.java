@@ -4,6 +4,7 @@ import io.kha.Host;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.pki.LeafFiles;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -39,17 +40,15 @@ public final class EtcdRenewed implements Step {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var reads = new ArrayList<Read<?>>();
-        reads.add(EtcdMember.of(scope).healthRead());
-        reads.add(EtcdMember.of(scope).membersRead());
-        reads.addAll(EtcdMember.of(scope).reads());
-        reads.addAll(EtcdCertificates.reads(scope.host()));
-        return reads;
+        return Lists.concat(
+                List.of(EtcdMember.of(scope).healthRead(), EtcdMember.of(scope).membersRead()),
+                EtcdMember.of(scope).reads(),
+                EtcdCertificates.reads(scope.host()));
     }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        var member = new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory());
+        var member = EtcdMember.of(seen.host(), fleet);
         var ops = new ArrayList<Op>();
         var absent = fleet.cluster().etcdMembers().stream()
                 .filter(m -> !fleet.answers(m))

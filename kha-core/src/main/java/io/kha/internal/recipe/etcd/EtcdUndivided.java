@@ -69,7 +69,7 @@ public final class EtcdUndivided implements Step {
     private static Optional<Decision.Refused> otherIds(Fleet fleet) {
         var byId = new LinkedHashMap<String, List<Host>>();
         for (var host : fleet.answering(fleet.cluster().etcdMembers())) {
-            var status = new EtcdMember(fleet.cluster(), host, fleet.inventory()).statusRead();
+            var status = EtcdMember.of(host, fleet).statusRead();
             byId.computeIfAbsent(EtcdStatus.of(fleet.seen(host).get(status)).cluster(), id -> new ArrayList<>())
                     .add(host);
         }

@@ -36,7 +36,7 @@ public final class FullEtcd {
     }
 
     public static EtcdMember member(Host host, Fleet fleet) {
-        return new EtcdMember(fleet.cluster(), host, fleet.inventory());
+        return EtcdMember.of(host, fleet);
     }
 
     static EtcdStatus status(Host host, Fleet fleet) {

@@ -1,7 +1,6 @@
 package io.kha.internal.recipe.etcdmember;
 
 import io.kha.Cluster;
-import io.kha.Host;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.identity.ClusterIdentity;
 import io.kha.internal.shell.Words;
@@ -108,15 +107,11 @@ public final class EtcdData {
             return "restore a backup by kha.restore(cluster, backup); kha.snapshots(cluster) lists what the masters have kept. Without any, only a new cluster is left, after kha.resetCluster(cluster)";
         }
         long healthy = fleet.answering(others).stream()
-                .filter(host -> member(host, fleet).healthy(fleet.seen(host)))
+                .filter(host -> EtcdMember.of(host, fleet).healthy(fleet.seen(host)))
                 .count();
         return healthy > cluster.etcdMembers().size() / 2
-                ? "the other members have it: " + new EtcdInstructions(member(seen.host(), fleet)).replacement()
+                ? "the other members have it: " + new EtcdInstructions(EtcdMember.of(seen.host(), fleet)).replacement()
                 : "etcd has no quorum: " + SurvivingMembers.remedy(fleet);
-    }
-
-    private static EtcdMember member(Host host, Fleet fleet) {
-        return new EtcdMember(fleet.cluster(), host, fleet.inventory());
     }
 
     private static boolean isWhole(Seen seen, Cluster cluster) {

@@ -2,8 +2,8 @@ package io.kha.internal.recipe.etcdmember;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kha.internal.util.Lists;
 import io.kha.transport.CommandAnswer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -30,9 +30,7 @@ public final class EtcdHealth {
 
     /** A command that succeeds if every asked member takes part in a quorum, even if the database is full. */
     public static List<String> of(List<String> health) {
-        var argv = new ArrayList<>(List.of("sh", "-c", TOLERANT, "etcd-health"));
-        argv.addAll(health);
-        return argv;
+        return Lists.concat(List.of("sh", "-c", TOLERANT, "etcd-health"), health);
     }
 
     /** Whether etcd reports members with different data. */

@@ -9,6 +9,7 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.EtcdUnit;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -35,6 +36,10 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
 
     public static EtcdMember of(Scope scope) {
         return new EtcdMember(scope.cluster(), scope.host(), scope.inventory());
+    }
+
+    public static EtcdMember of(Host host, Fleet fleet) {
+        return new EtcdMember(fleet.cluster(), host, fleet.inventory());
     }
 
     private boolean container() {
@@ -196,10 +201,7 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
      * costs etcd its quorum.
      */
     public List<Op> restart(Seen seen) {
-        var ops = new ArrayList<>(awaitOthers(seen));
-        ops.addAll(begin(seen, Op.Unit.Action.RESTART));
-        ops.add(awaitHealthy());
-        return ops;
+        return Lists.concat(awaitOthers(seen), begin(seen, Op.Unit.Action.RESTART), List.of(awaitHealthy()));
     }
 
     /**
@@ -323,7 +325,7 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
         ops.addAll(EtcdProgram.flagCheck(program("etcd"), cluster));
         files(seen).forEach((path, text) -> ops.addAll(NeededOps.text(seen, path, text)));
         if (withEnvironment) {
-            ops.add(new Op.WriteFile(EtcdUnit.ENVIRONMENT, "0644", NeededOps.ROOT, Content.of(environment())));
+            ops.add(NeededOps.written(EtcdUnit.ENVIRONMENT, "0644", Content.of(environment())));
         }
         ops.add(new Op.Unit(EtcdUnit.NAME, Op.Unit.Action.RELOAD));
         ops.add(new Op.Unit(EtcdUnit.NAME, Op.Unit.Action.ENABLE));
@@ -392,6 +394,6 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
     public static boolean isLive(Host host, Fleet fleet) {
         return Ownership.isOurs(host, fleet)
                 && fleet.seen(host).file(Notes.ETCD_FORMED).exists()
-                && new EtcdMember(fleet.cluster(), host, fleet.inventory()).mayServe(fleet.seen(host));
+                && of(host, fleet).mayServe(fleet.seen(host));
     }
 }

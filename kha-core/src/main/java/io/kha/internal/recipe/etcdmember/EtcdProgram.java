@@ -100,7 +100,7 @@ public final class EtcdProgram implements Step {
     /** The version that is installed, or that apt would install; empty if unknown. A sent etcd is asked only before an upgrade. */
     private static String version(Seen seen, Fleet fleet) {
         if (sent(fleet.inventory(), "etcd")) {
-            var member = new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory());
+            var member = EtcdMember.of(seen.host(), fleet);
             return member.configured(seen) && Pending.upgrade(fleet)
                     ? EtcdStatus.of(seen.get(member.statusRead())).version()
                     : "";
@@ -123,7 +123,7 @@ public final class EtcdProgram implements Step {
 
     /** Whether another etcd is about to get the data of a member that is a unit. */
     static boolean replacesEtcd(Seen seen, Fleet fleet) {
-        var member = new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory());
+        var member = EtcdMember.of(seen.host(), fleet);
         return units(fleet.cluster())
                 && installsEtcd(seen, fleet)
                 && seen.file(member.data()).exists()
@@ -221,7 +221,6 @@ public final class EtcdProgram implements Step {
         new TreeMap<>(cluster.etcd().extraArgs()).entrySet().forEach(flag -> flags.add("--" + flag));
         return flags.isEmpty() || cluster.binaries().isEmpty()
                 ? List.of()
-                : List.of(
-                        new Op.Exec(NeededOps.flagQuestion(path, flags), null, null, Duration.ofMinutes(1), Map.of()));
+                : List.of(NeededOps.command(NeededOps.flagQuestion(path, flags), Duration.ofMinutes(1), Map.of()));
     }
 }

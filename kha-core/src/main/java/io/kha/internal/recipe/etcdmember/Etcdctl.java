@@ -7,6 +7,7 @@ import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Seen;
@@ -27,10 +28,7 @@ public record Etcdctl(Cluster cluster, List<String> program) {
     /** The etcdctl beside a running member. */
     public static Etcdctl of(Cluster cluster, Inventory inventory) {
         if (cluster.etcd().isStacked()) {
-            return new Etcdctl(
-                    cluster,
-                    Stream.concat(StackedEtcd.TOOLS.stream(), Stream.of("etcdctl"))
-                            .toList());
+            return new Etcdctl(cluster, Lists.with(StackedEtcd.TOOLS, "etcdctl"));
         }
         return new Etcdctl(
                 cluster,

@@ -136,7 +136,7 @@ public final class Firewall implements Step {
             argv.addAll(permanent);
             argv.addAll(List.of(where));
             argv.addAll(missing);
-            ops.add(new Op.Exec(argv, null, null, Duration.ofMinutes(1), Map.of(ZONES, Op.Unsettled.UNSETTLED)));
+            ops.add(NeededOps.command(argv, Duration.ofMinutes(1), Map.of(ZONES, Op.Unsettled.UNSETTLED)));
         }
         return ops;
     }

@@ -113,7 +113,7 @@ public record HostClaim(boolean restoring) implements Step {
      * cluster's.
      */
     private static boolean foreign(Seen seen, Fleet fleet, boolean claimed) {
-        var member = new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory());
+        var member = EtcdMember.of(seen.host(), fleet);
         return seen.file(member.data()).exists()
                 && !seen.file(Notes.ETCD_FORMED).exists()
                 && !(fleet.cluster().etcd().isStacked()

@@ -65,7 +65,7 @@ public final class HostNames implements Step {
             if (!dropped.isEmpty()) {
                 ops.addAll(NeededOps.text(seen, Notes.DROPPED_HOSTS, String.join("\n", dropped) + "\n"));
             }
-            ops.add(new Op.WriteFile(Names.ETC_HOSTS, "0644", NeededOps.ROOT, Content.of(wanted)));
+            ops.add(NeededOps.written(Names.ETC_HOSTS, "0644", Content.of(wanted)));
         }
         var managed = now.contains(MANAGED);
         if (managed && seen.get(Read.text(TEMPLATE)).isFile()) {

@@ -7,6 +7,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -45,10 +46,15 @@ public final class KernelModules implements Step {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var reads = new ArrayList<Read<?>>(OsRelease.READS);
-        reads.addAll(
-                List.of(Read.text(Names.MODULES), FILE_SYSTEMS, BRIDGE, FOUND, RELEASE, HostFiles.READ, Roles.KUBELET));
-        return reads;
+        return Lists.with(
+                OsRelease.READS,
+                Read.text(Names.MODULES),
+                FILE_SYSTEMS,
+                BRIDGE,
+                FOUND,
+                RELEASE,
+                HostFiles.READ,
+                Roles.KUBELET);
     }
 
     /** Refuses a host whose configuration blocks a module, as hardened hosts do. */

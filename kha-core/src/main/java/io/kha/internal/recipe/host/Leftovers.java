@@ -3,6 +3,7 @@ package io.kha.internal.recipe.host;
 import io.kha.Cni;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.HostFiles;
+import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
@@ -144,10 +145,8 @@ final class Leftovers {
                 .toList();
         links.forEach(link -> {
             files.remove(LINKS + link);
-            ops.add(new Op.Exec(
+            ops.add(NeededOps.command(
                     List.of("ip", "link", "delete", link),
-                    null,
-                    null,
                     Duration.ofSeconds(30),
                     Map.of(HostFiles.READ, new CommandAnswer(0, HostFiles.answer(files), ""))));
         });

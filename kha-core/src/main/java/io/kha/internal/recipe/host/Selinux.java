@@ -92,12 +92,8 @@ public final class Selinux implements Step {
             ops.add(NeededOps.rewritten(seen, CONFIG.path(), text));
         }
         if (mode.equals("1")) {
-            ops.add(new Op.Exec(
-                    List.of("setenforce", "0"),
-                    null,
-                    null,
-                    Duration.ofSeconds(30),
-                    Map.of(ENFORCE, Op.Unsettled.UNSETTLED)));
+            ops.add(NeededOps.command(
+                    List.of("setenforce", "0"), Duration.ofSeconds(30), Map.of(ENFORCE, Op.Unsettled.UNSETTLED)));
         }
         return Decision.of("SELinux is enforcing, and the definition wants it permissive", ops);
     }
@@ -113,10 +109,8 @@ public final class Selinux implements Step {
             ops.add(Distribution.of(seen).install(List.of(TOOLS)));
         }
         for (var port : ports) {
-            ops.add(new Op.Exec(
+            ops.add(NeededOps.command(
                     List.of("semanage", "port", "-a", "-t", "http_port_t", "-p", "tcp", String.valueOf(port)),
-                    null,
-                    null,
                     LONG,
                     Map.of(PORTS, Op.Unsettled.UNSETTLED)));
         }
@@ -126,10 +120,8 @@ public final class Selinux implements Step {
         if (!off.isEmpty()) {
             var argv = new ArrayList<>(List.of("setsebool", "-P"));
             off.forEach(name -> argv.add(name + "=1"));
-            ops.add(new Op.Exec(
+            ops.add(NeededOps.command(
                     argv,
-                    null,
-                    null,
                     LONG,
                     off.stream()
                             .collect(Collectors.toMap(

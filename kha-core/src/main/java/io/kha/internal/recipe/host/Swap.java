@@ -91,10 +91,8 @@ public final class Swap implements Step {
             }
         }
         if (active > 0) {
-            ops.add(new Op.Exec(
+            ops.add(NeededOps.command(
                     List.of("swapoff", "-a"),
-                    null,
-                    null,
                     Duration.ofMinutes(2),
                     Map.of(ACTIVE, new CommandAnswer(0, "Filename\n", ""))));
         }

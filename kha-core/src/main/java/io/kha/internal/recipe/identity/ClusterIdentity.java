@@ -2,6 +2,7 @@ package io.kha.internal.recipe.identity;
 
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.pki.CaFiles;
+import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
 import io.kha.step.Source;
 import io.kha.transport.Content;
@@ -58,10 +59,7 @@ public record ClusterIdentity(List<String> lineage, Set<String> authorities) {
     ClusterIdentity next(Source source) {
         var id = new byte[16];
         source.random().nextBytes(id);
-        return new ClusterIdentity(
-                Stream.concat(Stream.of(HexFormat.of().formatHex(id)), lineage.stream())
-                        .toList(),
-                Set.of());
+        return new ClusterIdentity(Lists.concat(List.of(HexFormat.of().formatHex(id)), lineage), Set.of());
     }
 
     public Optional<String> id() {

@@ -8,7 +8,6 @@ import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
-import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.stream.Stream;
@@ -48,7 +47,7 @@ public record HostIdentity(ClusterIdentity origin) implements Safeguard {
                 ? Decision.satisfied()
                 : Decision.change(
                         "the host does not have it yet",
-                        new Op.WriteFile(ClusterIdentity.FILE.path(), "0644", NeededOps.ROOT, wanted));
+                        NeededOps.written(ClusterIdentity.FILE.path(), "0644", wanted));
     }
 
     /** The identity that hosts in use have, else a new one. What a half-done reset has left is never inherited. */

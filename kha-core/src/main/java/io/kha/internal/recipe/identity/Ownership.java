@@ -11,6 +11,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.HostsFile;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
@@ -37,17 +38,10 @@ public final class Ownership {
     private static final Read.File TOKEN_KEY = Read.file(PkiFiles.TOKEN_KEY);
 
     /** What has to be read of a host, and of all masters. */
-    public static final List<Read<?>> READS = Stream.of(
-                    List.of(
-                            CLAIM,
-                            ClusterIdentity.FILE,
-                            TOKEN_KEY,
-                            Read.file(Notes.ETCD_FORMED),
-                            Read.text(Names.ETC_HOSTS)),
-                    ClusterIdentity.AUTHORITIES,
-                    Roles.reads())
-            .<Read<?>>flatMap(List::stream)
-            .toList();
+    public static final List<Read<?>> READS = Lists.concat(
+            List.of(CLAIM, ClusterIdentity.FILE, TOKEN_KEY, Read.file(Notes.ETCD_FORMED), Read.text(Names.ETC_HOSTS)),
+            ClusterIdentity.AUTHORITIES,
+            Roles.reads());
 
     private final Fleet fleet;
     private final Cluster cluster;

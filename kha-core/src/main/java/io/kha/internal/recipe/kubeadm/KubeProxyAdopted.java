@@ -5,6 +5,7 @@ import io.kha.internal.adoption.Documents;
 import io.kha.internal.adoption.FoundCluster;
 import io.kha.internal.recipe.etcd.FullEtcd;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -39,7 +40,7 @@ public final class KubeProxyAdopted implements MaintenanceStep {
     /** Also what {@link NodeAdopted} needs, which as a host's step cannot announce reads of the API. */
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return Stream.concat(FoundCluster.READS.stream(), Stream.of(DAEMON_SET)).toList();
+        return Lists.with(FoundCluster.READS, DAEMON_SET);
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.Kubeconfig;
+import io.kha.internal.util.Lists;
 import io.kha.step.Cells.Cell;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -66,9 +67,7 @@ public final class KubeadmJoin implements Step {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var reads = new ArrayList<Read<?>>(run.reads());
-        reads.add(Read.file(DISCOVERY));
-        return reads;
+        return Lists.with(run.reads(), Read.file(DISCOVERY));
     }
 
     @Override
@@ -117,7 +116,7 @@ public final class KubeadmJoin implements Step {
         if (!controlPlane) {
             ops.addAll(Roles.withoutMarks(seen));
             ops.addAll(OlderNode.ops(seen, fleet, run));
-            ops.add(new Op.WriteFile(run.mark(), "0644", NeededOps.ROOT, Content.of("")));
+            ops.add(NeededOps.written(run.mark(), "0644", Content.of("")));
             return ops;
         }
         var settings = checked
@@ -132,7 +131,7 @@ public final class KubeadmJoin implements Step {
         var ops = new ArrayList<Op>();
         if (!run.succeeded(seen)) {
             ops.add(EndpointReached.await(fleet.cluster()));
-            ops.add(new Op.WriteFile(DISCOVERY, "0600", NeededOps.ROOT, discovery(fleet)));
+            ops.add(NeededOps.written(DISCOVERY, "0600", discovery(fleet)));
         }
         ops.addAll(run.ops(
                 seen,

@@ -9,6 +9,7 @@ import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.OlderDocuments;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
@@ -79,8 +80,7 @@ public record KubeadmRun(String verb, String mark) {
     }
 
     public List<Read<?>> reads() {
-        return Stream.concat(Roles.reads().stream(), Stream.of(new Read.Run(id()), Read.text(config())))
-                .toList();
+        return Lists.with(Roles.reads(), new Read.Run(id()), Read.text(config()));
     }
 
     /** Refuses to turn a master into a worker or the reverse, which kubeadm does only after a reset. */
@@ -144,10 +144,9 @@ public record KubeadmRun(String verb, String mark) {
         var state = state(seen);
         if (!succeeded(seen)) {
             ops.addAll(Roles.withoutMarks(seen));
-            ops.add(new Op.WriteFile(config(), "0600", NeededOps.ROOT, configuration));
+            ops.add(NeededOps.written(config(), "0600", configuration));
             if (OlderDocuments.needed(cluster)) {
-                ops.add(new Op.WriteFile(
-                        OlderDocuments.PATH, "0600", NeededOps.ROOT, OlderDocuments.of(cluster, configuration)));
+                ops.add(NeededOps.written(OlderDocuments.PATH, "0600", OlderDocuments.of(cluster, configuration)));
             }
             if (!Release.of(cluster).joins()) { // kubeadm starts it only after preflight checks, which are skipped
                 ops.add(new Op.Unit(Names.KUBELET, Op.Unit.Action.START_NO_WAIT));
@@ -175,7 +174,7 @@ public record KubeadmRun(String verb, String mark) {
                     .map(Op.Exec::joining)
                     .orElse(next));
         }
-        ops.add(new Op.WriteFile(mark, "0644", NeededOps.ROOT, Content.of("")));
+        ops.add(NeededOps.written(mark, "0644", Content.of("")));
         return ops;
     }
 

@@ -17,6 +17,7 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -47,9 +48,7 @@ public final class NodeAdopted implements MaintenanceStep {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var reads = new ArrayList<>(NodeFiles.reads(scope.cluster().masters().contains(scope.host())));
-        reads.addAll(Ownership.READS);
-        return reads;
+        return Lists.concat(NodeFiles.reads(scope.cluster().masters().contains(scope.host())), Ownership.READS);
     }
 
     /** Whether a host is a node that no cluster of kha's has claimed. */
@@ -115,7 +114,7 @@ public final class NodeAdopted implements MaintenanceStep {
     }
 
     private static Op write(String path, String mode, String text) {
-        return new Op.WriteFile(path, mode, NeededOps.ROOT, Content.of(text));
+        return NeededOps.written(path, mode, Content.of(text));
     }
 
     /** Tells the reader of a plan that adopts nodes what the definition lacks. Reads nothing itself. */

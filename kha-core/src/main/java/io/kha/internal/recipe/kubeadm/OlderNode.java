@@ -45,21 +45,12 @@ final class OlderNode {
                         making.value(leaf))));
         return List.of(
                 EndpointReached.await(cluster),
-                new Op.WriteFile(
+                NeededOps.written(
                         CaFiles.CLUSTER.certificate(),
                         "0644",
-                        NeededOps.ROOT,
                         fleet.cells().content(ca, a -> Content.of(a.certificate()))),
-                new Op.WriteFile(
-                        Roles.KUBELET.path(),
-                        "0600",
-                        NeededOps.ROOT,
-                        fleet.cells().content(kubeconfig, content -> content)),
-                new Op.WriteFile(
-                        run.config(),
-                        "0600",
-                        NeededOps.ROOT,
-                        Content.of(KubeadmDocuments.join(cluster, seen.host(), ""))),
+                NeededOps.written(Roles.KUBELET.path(), "0600", fleet.cells().content(kubeconfig, content -> content)),
+                NeededOps.written(run.config(), "0600", Content.of(KubeadmDocuments.join(cluster, seen.host(), ""))),
                 new Op.Unit(Names.KUBELET, Op.Unit.Action.RESTART));
     }
 }

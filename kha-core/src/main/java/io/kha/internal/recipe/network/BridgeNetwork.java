@@ -9,6 +9,7 @@ import io.kha.internal.recipe.identity.Leaving;
 import io.kha.internal.render.BridgeCni;
 import io.kha.internal.render.PodRoutes;
 import io.kha.internal.render.PodSubnets;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -67,10 +68,7 @@ public final class BridgeNetwork implements Step {
         if (!wanted(scope.cluster())) {
             return List.of();
         }
-        var reads = new ArrayList<>(routeReads(scope.cluster()));
-        reads.add(Read.text(PodRoutes.UNIT_PATH));
-        reads.add(new Read.Unit(PodRoutes.UNIT));
-        return reads;
+        return Lists.with(routeReads(scope.cluster()), Read.text(PodRoutes.UNIT_PATH), new Read.Unit(PodRoutes.UNIT));
     }
 
     /** The reads for {@link #known} and {@link #missing}. */
@@ -148,10 +146,8 @@ public final class BridgeNetwork implements Step {
         if (!unit.isActive()
                 || outdated(seen, shares, fleet.cluster(), !ops.isEmpty())
                 || !missing(seen, shares, fleet.cluster()).isEmpty()) {
-            ops.add(new Op.Exec(
+            ops.add(NeededOps.command(
                     List.of(PodRoutes.SCRIPT),
-                    null,
-                    null,
                     Duration.ofMinutes(1),
                     Map.of(routes(fleet.cluster()), Op.Unsettled.UNSETTLED)));
         }

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.network;
 
+import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.render.Flanneld;
 import io.kha.step.Decision;
@@ -7,7 +8,6 @@ import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.Step;
-import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.List;
@@ -48,10 +48,8 @@ public final class FlannelNetworkStored implements Step {
         }
         return Decision.change(
                 KEY + " is missing or differs",
-                new Op.Exec(
+                NeededOps.command(
                         etcdctl.ofFlanneld(List.of("set", KEY, network), List.of("put", KEY, network)),
-                        null,
-                        null,
                         Duration.ofMinutes(1),
                         Map.of()));
     }

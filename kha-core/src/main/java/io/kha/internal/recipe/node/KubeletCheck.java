@@ -9,6 +9,7 @@ import io.kha.internal.recipe.host.Swap;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.ContainerdConfig;
+import io.kha.internal.util.Lists;
 import io.kha.step.Check;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -33,9 +34,7 @@ public final class KubeletCheck implements Check {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var reads = new ArrayList<Read<?>>(List.of(Swap.ACTIVE, Roles.KUBELET));
-        reads.addAll(KubeletDriver.reads(scope.cluster()));
-        return reads;
+        return Lists.concat(List.of(Swap.ACTIVE, Roles.KUBELET), KubeletDriver.reads(scope.cluster()));
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.kha.internal.recipe.runtime.RuntimeCheck;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.ContainerdConfig;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -47,19 +48,16 @@ public final class KubeletDriver implements Step {
         if (scope.cluster().runtime().engine() != Engine.DOCKER) {
             return List.of();
         }
-        var reads = new ArrayList<Read<?>>(Roles.reads());
-        reads.addAll(reads(scope.cluster()));
-        return reads;
+        return Lists.concat(Roles.reads(), reads(scope.cluster()));
     }
 
     /** The reads for {@link #other}. */
     static List<Read<?>> reads(Cluster cluster) {
-        var reads = new ArrayList<Read<?>>(FILES);
-        reads.addAll(
+        return Lists.concat(
+                FILES,
                 cluster.runtime().engine() == Engine.DOCKER
                         ? List.of(RuntimeReady.DOCKER_DRIVER)
                         : List.of(RuntimeCheck.CONTAINERD, Read.text(ContainerdConfig.PATH)));
-        return reads;
     }
 
     /** The kubelet's own driver, if it differs from the runtime's; empty if one of them is unknown. */

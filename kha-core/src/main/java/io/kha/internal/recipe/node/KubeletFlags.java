@@ -9,6 +9,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.KubeletUnit;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -43,10 +44,12 @@ public final class KubeletFlags implements Step {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var reads = new ArrayList<Read<?>>(Roles.reads());
-        reads.addAll(List.of(
-                Read.text(KubeletUnit.FLAGS), new Read.Unit(Names.KUBELET), RuntimeReady.DOCKER_DRIVER, HOST_NAME));
-        return reads;
+        return Lists.with(
+                Roles.reads(),
+                Read.text(KubeletUnit.FLAGS),
+                new Read.Unit(Names.KUBELET),
+                RuntimeReady.DOCKER_DRIVER,
+                HOST_NAME);
     }
 
     @Override
@@ -78,8 +81,7 @@ public final class KubeletFlags implements Step {
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
         var ops = new ArrayList<Op>(List.of(
-                new Op.WriteFile(
-                        KubeletUnit.FLAGS, "0644", NeededOps.ROOT, new Content.Later("the runtime's cgroup driver")),
+                NeededOps.written(KubeletUnit.FLAGS, "0644", new Content.Later("the runtime's cgroup driver")),
                 new Op.Unit(Names.KUBELET, Op.Unit.Action.RELOAD)));
         ops.addAll(NeededOps.enabled(seen, Names.KUBELET));
         if (Roles.isNode(seen)) {

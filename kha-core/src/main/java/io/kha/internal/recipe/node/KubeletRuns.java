@@ -3,6 +3,7 @@ package io.kha.internal.recipe.node;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -28,9 +29,7 @@ public final class KubeletRuns implements Step {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var reads = new ArrayList<Read<?>>(Roles.reads());
-        reads.add(new Read.Unit(Names.KUBELET));
-        return reads;
+        return Lists.with(Roles.reads(), new Read.Unit(Names.KUBELET));
     }
 
     @Override

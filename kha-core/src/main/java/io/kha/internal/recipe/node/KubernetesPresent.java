@@ -5,6 +5,7 @@ import io.kha.Version;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -14,7 +15,6 @@ import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Checks that Kubernetes' programs are installed in the wanted version, for clusters whose operator installs them. Enables the
@@ -39,8 +39,7 @@ public final class KubernetesPresent implements Step {
     @Override
     public List<Read<?>> reads(Scope scope) {
         return scope.cluster().programs() instanceof Programs.Present
-                ? Stream.concat(Stream.of(KUBEADM, KUBELET, UNIT), Roles.reads().stream())
-                        .toList()
+                ? Lists.concat(List.of(KUBEADM, KUBELET, UNIT), Roles.reads())
                 : List.of();
     }
 

@@ -3,10 +3,12 @@ package io.kha.internal.recipe.node;
 import io.kha.Host;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Safeguard;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -15,7 +17,6 @@ import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Restarts the kubelet of a worker whose node is gone, as after a restore that did not name the worker. A kubelet registers its node only
@@ -36,8 +37,7 @@ public final class WorkerRegistered implements Safeguard {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return Stream.concat(Roles.reads().stream(), Stream.of(new Read.Unit(Names.KUBELET)))
-                .toList();
+        return Lists.with(Roles.reads(), new Read.Unit(Names.KUBELET));
     }
 
     @Override
@@ -56,12 +56,8 @@ public final class WorkerRegistered implements Safeguard {
                 ApiLists.node(host).path());
         return Decision.change(
                 "the kubelet runs, but its node was deleted",
-                new Op.Exec(
-                        List.of("systemctl", "restart", Names.KUBELET),
-                        null,
-                        null,
-                        Duration.ofMinutes(2),
-                        ApiLists.DISTURBED),
+                NeededOps.command(
+                        List.of("systemctl", "restart", Names.KUBELET), Duration.ofMinutes(2), ApiLists.DISTURBED),
                 new Op.Await(host + " has registered its node", node, Duration.ofMinutes(3), Duration.ofSeconds(1)));
     }
 

@@ -155,15 +155,12 @@ public final class AuthoritiesPlaced implements Step {
                 || !sameKey
                 || !key.mode().equals("0600")
                 || !key.owner().equals(NeededOps.ROOT)) {
-            ops.add(new Op.WriteFile(
-                    ca.key(), "0600", NeededOps.ROOT, fleet.cells().content(ca.cell(fleet), a -> Content.of(a.key()))));
+            ops.add(NeededOps.written(
+                    ca.key(), "0600", fleet.cells().content(ca.cell(fleet), a -> Content.of(a.key()))));
         }
         if (!readable(certificate)) {
-            ops.add(new Op.WriteFile(
-                    ca.certificate(),
-                    "0644",
-                    NeededOps.ROOT,
-                    fleet.cells().content(ca.cell(fleet), a -> Content.of(a.certificate()))));
+            ops.add(NeededOps.written(
+                    ca.certificate(), "0644", fleet.cells().content(ca.cell(fleet), a -> Content.of(a.certificate()))));
         }
         return ops;
     }

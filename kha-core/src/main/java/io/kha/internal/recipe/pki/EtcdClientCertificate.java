@@ -2,6 +2,7 @@ package io.kha.internal.recipe.pki;
 
 import io.kha.internal.pki.LeafRequest;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -9,7 +10,6 @@ import io.kha.step.Seen;
 import io.kha.step.Step;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Gives every master the client certificate that its apiserver uses for etcd. */
@@ -29,9 +29,7 @@ public final class EtcdClientCertificate implements Step {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var reads = new ArrayList<Read<?>>(LEAF.reads());
-        reads.add(Read.text(CaFiles.ETCD.certificate()));
-        return reads;
+        return Lists.with(LEAF.reads(), Read.text(CaFiles.ETCD.certificate()));
     }
 
     @Override

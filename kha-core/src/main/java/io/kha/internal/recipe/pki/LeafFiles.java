@@ -99,13 +99,9 @@ public record LeafFiles(String path, CaFiles ca, LeafRequest request) {
         if (seen.get(Read.text(certificate())).exists()) {
             ops.add(new Op.Remove(certificate()));
         }
-        ops.add(new Op.WriteFile(
-                key(), "0600", NeededOps.ROOT, fleet.cells().content(cell, leaf -> Content.of(leaf.key()))));
-        ops.add(new Op.WriteFile(
-                certificate(),
-                "0644",
-                NeededOps.ROOT,
-                fleet.cells().content(cell, leaf -> Content.of(leaf.certificate()))));
+        ops.add(NeededOps.written(key(), "0600", fleet.cells().content(cell, leaf -> Content.of(leaf.key()))));
+        ops.add(NeededOps.written(
+                certificate(), "0644", fleet.cells().content(cell, leaf -> Content.of(leaf.certificate()))));
         return ops;
     }
 }

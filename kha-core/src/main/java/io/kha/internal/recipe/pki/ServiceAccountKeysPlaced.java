@@ -13,7 +13,6 @@ import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.Step;
 import io.kha.transport.Content;
-import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.Optional;
@@ -101,10 +100,8 @@ public final class ServiceAccountKeysPlaced implements Step {
         var cell = cell(fleet, keepers.stream().findFirst());
         return Decision.change(
                 "the keys are missing",
-                new Op.WriteFile(
-                        KEY, "0600", NeededOps.ROOT, fleet.cells().content(cell, k -> Content.of(k.privateKey()))),
-                new Op.WriteFile(
-                        PUBLIC, "0600", NeededOps.ROOT, fleet.cells().content(cell, k -> Content.of(k.publicKey()))));
+                NeededOps.written(KEY, "0600", fleet.cells().content(cell, k -> Content.of(k.privateKey()))),
+                NeededOps.written(PUBLIC, "0600", fleet.cells().content(cell, k -> Content.of(k.publicKey()))));
     }
 
     private static Cell<ServiceAccountKeys> cell(Fleet fleet, Optional<Host> keeper) {

@@ -23,6 +23,7 @@ import io.kha.internal.render.HostsFile;
 import io.kha.internal.render.PodRoutes;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -41,18 +42,18 @@ import java.util.stream.Stream;
 public record HostReset(String id, String title) implements MaintenanceStep, Destructive, Disruptive {
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var reads = new ArrayList<Read<?>>(List.of(
-                Read.text(Notes.CLUSTER),
-                Read.text(Names.ETC_HOSTS),
-                Read.text(HostNames.TEMPLATE),
-                ResetScope.read(scope.cluster()),
-                new Read.Unit(Firewall.FIREWALLD)));
-        reads.addAll(Ownership.READS);
-        reads.addAll(EtcdData.reads(scope.cluster()));
-        reads.addAll(RuntimeAccess.none(scope.cluster()).reads());
-        reads.addAll(new DockerLogins(scope.cluster()).reads());
-        reads.addAll(ResetLosses.reads(scope.cluster()));
-        return reads;
+        return Lists.concat(
+                List.of(
+                        Read.text(Notes.CLUSTER),
+                        Read.text(Names.ETC_HOSTS),
+                        Read.text(HostNames.TEMPLATE),
+                        ResetScope.read(scope.cluster()),
+                        new Read.Unit(Firewall.FIREWALLD)),
+                Ownership.READS,
+                EtcdData.reads(scope.cluster()),
+                RuntimeAccess.none(scope.cluster()).reads(),
+                new DockerLogins(scope.cluster()).reads(),
+                ResetLosses.reads(scope.cluster()));
     }
 
     @Override

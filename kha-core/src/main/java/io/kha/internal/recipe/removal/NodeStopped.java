@@ -18,6 +18,7 @@ import io.kha.internal.recipe.upgrade.DrainingStep;
 import io.kha.internal.recipe.workloads.Workloads;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -42,10 +43,13 @@ public record NodeStopped(String id) implements MaintenanceStep, Destructive, Di
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var reads = new ArrayList<Read<?>>(List.of(
-                Read.text(Notes.CLUSTER), Roles.KUBELET, Read.file(Notes.ETCD_FORMED), new Read.Unit(Names.KUBELET)));
-        reads.addAll(KubeletExpired.READS);
-        return reads;
+        return Lists.concat(
+                List.of(
+                        Read.text(Notes.CLUSTER),
+                        Roles.KUBELET,
+                        Read.file(Notes.ETCD_FORMED),
+                        new Read.Unit(Names.KUBELET)),
+                KubeletExpired.READS);
     }
 
     @Override

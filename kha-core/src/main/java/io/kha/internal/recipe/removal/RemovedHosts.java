@@ -89,7 +89,7 @@ public final class RemovedHosts {
 
     private static List<Problem> members(Fleet fleet) {
         for (var host : fleet.answering(fleet.cluster().etcdMembers())) {
-            var member = new EtcdMember(fleet.cluster(), host, fleet.inventory());
+            var member = EtcdMember.of(host, fleet);
             var found = known(() -> {
                 var strangers = member.membership(fleet.seen(host)).forgotten(fleet.cluster());
                 return strangers.isEmpty()

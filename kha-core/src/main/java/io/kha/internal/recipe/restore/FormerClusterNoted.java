@@ -3,6 +3,7 @@ package io.kha.internal.recipe.restore;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -30,10 +31,10 @@ record FormerClusterNoted(Restore restore) implements Step {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var reads = new ArrayList<>(Restore.reads(scope.cluster()));
-        reads.add(EtcdMember.of(scope).membersRead());
-        reads.addAll(EtcdData.reads(scope.cluster()));
-        return reads;
+        return Lists.concat(
+                Restore.reads(scope.cluster()),
+                List.of(EtcdMember.of(scope).membersRead()),
+                EtcdData.reads(scope.cluster()));
     }
 
     @Override

@@ -17,12 +17,12 @@ import io.kha.internal.recipe.identity.FoundingAllowed;
 import io.kha.internal.recipe.identity.HostIdentity;
 import io.kha.internal.recipe.node.WorkerRegistered;
 import io.kha.internal.recipe.restore.Restore.Stage;
+import io.kha.internal.util.Lists;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
 import io.kha.step.Step;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** A recipe with the steps of a restore. The recipe's own steps prepare bare hosts, and start what the restore has stopped. */
 public final class RestoreRecipe {
@@ -87,9 +87,7 @@ public final class RestoreRecipe {
                                             Where.when(cluster -> replaces, Cluster::masters),
                                             new RestoredKeys(restore)),
                                     placement.after("restore/keys"));
-                        case "etcd/formed" ->
-                            Stream.concat(swapping(restore).stream(), Stream.of(placement.after(COMMITTED)))
-                                    .toList();
+                        case "etcd/formed" -> Lists.with(swapping(restore), placement.after(COMMITTED));
                         case "etcd/joined" ->
                             List.of(
                                     Placement.on(placement.where(), new RestoredQuorumAwaited())

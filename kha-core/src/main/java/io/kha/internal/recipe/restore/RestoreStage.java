@@ -164,7 +164,7 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Destructive
         var ops = new ArrayList<Op>();
         if (restore.kind() == Restore.Kind.RESTORE) {
             ops.add(HostScript.of("restore-write")
-                    .defining("etcdctl", new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory()).local())
+                    .defining("etcdctl", EtcdMember.of(seen.host(), fleet).local())
                     .attached(Duration.ofMinutes(3), Map.of()));
         }
         if (seen.get(RestoreProgress.BEGUN).exists()) {

@@ -54,7 +54,7 @@ record RestoreSwap(Restore restore, Seen seen, Fleet fleet) {
             ops.addAll(NeededOps.file(seen, ETCDUTL, "0755", etcdutl));
         }
         ops.add(new Op.MakeDirectory(data(), "0700", NeededOps.ROOT));
-        ops.add(new Op.WriteFile(Notes.SENT_BACKUP, "0600", NeededOps.ROOT, backup.snapshot()));
+        ops.add(NeededOps.written(Notes.SENT_BACKUP, "0600", backup.snapshot()));
         // A token of its own makes another etcd, with which no old member can talk.
         ops.add(HostScript.of(
                         "restore-prepare",
@@ -91,7 +91,7 @@ record RestoreSwap(Restore restore, Seen seen, Fleet fleet) {
         makes.put(Read.file(data() + "/member"), keeps ? FOLDER : FileState.ABSENT);
         if (restore.kind() == Restore.Kind.UNDO) {
             // The former etcd may have other members than the one that answers while the plan is made.
-            var member = new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory());
+            var member = EtcdMember.of(seen.host(), fleet);
             Stream.of(member.membersRead(), member.healthRead())
                     .forEach(read -> makes.put(read, new CommandAnswer(1, "", "")));
         }

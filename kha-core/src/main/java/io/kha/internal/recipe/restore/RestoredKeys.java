@@ -85,11 +85,8 @@ record RestoredKeys(Restore restore) implements Step {
         files(restore, cluster).forEach((path, key) -> {
             var secret = path.endsWith(PkiFiles.KEY) || !BackupContents.PATHS.contains(path);
             if (!seen.file(path).exists()) {
-                ops.add(new Op.WriteFile(
-                        path,
-                        secret ? "0600" : "0644",
-                        NeededOps.ROOT,
-                        secret ? Content.of(key) : Content.of(key.revealText())));
+                ops.add(NeededOps.written(
+                        path, secret ? "0600" : "0644", secret ? Content.of(key) : Content.of(key.revealText())));
             }
         });
         // An apiserver that cannot read the restored Secrets does not become ready.

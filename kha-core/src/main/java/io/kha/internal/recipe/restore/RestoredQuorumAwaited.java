@@ -33,7 +33,7 @@ final class RestoredQuorumAwaited implements MaintenanceStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var members = new RestoreProgress(fleet).members();
-        var member = new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory());
+        var member = EtcdMember.of(seen.host(), fleet);
         var having = members.stream()
                 .filter(each -> each.file(Notes.ETCD_FORMED).exists())
                 .map(Seen::host)

@@ -5,19 +5,18 @@ import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.kubeadm.KubeadmRun;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** What differs in the restore of a stacked etcd, where only kubeadm makes members. */
 final class StackedRestore {
     private StackedRestore() {}
 
     static List<Read<?>> reads() {
-        return Stream.concat(KubeadmRun.INIT.reads().stream(), Stream.of(StackedEtcd.MANIFEST))
-                .toList();
+        return Lists.with(KubeadmRun.INIT.reads(), StackedEtcd.MANIFEST);
     }
 
     /** The masters that get the backup's data: those with etcd's static pod, else the first. The others join afterwards. */

@@ -12,7 +12,6 @@ import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.Step;
 import io.kha.transport.Content;
-import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -66,8 +65,7 @@ record PodsListed(Rotation stage) implements Step {
                                 .collect(Collectors.joining()));
         return Decision.change(
                 "the stage has not come here yet",
-                new Op.WriteFile(
-                        LIST.path(), "0644", NeededOps.ROOT, fleet.cells().content(list, Content::of)));
+                NeededOps.written(LIST.path(), "0644", fleet.cells().content(list, Content::of)));
     }
 
     static Stream<JsonNode> withCredentials(Fleet fleet, Read.Api pods) {

@@ -160,7 +160,7 @@ record RotatedKey(Rotation.Key key) {
     }
 
     private static Op write(String path, String mode, Content content) {
-        return new Op.WriteFile(path, mode, NeededOps.ROOT, content);
+        return NeededOps.written(path, mode, content);
     }
 
     @Override

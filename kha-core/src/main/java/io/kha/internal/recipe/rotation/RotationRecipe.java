@@ -11,6 +11,7 @@ import io.kha.internal.recipe.base.Order;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.certificates.KubectlUsers;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
@@ -38,10 +39,8 @@ public final class RotationRecipe {
     /** Each step ends on all hosts before the next begins. */
     public static Recipe of(Rotation stage, Rotation.Key... named) {
         var keys = Set.copyOf(List.of(named));
-        var all = new ArrayList<>(List.of(Placement.on(
-                cluster -> Stream.concat(cluster.hosts().stream(), Stream.of(Fleet.API))
-                        .toList(),
-                new RotationAllowed(stage, keys))));
+        var all = new ArrayList<>(List.of(
+                Placement.on(cluster -> Lists.with(cluster.hosts(), Fleet.API), new RotationAllowed(stage, keys))));
         if (stage == Rotation.TRUST_BOTH) {
             all.addAll(SnapshotBefore.placements(new SnapshotOccasion.BeforeRotation()));
         }

@@ -5,6 +5,7 @@ import io.kha.Rotation;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.binaries.UnitCertificates;
 import io.kha.internal.recipe.binaries.UnitHealth;
@@ -20,6 +21,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
@@ -95,12 +97,8 @@ record RotationWork(Rotation stage, Set<Rotation.Key> keys, Seen seen, Fleet fle
             ops.addAll(0, member.awaitOthers(seen));
             ops.add(
                     cluster().etcd().containers(cluster().runtime())
-                            ? new Op.Exec(
-                                    List.of("docker", "restart", EtcdContainer.NAME),
-                                    null,
-                                    null,
-                                    Duration.ofMinutes(2),
-                                    Map.of())
+                            ? NeededOps.command(
+                                    List.of("docker", "restart", EtcdContainer.NAME), Duration.ofMinutes(2), Map.of())
                             : new Op.Unit(EtcdUnit.NAME, Op.Unit.Action.RESTART));
         }
         ops.add(member.awaitHealthy());
@@ -117,12 +115,11 @@ record RotationWork(Rotation stage, Set<Rotation.Key> keys, Seen seen, Fleet fle
         }
         // Only a running member can ask the others. After an interruption it may be down, and then its restart costs no
         // quorum.
-        var all = new ArrayList<>(
+        return Lists.concat(
                 seen.get(UNFINISHED.read()).exists() && !member.mayServe(seen)
                         ? List.<Op>of()
-                        : member.awaitOthers(seen));
-        all.addAll(Components.inTurn(UNFINISHED, ops, seen, fleet));
-        return all;
+                        : member.awaitOthers(seen),
+                Components.inTurn(UNFINISHED, ops, seen, fleet));
     }
 
     List<Op> controlPlane() {

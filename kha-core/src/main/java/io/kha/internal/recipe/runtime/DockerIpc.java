@@ -62,7 +62,7 @@ public final class DockerIpc implements Step {
             if (seen.unit(UNIT).isActive()) {
                 ops.add(NeededOps.reloaded(UNIT));
             }
-            ops.add(new Op.WriteFile(Notes.DOCKER_IPC, "0644", NeededOps.ROOT, Content.of("")));
+            ops.add(NeededOps.written(Notes.DOCKER_IPC, "0644", Content.of("")));
         }
         return Decision.of("Docker's default does not allow it", ops);
     }

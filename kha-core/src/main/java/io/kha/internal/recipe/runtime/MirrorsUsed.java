@@ -2,6 +2,7 @@ package io.kha.internal.recipe.runtime;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
@@ -93,10 +94,8 @@ public final class MirrorsUsed implements Step {
         var answer = new CommandAnswer(0, version + " " + DockerSettings.json(wanted) + "\n", "");
         return Decision.change(
                 "Docker uses other mirrors",
-                new Op.Exec(
+                NeededOps.command(
                         List.of("systemctl", old ? "restart" : "reload", "docker.service"),
-                        null,
-                        null,
                         Duration.ofMinutes(2),
                         Map.of(DOCKER, answer)));
     }

@@ -12,6 +12,7 @@ import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.LoginFiles;
 import io.kha.internal.render.ProxyFiles;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Seen;
 import io.kha.transport.Engine;
@@ -99,10 +100,10 @@ public record RuntimeAccess(ContainerRuntime runtime, Optional<HttpProxy> proxy,
         if (proxy.isEmpty()) {
             return NeededOps.removed(seen, dropIn, ProxyFiles.RUNTIME);
         }
-        var ops = new ArrayList<>(PasswordFiles.written(
-                seen, ProxyFiles.RUNTIME, ProxyFiles.address(proxy.get(), PasswordFiles.salt(seen))));
-        ops.addAll(NeededOps.text(seen, dropIn, ProxyFiles.dropIn(proxy.get())));
-        return ops;
+        return Lists.concat(
+                PasswordFiles.written(
+                        seen, ProxyFiles.RUNTIME, ProxyFiles.address(proxy.get(), PasswordFiles.salt(seen))),
+                NeededOps.text(seen, dropIn, ProxyFiles.dropIn(proxy.get())));
     }
 
     /** Gives containerd this configuration with the logins. */

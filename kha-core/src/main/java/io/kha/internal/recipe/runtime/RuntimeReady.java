@@ -190,7 +190,7 @@ public final class RuntimeReady implements Step {
         if (unconfigured) {
             var archived = fleet.inventory().archives().stream().flatMap(archive -> archive.images().stream());
             var text = ContainerdConfig.text(usesSystemdDriver(fleet), fleet.cluster(), archived);
-            ops.add(new Op.WriteFile(ContainerdConfig.PATH, "0644", NeededOps.ROOT, Content.of(text)));
+            ops.add(NeededOps.written(ContainerdConfig.PATH, "0644", Content.of(text)));
         }
         if (!unit.exists() && runtime.engine() == Engine.DOCKER) {
             ops.addAll(NeededOps.text(seen, OLD_CLIENTS, "[Service]\nEnvironment=DOCKER_MIN_API_VERSION=1.24\n"));

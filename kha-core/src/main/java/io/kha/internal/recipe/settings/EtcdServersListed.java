@@ -16,6 +16,7 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -23,7 +24,6 @@ import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -49,9 +49,7 @@ public final class EtcdServersListed implements MaintenanceStep, Disruptive {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var reads = new ArrayList<>(Roles.reads());
-        reads.addAll(List.of(Apiservers.MANIFEST, UNFINISHED.read()));
-        return reads;
+        return Lists.with(Roles.reads(), Apiservers.MANIFEST, UNFINISHED.read());
     }
 
     @Override

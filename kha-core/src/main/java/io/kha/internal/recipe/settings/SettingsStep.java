@@ -11,6 +11,7 @@ import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -135,7 +136,7 @@ public abstract class SettingsStep implements MaintenanceStep {
         for (var group : due) {
             ops = works || interrupted ? unfinished(group).around(ops) : ops;
         }
-        return Stream.concat(before(due, seen, fleet).stream(), ops.stream()).toList();
+        return Lists.concat(before(due, seen, fleet), ops);
     }
 
     /** A script in which {@code phase} runs a phase of {@code kubeadm init} with the documents of a definition. */

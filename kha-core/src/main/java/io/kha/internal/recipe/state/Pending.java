@@ -10,6 +10,7 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Settled;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
@@ -86,9 +87,7 @@ public final class Pending {
 
     /** The reads for {@link #runningVersion}. */
     public static List<Read<?>> versionReads() {
-        return Stream.of(Roles.reads(), Pending.MANIFESTS, List.of(Read.text(UnitProgram.APISERVER.unitPath())))
-                .<Read<?>>flatMap(List::stream)
-                .toList();
+        return Lists.concat(Roles.reads(), Pending.MANIFESTS, List.of(Read.text(UnitProgram.APISERVER.unitPath())));
     }
 
     /** Whether a master's control plane has another version than the definition. */
@@ -122,8 +121,7 @@ public final class Pending {
     /** Notes on a host that it has had an update. */
     public static List<Op> hostUpdateDone(Cluster cluster) {
         return cluster.maintenance().hostUpdate().stream()
-                .<Op>map(name ->
-                        new Op.WriteFile(Pending.LAST_UPDATE.path(), "0644", NeededOps.ROOT, Content.of(name + "\n")))
+                .<Op>map(name -> NeededOps.written(Pending.LAST_UPDATE.path(), "0644", Content.of(name + "\n")))
                 .toList();
     }
 }

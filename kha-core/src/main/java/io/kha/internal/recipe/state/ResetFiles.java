@@ -11,6 +11,7 @@ import io.kha.internal.render.ReadyApiservers;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.shell.Words;
+import io.kha.internal.util.Lists;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -42,21 +43,19 @@ public final class ResetFiles {
     private static final List<String> PACKAGE_DROP_INS =
             List.of(dropIns("nginx.service"), dropIns("keepalived.service"));
 
-    public static final List<String> FILES = Stream.of(
-                    List.of("/etc/kubernetes/*", "/etc/kha", "/var/lib/cni", "/var/lib/dockershim", "/run/flannel"),
-                    List.of("/var/log/pods", "/var/log/containers"),
-                    Stream.of("kha", "flannel", "calico", "cilium")
-                            .map(network -> "/etc/cni/net.d/*" + network + "*")
-                            .toList(),
-                    List.of(Keepalived.PACKAGES_CHECK, ReadyApiservers.PROGRAM, PodRoutes.SCRIPT, Names.DRILL),
-                    Stream.of(UnitProgram.values())
-                            .map(program -> dropIns(program.unit()))
-                            .toList(),
-                    PACKAGE_DROP_INS,
-                    List.of(EtcdGuard.path("docker.service"), Names.SYSCTL, Names.SYSCTL_LAST, Names.MODULES),
-                    List.of(Names.NETWORK_MANAGER, Names.NETWORK_MANAGER_HOOK))
-            .flatMap(List::stream)
-            .toList();
+    public static final List<String> FILES = Lists.concat(
+            List.of("/etc/kubernetes/*", "/etc/kha", "/var/lib/cni", "/var/lib/dockershim", "/run/flannel"),
+            List.of("/var/log/pods", "/var/log/containers"),
+            Stream.of("kha", "flannel", "calico", "cilium")
+                    .map(network -> "/etc/cni/net.d/*" + network + "*")
+                    .toList(),
+            List.of(Keepalived.PACKAGES_CHECK, ReadyApiservers.PROGRAM, PodRoutes.SCRIPT, Names.DRILL),
+            Stream.of(UnitProgram.values())
+                    .map(program -> dropIns(program.unit()))
+                    .toList(),
+            PACKAGE_DROP_INS,
+            List.of(EtcdGuard.path("docker.service"), Names.SYSCTL, Names.SYSCTL_LAST, Names.MODULES),
+            List.of(Names.NETWORK_MANAGER, Names.NETWORK_MANAGER_HOOK));
 
     private ResetFiles() {}
 

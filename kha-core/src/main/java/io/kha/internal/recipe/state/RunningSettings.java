@@ -13,9 +13,9 @@ import io.kha.internal.render.BridgeCni;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -31,9 +31,7 @@ public record RunningSettings(Seen master, Cluster cluster) {
     private static final Pattern SERVER = Pattern.compile("(?m)^ *server: \"?https://([^\\s\"/]+)");
 
     public static List<Read<?>> reads() {
-        var reads = new ArrayList<>(Pending.versionReads());
-        reads.addAll(List.of(KUBELET, ENVIRONMENT, NOTES, BRIDGE, Roles.ADMIN));
-        return reads;
+        return Lists.with(Pending.versionReads(), KUBELET, ENVIRONMENT, NOTES, BRIDGE, Roles.ADMIN);
     }
 
     /** Only a master from binaries has notes in its marker file. */

@@ -16,6 +16,7 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -60,10 +61,7 @@ public final class ControlPlaneUpgraded implements MaintenanceStep, Disruptive {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var reads = new ArrayList<>(Roles.reads());
-        reads.addAll(Pending.MANIFESTS);
-        reads.add(Pending.UPGRADE.read());
-        return reads;
+        return Lists.concat(Roles.reads(), Pending.MANIFESTS, List.of(Pending.UPGRADE.read()));
     }
 
     @Override

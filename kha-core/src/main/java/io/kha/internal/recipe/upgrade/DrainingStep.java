@@ -17,6 +17,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.workloads.Workloads;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.Destructive;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -51,9 +52,7 @@ public abstract class DrainingStep implements BatchedStep, Destructive, Disrupti
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var reads = new ArrayList<>(Roles.reads());
-        reads.add(unfinished.read());
-        return reads;
+        return Lists.with(Roles.reads(), unfinished.read());
     }
 
     final Optional<String> due(Seen seen, Fleet fleet) {

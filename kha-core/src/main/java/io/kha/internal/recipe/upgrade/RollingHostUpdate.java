@@ -48,9 +48,7 @@ public final class RollingHostUpdate extends DrainingStep {
                         "etcd",
                         "an update may reboot members, and some members do not answer",
                         "make these members reachable, or replace them before the update")
-                : new EtcdMember(fleet.cluster(), seen.host(), fleet.inventory())
-                        .strangers(seen)
-                        .orElseGet(() -> super.decide(seen, fleet));
+                : EtcdMember.of(seen.host(), fleet).strangers(seen).orElseGet(() -> super.decide(seen, fleet));
     }
 
     @Override

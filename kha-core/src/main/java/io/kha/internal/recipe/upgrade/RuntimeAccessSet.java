@@ -6,6 +6,7 @@ import io.kha.internal.recipe.runtime.RuntimeAccess;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -32,11 +33,11 @@ public record RuntimeAccessSet(boolean inUse) implements MaintenanceStep {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var reads = new ArrayList<>(RuntimeAccess.of(scope.cluster()).reads());
-        reads.addAll(new DockerLogins(scope.cluster()).reads());
-        reads.addAll(Roles.reads());
-        reads.add(Read.file(Notes.ETCD_FORMED));
-        return reads;
+        return Lists.concat(
+                RuntimeAccess.of(scope.cluster()).reads(),
+                new DockerLogins(scope.cluster()).reads(),
+                Roles.reads(),
+                List.of(Read.file(Notes.ETCD_FORMED)));
     }
 
     @Override
