@@ -10,11 +10,11 @@ import io.kha.internal.recipe.pki.LeafFiles;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Gives the programs of a node, and the administrator of a master, kubeconfigs with their present certificates. */
-public final class KubeconfigsWritten implements Step {
+public final class KubeconfigsWritten extends NamedStep {
     private record File(String path, LeafFiles leaf, String server) {
         Read.Certificates embedded() {
             return new Read.Certificates(path);
@@ -36,14 +36,8 @@ public final class KubeconfigsWritten implements Step {
         }
     }
 
-    @Override
-    public String id() {
-        return "binaries/kubeconfigs";
-    }
-
-    @Override
-    public String title() {
-        return "the programs have their kubeconfigs";
+    public KubeconfigsWritten() {
+        super("binaries/kubeconfigs", "the programs have their kubeconfigs");
     }
 
     /** Controller-manager and scheduler use their own apiserver, which in an upgrade is never older than they are. */

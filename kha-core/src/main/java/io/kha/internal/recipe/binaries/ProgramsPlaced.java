@@ -10,12 +10,12 @@ import io.kha.internal.recipe.node.KubernetesFiles;
 import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -25,18 +25,12 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Brings a node the programs of a cluster from binaries. New versions lie beside the running ones, so no restart upgrades by chance. */
-public final class ProgramsPlaced implements Step {
+public final class ProgramsPlaced extends NamedStep {
     /** SELinux lets systemd start what is beneath a folder {@code bin} in {@code /opt}. */
     static final String FOLDER = "/opt/kubernetes/bin/";
 
-    @Override
-    public String id() {
-        return "binaries/programs";
-    }
-
-    @Override
-    public String title() {
-        return "Kubernetes' programs are installed";
+    public ProgramsPlaced() {
+        super("binaries/programs", "Kubernetes' programs are installed");
     }
 
     /** The program's file on its hosts. */

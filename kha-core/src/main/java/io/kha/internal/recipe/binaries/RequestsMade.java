@@ -10,13 +10,13 @@ import io.kha.internal.recipe.host.HostClaim;
 import io.kha.internal.recipe.host.RepositoriesPlaced;
 import io.kha.internal.recipe.pki.LeafFiles;
 import io.kha.internal.recipe.pki.OutsideAuthority;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.nio.file.Path;
@@ -29,8 +29,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Has each host make its keys and their certificate requests. A key stays, so a running program is not disturbed. */
-public final class RequestsMade implements Step {
-    private RequestsMade() {}
+public final class RequestsMade extends NamedStep {
+    private RequestsMade() {
+        super("binaries/requests", "the host has keys and certificate requests");
+    }
 
     /** Hosts are claimed first, so that a reset finds the keys. */
     public static Recipe recipe() {
@@ -38,16 +40,6 @@ public final class RequestsMade implements Step {
                 Placement.on(Cluster::hosts, new HostClaim(false)),
                 Placement.on(Cluster::hosts, new RepositoriesPlaced()),
                 Placement.on(Cluster::hosts, new RequestsMade())));
-    }
-
-    @Override
-    public String id() {
-        return "binaries/requests";
-    }
-
-    @Override
-    public String title() {
-        return "the host has keys and certificate requests";
     }
 
     @Override

@@ -6,12 +6,12 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.Flanneld;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.Locale;
@@ -20,15 +20,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Notes in a node's marker file the settings that a running cluster cannot change, and refuses others. kubeadm's nodes have an empty marker. */
-public final class SettingsKept implements Step {
-    @Override
-    public String id() {
-        return "binaries/settings";
-    }
-
-    @Override
-    public String title() {
-        return "the host has noted its lasting settings";
+public final class SettingsKept extends NamedStep {
+    public SettingsKept() {
+        super("binaries/settings", "the host has noted its lasting settings");
     }
 
     @Override

@@ -1,11 +1,11 @@
 package io.kha.internal.recipe.binaries;
 
 import io.kha.internal.recipe.pki.OutsideAuthority;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Read;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,15 +15,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** Refuses certificates of outside authorities that are missing or would not work. */
-public final class SignedCertificatesChecked implements Step {
-    @Override
-    public String id() {
-        return "binaries/signed";
-    }
-
-    @Override
-    public String title() {
-        return "the signed certificates fit";
+public final class SignedCertificatesChecked extends NamedStep {
+    public SignedCertificatesChecked() {
+        super("binaries/signed", "the signed certificates fit");
     }
 
     @Override

@@ -3,11 +3,11 @@ package io.kha.internal.recipe.binaries;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -17,15 +17,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Gives hosts the certificates of the authorities that they trust, without keys. An authority is never overwritten by another. */
-public final class TrustPlaced implements Step {
-    @Override
-    public String id() {
-        return "binaries/trust";
-    }
-
-    @Override
-    public String title() {
-        return "the host has the authorities' certificates";
+public final class TrustPlaced extends NamedStep {
+    public TrustPlaced() {
+        super("binaries/trust", "the host has the authorities' certificates");
     }
 
     @Override

@@ -1,11 +1,11 @@
 package io.kha.internal.recipe.binaries;
 
 import io.kha.internal.recipe.pki.LeafFiles;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -13,15 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Gives the programs of a node their certificates, and renews them. Later steps restart the programs, one host at a time. */
-public final class UnitCertificatesIssued implements Step {
-    @Override
-    public String id() {
-        return "binaries/certificates";
-    }
-
-    @Override
-    public String title() {
-        return "the programs have their certificates";
+public final class UnitCertificatesIssued extends NamedStep {
+    public UnitCertificatesIssued() {
+        super("binaries/certificates", "the programs have their certificates");
     }
 
     @Override
@@ -46,6 +40,6 @@ public final class UnitCertificatesIssued implements Step {
         var leaves = UnitCertificates.own(seen.host(), fleet.cluster());
         return leaves.stream().anyMatch(leaf -> leaf.unsettled(unknown))
                 ? LeafFiles.mayRenew(leaves, seen, fleet)
-                : Step.super.bound(seen, fleet, unknown);
+                : super.bound(seen, fleet, unknown);
     }
 }

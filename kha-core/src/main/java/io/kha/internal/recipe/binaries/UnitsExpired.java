@@ -7,6 +7,7 @@ import io.kha.internal.recipe.pki.LeafFiles;
 import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -21,15 +22,9 @@ import java.util.stream.Stream;
  * Stops the programs of a cluster from binaries whose certificates have expired. They serve nobody and need each other, so {@link
  * UnitsStarted} starts them on all hosts at once when they have new ones. A restart in turn would wait for the others in vain.
  */
-public final class UnitsExpired implements MaintenanceStep {
-    @Override
-    public String id() {
-        return "binaries/expired";
-    }
-
-    @Override
-    public String title() {
-        return "no program runs with an expired certificate";
+public final class UnitsExpired extends NamedStep implements MaintenanceStep {
+    public UnitsExpired() {
+        super("binaries/expired", "no program runs with an expired certificate");
     }
 
     private static LeafFiles own(UnitProgram program, Host host, Cluster cluster) {

@@ -9,6 +9,7 @@ import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -23,18 +24,12 @@ import java.util.stream.Stream;
  * Renews kubeadm's certificates on masters whose apiserver or stacked etcd cannot serve because they have expired. Unlike {@link
  * KubeadmRenewed}, this needs no kubelet and no API, and works on all such masters at once: they serve nobody, and need each other.
  */
-public final class KubeadmExpired implements MaintenanceStep {
+public final class KubeadmExpired extends NamedStep implements MaintenanceStep {
     private static final Unfinished UNFINISHED = new Unfinished("expired-control-plane");
     private static final Read.Certificates APISERVER = new Read.Certificates(PkiFiles.FOLDER + "apiserver.crt");
 
-    @Override
-    public String id() {
-        return "kubeadm/expired";
-    }
-
-    @Override
-    public String title() {
-        return "the control plane's certificates have not expired";
+    public KubeadmExpired() {
+        super("kubeadm/expired", "the control plane's certificates have not expired");
     }
 
     private static Stream<Read.Certificates> needed(Cluster cluster) {

@@ -13,6 +13,7 @@ import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -34,7 +35,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Renews kubeadm's certificates before their end, one master at a time, and restarts the programs that use them. */
-public final class KubeadmRenewed implements MaintenanceStep, Disruptive {
+public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, Disruptive {
     private static final Unfinished UNFINISHED = new Unfinished("renewal");
     private static final List<Read.Certificates> CERTIFICATES = Stream.of(
                     "pki/apiserver.crt",
@@ -57,14 +58,8 @@ public final class KubeadmRenewed implements MaintenanceStep, Disruptive {
         return Release.of(cluster).isMaintained() && cluster.binaries().isEmpty() ? cluster.masters() : List.of();
     }
 
-    @Override
-    public String id() {
-        return "kubeadm/renewed";
-    }
-
-    @Override
-    public String title() {
-        return "kubeadm's certificates do not expire soon";
+    public KubeadmRenewed() {
+        super("kubeadm/renewed", "kubeadm's certificates do not expire soon");
     }
 
     @Override

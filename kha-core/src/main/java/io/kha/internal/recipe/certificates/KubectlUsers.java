@@ -6,11 +6,11 @@ import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.Kubeconfig;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * Copies a master's administrator's kubeconfig to users of the master. A copy that kubectl has changed since, for example to set a
  * namespace, stays as long as its certificate is the administrator's.
  */
-public final class KubectlUsers implements Step {
+public final class KubectlUsers extends NamedStep {
     private static final String CERTIFICATE = "client-certificate-data";
     private static final String AUTHORITY = "certificate-authority-data";
     private static final String FIELDS = "(server|" + AUTHORITY + "|" + CERTIFICATE + "): *[^ ]+";
@@ -42,14 +42,8 @@ public final class KubectlUsers implements Step {
                     + " [ ! -e config ] || { stat -L -c '%a %u:%g' config; grep -aoE '" + FIELDS
                     + "' config; }; exit 0";
 
-    @Override
-    public String id() {
-        return "kubeadm/kubectl-users";
-    }
-
-    @Override
-    public String title() {
-        return "users have a kubeconfig";
+    public KubectlUsers() {
+        super("kubeadm/kubectl-users", "users have a kubeconfig");
     }
 
     private static Read.Command read(String user) {

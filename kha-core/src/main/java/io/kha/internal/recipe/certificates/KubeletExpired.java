@@ -16,6 +16,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
@@ -34,7 +35,7 @@ import java.util.stream.Stream;
  * Gives a new certificate to a kubelet whose own has expired, as after a year without power. Such a kubelet does not start, and cannot ask
  * for another. kha signs the certificate itself, so no API is needed and the CA's key does not come to the node. The kubelet rotates it.
  */
-public final class KubeletExpired implements MaintenanceStep {
+public final class KubeletExpired extends NamedStep implements MaintenanceStep {
     private static final String PKI = "/var/lib/kubelet/pki/";
     private static final Unfinished UNFINISHED = new Unfinished("expired-kubelet");
     private static final List<Read.Certificates> CLIENT = List.of(
@@ -54,14 +55,8 @@ public final class KubeletExpired implements MaintenanceStep {
         return Expiry.passed(CLIENT.stream(), seen, fleet).isPresent();
     }
 
-    @Override
-    public String id() {
-        return "kubelet/expired";
-    }
-
-    @Override
-    public String title() {
-        return "the kubelet's certificate has not expired";
+    public KubeletExpired() {
+        super("kubelet/expired", "the kubelet's certificate has not expired");
     }
 
     @Override

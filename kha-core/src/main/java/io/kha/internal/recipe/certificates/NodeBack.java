@@ -4,6 +4,7 @@ import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -19,7 +20,7 @@ import java.util.List;
  * Waits until a node whose certificates had expired works again. Its Node object proves nothing: after all hosts were off, it still says
  * Ready.
  */
-public final class NodeBack implements MaintenanceStep {
+public final class NodeBack extends NamedStep implements MaintenanceStep {
     public static final String ID = "kubelet/reports";
 
     /** Begun by the steps that replace expired certificates, which cannot wait themselves because the API comes back later. */
@@ -29,14 +30,8 @@ public final class NodeBack implements MaintenanceStep {
     private static final String RENEWED =
             "was=$(\"$@\") || exit; for turn in 1 2 3 4 5 6; do sleep 2; now=$(\"$@\") || exit; [ \"$was\" = \"$now\" ] || exit 0; done; exit 1";
 
-    @Override
-    public String id() {
-        return ID;
-    }
-
-    @Override
-    public String title() {
-        return "the node works with its new certificates";
+    public NodeBack() {
+        super(ID, "the node works with its new certificates");
     }
 
     @Override

@@ -11,12 +11,12 @@ import io.kha.internal.recipe.base.Service;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.render.NginxConfig;
 import io.kha.internal.render.ReadyApiservers;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.ContainerSpec;
 import io.kha.transport.Content;
 import io.kha.transport.Digests;
@@ -30,7 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Runs nginx on every master as the load balancer for all apiservers. This instance is separate from any other nginx on the host. */
-public final class NginxRuns implements Step {
+public final class NginxRuns extends NamedStep {
     private static final String CONFIG = NginxConfig.PATH;
     private static final String NAME = "kha-nginx";
     private static final String UNIT = NginxConfig.UNIT;
@@ -38,14 +38,8 @@ public final class NginxRuns implements Step {
 
     private static final PackageUnit PACKAGES = new PackageUnit("nginx.service");
 
-    @Override
-    public String id() {
-        return "endpoint/nginx";
-    }
-
-    @Override
-    public String title() {
-        return "the load balancer runs";
+    public NginxRuns() {
+        super("endpoint/nginx", "the load balancer runs");
     }
 
     private static Service service(Cluster cluster, String module) {

@@ -3,28 +3,22 @@ package io.kha.internal.recipe.endpoint;
 import io.kha.Cluster;
 import io.kha.internal.recipe.base.Service;
 import io.kha.internal.render.ReadyApiservers;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Runs kha-apiservers on every master, which keeps nginx's list of ready apiservers and removes masters that no longer answer. */
-public final class ReadyApiserversListed implements Step {
+public final class ReadyApiserversListed extends NamedStep {
     static final Read.Unit UNIT = new Read.Unit(ReadyApiservers.UNIT);
 
-    @Override
-    public String id() {
-        return "endpoint/apiservers";
-    }
-
-    @Override
-    public String title() {
-        return "the load balancer knows which apiservers are ready";
+    public ReadyApiserversListed() {
+        super("endpoint/apiservers", "the load balancer knows which apiservers are ready");
     }
 
     private static Optional<Service> service(Cluster cluster) {

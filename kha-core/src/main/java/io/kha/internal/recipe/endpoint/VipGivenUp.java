@@ -6,6 +6,7 @@ import io.kha.internal.recipe.base.PackageUnit;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.render.Keepalived;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -16,17 +17,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Stops keepalived on a leaving master before the others forget it. A keepalived that hears nobody takes the VIP. */
-public final class VipGivenUp implements MaintenanceStep {
+public final class VipGivenUp extends NamedStep implements MaintenanceStep {
     private static final PackageUnit PACKAGES = new PackageUnit("keepalived.service");
 
-    @Override
-    public String id() {
-        return "leaving/vip";
-    }
-
-    @Override
-    public String title() {
-        return "the leaving host cannot get the VIP";
+    public VipGivenUp() {
+        super("leaving/vip", "the leaving host cannot get the VIP");
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.endpoint;
 
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -11,15 +12,9 @@ import java.util.List;
 import java.util.Map;
 
 /** Takes a former VIP out of keepalived, after all nodes and kube-proxy have moved to the new VIP. */
-public final class VipReleased implements MaintenanceStep {
-    @Override
-    public String id() {
-        return "settings/former-vip";
-    }
-
-    @Override
-    public String title() {
-        return "the former VIP is released";
+public final class VipReleased extends NamedStep implements MaintenanceStep {
+    public VipReleased() {
+        super("settings/former-vip", "the former VIP is released");
     }
 
     @Override

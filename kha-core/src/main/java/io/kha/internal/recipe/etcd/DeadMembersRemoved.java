@@ -7,6 +7,7 @@ import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -20,17 +21,11 @@ import java.util.stream.Stream;
  * Removes dead members from a stacked etcd, because kubeadm neither joins nor upgrades a master beside them: leaving hosts whose member does not serve,
  * and the former selves of masters that were installed anew or whose join failed. The first member that stays does it.
  */
-public final class DeadMembersRemoved implements MaintenanceStep {
+public final class DeadMembersRemoved extends NamedStep implements MaintenanceStep {
     private static final Read.Run JOIN = new Read.Run(Names.JOIN_RUN);
 
-    @Override
-    public String id() {
-        return "stacked/dead-members";
-    }
-
-    @Override
-    public String title() {
-        return "etcd has no dead members";
+    public DeadMembersRemoved() {
+        super("stacked/dead-members", "etcd has no dead members");
     }
 
     @Override

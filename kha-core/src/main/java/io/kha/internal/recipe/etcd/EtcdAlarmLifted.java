@@ -2,6 +2,7 @@ package io.kha.internal.recipe.etcd;
 
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -11,17 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Lifts the alarm NOSPACE once the members have room, also that of a member which no longer exists. The first member does it for all. */
-public final class EtcdAlarmLifted implements MaintenanceStep {
+public final class EtcdAlarmLifted extends NamedStep implements MaintenanceStep {
     public static final String LIFT = "lift the alarm NOSPACE";
 
-    @Override
-    public String id() {
-        return "etcd/writable";
-    }
-
-    @Override
-    public String title() {
-        return "etcd accepts writes";
+    public EtcdAlarmLifted() {
+        super("etcd/writable", "etcd accepts writes");
     }
 
     @Override

@@ -10,12 +10,12 @@ import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.pki.LeafFiles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -27,16 +27,10 @@ import java.util.Optional;
  * Gives every etcd member its server and peer certificates. Renews them when they expire soon or lack a name, except on a healthy
  * member, where {@link EtcdRenewed} does so.
  */
-public final class EtcdCertificates implements Step {
+public final class EtcdCertificates extends NamedStep {
 
-    @Override
-    public String id() {
-        return "pki/etcd-members";
-    }
-
-    @Override
-    public String title() {
-        return "etcd's members have their certificates";
+    public EtcdCertificates() {
+        super("pki/etcd-members", "etcd's members have their certificates");
     }
 
     public static List<LeafFiles> leaves(Host host) {
@@ -92,7 +86,7 @@ public final class EtcdCertificates implements Step {
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
         var leaves = leaves(seen.host());
         if (leaves.stream().noneMatch(leaf -> leaf.unsettled(unknown))) {
-            return Step.super.bound(seen, fleet, unknown);
+            return super.bound(seen, fleet, unknown);
         }
         return EtcdMember.of(seen.host(), fleet).serves(seen)
                 ? Decision.satisfied()

@@ -5,12 +5,12 @@ import io.kha.Host;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -18,17 +18,11 @@ import java.util.List;
 import java.util.Set;
 
 /** Restarts members that run with an outdated configuration, one at a time. Each must be healthy before the next. */
-public final class EtcdConfigured implements Step, Disruptive {
+public final class EtcdConfigured extends NamedStep implements Disruptive {
     private static final String REASON = "the member runs with another configuration";
 
-    @Override
-    public String id() {
-        return "etcd/configured";
-    }
-
-    @Override
-    public String title() {
-        return "etcd's members run with the wanted configuration";
+    public EtcdConfigured() {
+        super("etcd/configured", "etcd's members run with the wanted configuration");
     }
 
     @Override
@@ -60,6 +54,6 @@ public final class EtcdConfigured implements Step, Disruptive {
         var member = EtcdMember.of(seen.host(), fleet);
         return unknown.why() == UnknownRead.Why.UNSETTLED && unknown.read().equals(member.membersRead())
                 ? Decision.change(REASON, member.restart(seen))
-                : Step.super.bound(seen, fleet, unknown);
+                : super.bound(seen, fleet, unknown);
     }
 }

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.etcd;
 
 import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -13,15 +14,9 @@ import java.util.List;
  * Under the alarm NOSPACE, drops etcd's history and shrinks the database of each member that has no room, one at a time. The size of the
  * database says what is left to do, so an interrupted run leaves no marker.
  */
-public final class EtcdDefragmented implements MaintenanceStep {
-    @Override
-    public String id() {
-        return "etcd/defragmented";
-    }
-
-    @Override
-    public String title() {
-        return "the member's database has room within its quota";
+public final class EtcdDefragmented extends NamedStep implements MaintenanceStep {
+    public EtcdDefragmented() {
+        super("etcd/defragmented", "the member's database has room within its quota");
     }
 
     @Override

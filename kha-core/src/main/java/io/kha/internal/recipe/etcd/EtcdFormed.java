@@ -5,12 +5,12 @@ import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.etcdmember.EtcdImage;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Read;
 import java.util.List;
 
@@ -19,16 +19,10 @@ import java.util.List;
  * rejoins. A member without data is not started if etcd already exists, because it would be an empty member under a known name. New
  * members of an existing etcd are left to {@link EtcdJoined}.
  */
-public final class EtcdFormed implements Step {
+public final class EtcdFormed extends NamedStep {
 
-    @Override
-    public String id() {
-        return "etcd/formed";
-    }
-
-    @Override
-    public String title() {
-        return "etcd's members run";
+    public EtcdFormed() {
+        super("etcd/formed", "etcd's members run");
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.render.EtcdGuard;
 import io.kha.internal.render.EtcdUnit;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Safeguard;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -20,17 +21,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** Installs the {@link EtcdGuard}. It takes effect once etcd has had a quorum. */
-public final class EtcdGuarded implements Safeguard {
+public final class EtcdGuarded extends NamedStep implements Safeguard {
     private static final Unfinished UNFINISHED = new Unfinished("etcd-guard");
 
-    @Override
-    public String id() {
-        return "etcd/guarded";
-    }
-
-    @Override
-    public String title() {
-        return "the member does not start without its data";
+    public EtcdGuarded() {
+        super("etcd/guarded", "the member does not start without its data");
     }
 
     /** The unit that starts the member. */

@@ -4,11 +4,11 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdHealth;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -16,16 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Waits until a member takes part in a quorum, then writes the marker file that says that etcd exists. */
-public final class EtcdHealthy implements Step {
+public final class EtcdHealthy extends NamedStep {
 
-    @Override
-    public String id() {
-        return "etcd/healthy";
-    }
-
-    @Override
-    public String title() {
-        return "etcd has a quorum";
+    public EtcdHealthy() {
+        super("etcd/healthy", "etcd has a quorum");
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -27,15 +28,9 @@ import java.util.stream.Stream;
  * Adds members to an existing etcd, one at a time: as a learner, which has no vote until it has all data. Dead members go first, because etcd
  * adds none beside them: leaving hosts that do not answer, and the former selves of hosts that were installed anew.
  */
-public final class EtcdJoined implements MaintenanceStep {
-    @Override
-    public String id() {
-        return "etcd/joined";
-    }
-
-    @Override
-    public String title() {
-        return "the host is a member of etcd";
+public final class EtcdJoined extends NamedStep implements MaintenanceStep {
+    public EtcdJoined() {
+        super("etcd/joined", "the host is a member of etcd");
     }
 
     @Override

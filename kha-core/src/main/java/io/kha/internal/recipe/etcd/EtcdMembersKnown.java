@@ -1,12 +1,12 @@
 package io.kha.internal.recipe.etcd;
 
 import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Read;
 import java.util.List;
 
@@ -15,16 +15,10 @@ import java.util.List;
  * members that are not in the definition. From etcd 3.5 on the list needs a quorum; before, a member returns its own copy. Stopped
  * members are started before this step. A cluster of one member that does not serve is not waited for, because a restart may repair it.
  */
-public final class EtcdMembersKnown implements Step {
+public final class EtcdMembersKnown extends NamedStep {
 
-    @Override
-    public String id() {
-        return "etcd/tells";
-    }
-
-    @Override
-    public String title() {
-        return "etcd's member list is known";
+    public EtcdMembersKnown() {
+        super("etcd/tells", "etcd's member list is known");
     }
 
     @Override

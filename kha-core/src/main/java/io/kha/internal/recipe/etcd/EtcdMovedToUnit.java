@@ -10,6 +10,7 @@ import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdProgram;
 import io.kha.internal.recipe.etcdmember.EtcdVersions;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -23,15 +24,9 @@ import java.util.List;
 import java.util.Set;
 
 /** Turns members that are Docker containers into units with the same data, one at a time. */
-public final class EtcdMovedToUnit implements MaintenanceStep, Disruptive {
-    @Override
-    public String id() {
-        return "etcd/unit";
-    }
-
-    @Override
-    public String title() {
-        return "the member is a systemd unit";
+public final class EtcdMovedToUnit extends NamedStep implements MaintenanceStep, Disruptive {
+    public EtcdMovedToUnit() {
+        super("etcd/unit", "the member is a systemd unit");
     }
 
     @Override

@@ -4,12 +4,12 @@ import io.kha.Host;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.pki.LeafFiles;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -24,18 +24,12 @@ import java.util.Optional;
  * connection, and so the new server certificate: a bad one stays on a single member. The peer certificate has the same CA and names,
  * and is used when members reconnect.
  */
-public final class EtcdRenewed implements Step {
+public final class EtcdRenewed extends NamedStep {
     /** While a member does not answer, the certificates of others are renewed only this late. */
     private static final Duration URGENT = Duration.ofDays(7);
 
-    @Override
-    public String id() {
-        return "etcd/renewed";
-    }
-
-    @Override
-    public String title() {
-        return "etcd's certificates do not expire soon";
+    public EtcdRenewed() {
+        super("etcd/renewed", "etcd's certificates do not expire soon");
     }
 
     @Override
@@ -86,8 +80,6 @@ public final class EtcdRenewed implements Step {
     /** Certificates that this plan makes are new and need no renewal. */
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
-        return unknown.why() == UnknownRead.Why.UNSETTLED
-                ? Decision.satisfied()
-                : Step.super.bound(seen, fleet, unknown);
+        return unknown.why() == UnknownRead.Why.UNSETTLED ? Decision.satisfied() : super.bound(seen, fleet, unknown);
     }
 }

@@ -3,11 +3,11 @@ package io.kha.internal.recipe.etcd;
 import io.kha.Host;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,17 +16,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Refuses members of different etcds, as after a restore that left some out, before an apiserver is told of both. */
-public final class EtcdUndivided implements Step {
+public final class EtcdUndivided extends NamedStep {
     public static final String ID = "etcd/undivided";
 
-    @Override
-    public String id() {
-        return ID;
-    }
-
-    @Override
-    public String title() {
-        return "all members belong to one etcd";
+    public EtcdUndivided() {
+        super(ID, "all members belong to one etcd");
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.kha.Host;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -15,15 +16,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Removes leaving hosts from etcd, dead ones first, each while all members that stay are healthy. The first member that answers does it. */
-public final class LeavingMembersRemoved implements MaintenanceStep {
-    @Override
-    public String id() {
-        return "leaving/etcd";
-    }
-
-    @Override
-    public String title() {
-        return "leaving hosts are no members of etcd";
+public final class LeavingMembersRemoved extends NamedStep implements MaintenanceStep {
+    public LeavingMembersRemoved() {
+        super("leaving/etcd", "leaving hosts are no members of etcd");
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.etcd;
 
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -9,17 +10,11 @@ import io.kha.transport.Read;
 import java.util.List;
 
 /** {@link EtcdHealthy} for a stacked member, which exists only once its master has joined. */
-public final class StackedEtcdHealthy implements MaintenanceStep {
+public final class StackedEtcdHealthy extends NamedStep implements MaintenanceStep {
     private final EtcdHealthy healthy = new EtcdHealthy();
 
-    @Override
-    public String id() {
-        return "stacked/healthy";
-    }
-
-    @Override
-    public String title() {
-        return "etcd has a quorum";
+    public StackedEtcdHealthy() {
+        super("stacked/healthy", "etcd has a quorum");
     }
 
     @Override

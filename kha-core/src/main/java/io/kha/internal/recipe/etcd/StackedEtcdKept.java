@@ -10,6 +10,7 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -21,15 +22,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Refuses to turn a stacked etcd into an external one or back, and to give a stacked one other settings than its quota. */
-public final class StackedEtcdKept implements MaintenanceStep {
-    @Override
-    public String id() {
-        return "stacked/kind";
-    }
-
-    @Override
-    public String title() {
-        return "etcd stays as it was made";
+public final class StackedEtcdKept extends NamedStep implements MaintenanceStep {
+    public StackedEtcdKept() {
+        super("stacked/kind", "etcd stays as it was made");
     }
 
     @Override

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -19,18 +20,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Writes the quota of a stacked etcd into the ConfigMap from which kubeadm makes the manifests at a join or an upgrade. */
-public final class StackedQuotaStored implements MaintenanceStep {
+public final class StackedQuotaStored extends NamedStep implements MaintenanceStep {
     private static final String KEY = "ClusterConfiguration";
     private static final Read.Api CONFIG = new Read.Api("/api/v1/namespaces/kube-system/configmaps/kubeadm-config");
 
-    @Override
-    public String id() {
-        return "stacked/quota-stored";
-    }
-
-    @Override
-    public String title() {
-        return "kubeadm-config has etcd's quota";
+    public StackedQuotaStored() {
+        super("stacked/quota-stored", "kubeadm-config has etcd's quota");
     }
 
     @Override

@@ -6,13 +6,13 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.render.Flanneld;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -30,7 +30,7 @@ import org.semver4j.Semver;
  * Installs etcd and etcdctl for members that run as units, from the controller if it has them, else from the distribution. A new etcd
  * is compared with the old one before it takes its place: only the same or the next minor version can use the data.
  */
-public final class EtcdProgram implements Step {
+public final class EtcdProgram extends NamedStep {
     private static final List<String> PROGRAMS = List.of("etcd", "etcdctl");
     /** The package's own unit. The package enables it, so it would start at the next boot and take a member's ports. */
     private static final Read.Unit PACKAGE_UNIT = new Read.Unit("etcd.service");
@@ -38,14 +38,8 @@ public final class EtcdProgram implements Step {
     private static final Read.Command APT_POLICY = Read.command("apt-cache", "policy", "etcd-server");
     private static final Pattern CANDIDATE = Pattern.compile("(?m)^ *Candidate: (?:\\d+:)?(\\d\\S*)");
 
-    @Override
-    public String id() {
-        return "etcd/program";
-    }
-
-    @Override
-    public String title() {
-        return "etcd's programs are installed";
+    public EtcdProgram() {
+        super("etcd/program", "etcd's programs are installed");
     }
 
     /** The path of a program, which depends on whether kha sends it. */
@@ -145,7 +139,7 @@ public final class EtcdProgram implements Step {
 
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
-        return EtcdVersions.isAwaited(unknown) ? unchecked(seen, fleet) : Step.super.bound(seen, fleet, unknown);
+        return EtcdVersions.isAwaited(unknown) ? unchecked(seen, fleet) : super.bound(seen, fleet, unknown);
     }
 
     private static Decision unchecked(Seen seen, Fleet fleet) {

@@ -1,26 +1,20 @@
 package io.kha.internal.recipe.etcdmember;
 
 import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Read;
 import java.util.List;
 
 /** Puts another etcd beside a member's program, where {@link EtcdProgram} can ask it for its version. */
-public final class NextEtcdSent implements Step {
+public final class NextEtcdSent extends NamedStep {
     static final String PATH = EtcdProgram.path("etcd", true) + ".new";
 
-    @Override
-    public String id() {
-        return "etcd/next-program";
-    }
-
-    @Override
-    public String title() {
-        return "another etcd is on the host, to be checked before it gets the data";
+    public NextEtcdSent() {
+        super("etcd/next-program", "another etcd is on the host, to be checked before it gets the data");
     }
 
     @Override

@@ -5,11 +5,11 @@ import io.kha.Host;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * API. The pods' network needs the hosts' addresses too, because apiservers call pods on other nodes. If the definition says so, firewalld
  * and ufw are switched off instead.
  */
-public final class Firewall implements Step {
+public final class Firewall extends NamedStep {
     public static final String FIREWALLD = "firewalld.service";
     private static final List<String> ALL = List.of(FIREWALLD, "ufw.service");
 
@@ -38,14 +38,8 @@ public final class Firewall implements Step {
 
     private static final Pattern PORT = Pattern.compile("<port [^>]*\\bport=\"(\\d{1,5})(?:-(\\d{1,5}))?\"[^>]*>");
 
-    @Override
-    public String id() {
-        return "host/firewall";
-    }
-
-    @Override
-    public String title() {
-        return "the firewall lets the cluster's traffic in";
+    public Firewall() {
+        super("host/firewall", "the firewall lets the cluster's traffic in");
     }
 
     @Override

@@ -4,11 +4,11 @@ import io.kha.Host;
 import io.kha.internal.model.Ip;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.HostAddresses;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
 import java.util.List;
@@ -17,15 +17,9 @@ import java.util.List;
  * Refuses a host without its defined address on any interface, such as a machine behind a floating IP. etcd, the API and the kubelet cannot
  * use such an address.
  */
-public final class HostAddress implements Step {
-    @Override
-    public String id() {
-        return "host/address";
-    }
-
-    @Override
-    public String title() {
-        return "the host has its address";
+public final class HostAddress extends NamedStep {
+    public HostAddress() {
+        super("host/address", "the host has its address");
     }
 
     @Override

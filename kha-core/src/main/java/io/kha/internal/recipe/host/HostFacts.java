@@ -8,11 +8,11 @@ import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Refuses hosts that are unfit for a cluster, before any host is changed. */
-public final class HostFacts implements Step {
+public final class HostFacts extends NamedStep {
     private static final Read.Command MACHINE = Read.command("uname", "-m");
     private static final Read.Command USER = Read.command("id", "-u");
     static final Read.Command CLOCK = Read.passing("date", "+%s");
@@ -36,14 +36,8 @@ public final class HostFacts implements Step {
 
     private static final long SPACE_KIB = 256 * 1024L;
 
-    @Override
-    public String id() {
-        return "host/facts";
-    }
-
-    @Override
-    public String title() {
-        return "the host is fit for a cluster";
+    public HostFacts() {
+        super("host/facts", "the host is fit for a cluster");
     }
 
     @Override

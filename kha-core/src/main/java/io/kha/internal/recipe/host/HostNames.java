@@ -6,11 +6,11 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.render.HostsFile;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Writes the names of all hosts into kha's block of /etc/hosts. */
-public final class HostNames implements Step {
+public final class HostNames extends NamedStep {
 
     /**
      * The template from which cloud-init writes {@link #PATH} at each boot if {@code manage_etc_hosts} is true, which a comment in the file
@@ -30,14 +30,8 @@ public final class HostNames implements Step {
 
     private static final String MANAGED = "manage_etc_hosts";
 
-    @Override
-    public String id() {
-        return "host/hosts";
-    }
-
-    @Override
-    public String title() {
-        return "the hosts know each other by name";
+    public HostNames() {
+        super("host/hosts", "the hosts know each other by name");
     }
 
     @Override

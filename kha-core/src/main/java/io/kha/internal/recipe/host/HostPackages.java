@@ -7,11 +7,11 @@ import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.OsRelease;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Installs the distribution's packages that the other steps need, without starting their services. */
-public final class HostPackages implements Step {
+public final class HostPackages extends NamedStep {
     /**
      * Files that make a package unnecessary, because another package has them: nginx-core, for example, which apt would replace, or
      * nginx.org's nginx, which has the module built in and cannot load Debian's.
@@ -38,14 +38,8 @@ public final class HostPackages implements Step {
     /** kha's own apt source. If apt refuses it, as with one from an earlier kha, apt installs no packages at all. */
     private static final Read.File KHA_SOURCE = Read.text(Names.APT_SOURCE);
 
-    @Override
-    public String id() {
-        return "host/packages";
-    }
-
-    @Override
-    public String title() {
-        return "the distribution's packages are installed";
+    public HostPackages() {
+        super("host/packages", "the distribution's packages are installed");
     }
 
     private static TreeSet<String> wanted(Host host, Cluster cluster) {

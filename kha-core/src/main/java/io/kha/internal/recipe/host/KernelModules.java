@@ -7,12 +7,12 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Loads the kernel modules for container networks and file systems, now and at each boot. */
-public final class KernelModules implements Step {
+public final class KernelModules extends NamedStep {
     private static final Read.Command FILE_SYSTEMS = Read.command("cat", "/proc/filesystems");
     private static final Read.Sysctl BRIDGE = new Read.Sysctl("net.bridge.bridge-nf-call-iptables");
 
@@ -34,14 +34,8 @@ public final class KernelModules implements Step {
     private static final Pattern BLOCKED = Pattern.compile(
             "(?m)^[ \\t]*(?:blacklist[ \\t]+(overlay|br[_-]netfilter)|install[ \\t]+(overlay|br[_-]netfilter)[ \\t]+\\S*(?:true|false))\\b.*$");
 
-    @Override
-    public String id() {
-        return "host/modules";
-    }
-
-    @Override
-    public String title() {
-        return "kernel modules are loaded";
+    public KernelModules() {
+        super("host/modules", "kernel modules are loaded");
     }
 
     @Override

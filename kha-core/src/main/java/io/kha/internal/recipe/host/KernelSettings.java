@@ -4,11 +4,11 @@ import io.kha.Cluster;
 import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Sets the kernel settings for routing between pods, now and at each boot, even if other files on the host say otherwise. */
-public final class KernelSettings implements Step {
+public final class KernelSettings extends NamedStep {
 
     /** Ubuntu's firewall applies this file after systemd has applied all others. */
     private static final String UFW = "/etc/ufw/sysctl.conf";
@@ -43,14 +43,8 @@ public final class KernelSettings implements Step {
         return settings;
     }
 
-    @Override
-    public String id() {
-        return "host/sysctl";
-    }
-
-    @Override
-    public String title() {
-        return "kernel settings are set";
+    public KernelSettings() {
+        super("host/sysctl", "kernel settings are set");
     }
 
     @Override

@@ -4,11 +4,11 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.render.Keepalived;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -19,33 +19,30 @@ import java.util.List;
  * Keeps NetworkManager away from the pods' links and from the VIP. NetworkManager removes the VIP when a connection goes down and up, and
  * keepalived does not notice (acassen/keepalived#2564), so keepalived starts anew then.
  */
-public final class NetworkManager implements Step {
+public final class NetworkManager extends NamedStep {
     private static final String UNIT = "NetworkManager.service";
 
     /** Its routes cut pods off in clouds. */
     private static final List<String> CLOUD = List.of("nm-cloud-setup.timer", "nm-cloud-setup.service");
 
-    private static final String UNMANAGED = """
+    private static final String UNMANAGED =
+            """
             # Written by kha. The links of pods belong to their network's plugin.
             [keyfile]
             unmanaged-devices+=interface-name:cni*;interface-name:veth*;interface-name:flannel*;interface-name:cali*;interface-name:tunl*;interface-name:vxlan.calico;interface-name:cilium*;interface-name:lxc*
             """;
 
-    private static final String KEEPALIVED_AGAIN = """
+    private static final String KEEPALIVED_AGAIN =
+            """
             #!/bin/sh
             # Written by kha. The VIP's link has lost it when it comes up again, and keepalived sets the VIP when it starts.
             case $2 in up | reapply) ;; *) exit 0 ;; esac
             ! grep -q "^ *interface $1\\$" %s || exec systemctl --no-block try-restart %s
-            """.formatted(Keepalived.CONFIG, Keepalived.UNIT);
+            """
+                    .formatted(Keepalived.CONFIG, Keepalived.UNIT);
 
-    @Override
-    public String id() {
-        return "host/network-manager";
-    }
-
-    @Override
-    public String title() {
-        return "NetworkManager leaves the pods' links and the VIP alone";
+    public NetworkManager() {
+        super("host/network-manager", "NetworkManager leaves the pods' links and the VIP alone");
     }
 
     @Override

@@ -6,11 +6,11 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
@@ -19,17 +19,11 @@ import java.util.List;
 import java.util.Map;
 
 /** Updates all packages of a host once, before the host becomes part of the cluster. */
-public final class NewHostUpdated implements Step {
+public final class NewHostUpdated extends NamedStep {
     private static final Read.Run RUN = new Read.Run("update");
 
-    @Override
-    public String id() {
-        return "host/updated";
-    }
-
-    @Override
-    public String title() {
-        return "the host's packages are up to date";
+    public NewHostUpdated() {
+        super("host/updated", "the host's packages are up to date");
     }
 
     @Override

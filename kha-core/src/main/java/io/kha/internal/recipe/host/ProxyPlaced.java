@@ -4,6 +4,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.PasswordFiles;
 import io.kha.internal.render.ProxyFiles;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -13,15 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Writes the proxy with which kha runs apt and dnf, or removes it. */
-public final class ProxyPlaced implements MaintenanceStep {
-    @Override
-    public String id() {
-        return "host/proxy";
-    }
-
-    @Override
-    public String title() {
-        return "packages are fetched with the definition's proxy";
+public final class ProxyPlaced extends NamedStep implements MaintenanceStep {
+    public ProxyPlaced() {
+        super("host/proxy", "packages are fetched with the definition's proxy");
     }
 
     @Override

@@ -4,11 +4,11 @@ import io.kha.internal.model.Logins;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.OsRelease;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -16,15 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Gives hosts the package repositories of the definition, in files that the host's own package manager reads. */
-public final class RepositoriesPlaced implements Step {
-    @Override
-    public String id() {
-        return "host/repositories";
-    }
-
-    @Override
-    public String title() {
-        return "the definition's package repositories are known";
+public final class RepositoriesPlaced extends NamedStep {
+    public RepositoriesPlaced() {
+        super("host/repositories", "the definition's package repositories are known");
     }
 
     private static boolean isRpm(String name) {

@@ -5,11 +5,11 @@ import io.kha.Host;
 import io.kha.Vip;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * and raise its limit of open files. keepalived may ask at any port of web servers. If the definition says so, SELinux becomes permissive
  * instead.
  */
-public final class Selinux implements Step {
+public final class Selinux extends NamedStep {
     /** 1 if SELinux is enforcing, 0 if permissive, and missing if SELinux is off. */
     private static final Read.File ENFORCE = Read.text("/sys/fs/selinux/enforce");
 
@@ -45,14 +45,8 @@ public final class Selinux implements Step {
     private static final Pattern ENFORCING = Pattern.compile("(?m)^\\s*SELINUX\\s*=\\s*enforcing\\s*$");
     private static final Duration LONG = Duration.ofMinutes(5); // the whole policy is built anew
 
-    @Override
-    public String id() {
-        return "host/selinux";
-    }
-
-    @Override
-    public String title() {
-        return "SELinux lets the load balancer work";
+    public Selinux() {
+        super("host/selinux", "SELinux lets the load balancer work");
     }
 
     private static Stream<Vip> vip(Host host, Cluster cluster) {

@@ -5,11 +5,11 @@ import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.render.KubeletUnit;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  * Swap that is not in {@code /etc/fstab} comes from systemd's swap units (zram, swap partitions), which are masked, or from a program.
  * Known services that turn swap on are disabled. For unknown programs, the kubelet's unit turns swap off before the kubelet starts.
  */
-public final class Swap implements Step {
+public final class Swap extends NamedStep {
     private static final String TABLE = "/etc/fstab";
     /** The target that starts all swap units (systemd.special). */
     private static final Read.Unit UNITS = new Read.Unit("swap.target");
@@ -41,14 +41,8 @@ public final class Swap implements Step {
 
     public static final Read.Command ACTIVE = Read.passing("cat", "/proc/swaps");
 
-    @Override
-    public String id() {
-        return "host/swap";
-    }
-
-    @Override
-    public String title() {
-        return "swap is off";
+    public Swap() {
+        super("host/swap", "swap is off");
     }
 
     @Override

@@ -3,11 +3,11 @@ package io.kha.internal.recipe.host;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -17,19 +17,13 @@ import java.util.List;
  * Has a new host of the RHEL family keep its time, where no service does: certificates and etcd need clocks that agree. Debian starts
  * systemd-timesyncd by itself.
  */
-public final class TimeKept implements Step {
+public final class TimeKept extends NamedStep {
     private static final String CHRONY = "chronyd.service";
     private static final List<String> SERVICES = List.of(
             CHRONY, "ntpd.service", "ntpsec.service", "openntpd.service", "systemd-timesyncd.service", "ptp4l.service");
 
-    @Override
-    public String id() {
-        return "host/time";
-    }
-
-    @Override
-    public String title() {
-        return "the host keeps its time";
+    public TimeKept() {
+        super("host/time", "the host keeps its time");
     }
 
     @Override

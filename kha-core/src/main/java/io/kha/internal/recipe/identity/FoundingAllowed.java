@@ -3,29 +3,23 @@ package io.kha.internal.recipe.identity;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Read;
 import java.util.List;
 
 /** Refuses to found a cluster while hosts of the definition are nodes of an earlier one, whose backups would no longer fit. */
-public final class FoundingAllowed implements Step {
+public final class FoundingAllowed extends NamedStep {
     public static final String ID = "cluster/founding";
 
     /** The place that the refusal names. */
     public static final String WHERE = "new cluster";
 
-    @Override
-    public String id() {
-        return ID;
-    }
-
-    @Override
-    public String title() {
-        return "no new cluster takes the place of an earlier one";
+    public FoundingAllowed() {
+        super(ID, "no new cluster takes the place of an earlier one");
     }
 
     @Override

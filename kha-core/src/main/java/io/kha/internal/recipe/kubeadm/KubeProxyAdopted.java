@@ -5,6 +5,7 @@ import io.kha.internal.adoption.Documents;
 import io.kha.internal.adoption.FoundCluster;
 import io.kha.internal.recipe.etcd.FullEtcd;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -22,19 +23,13 @@ import java.util.stream.Stream;
  * Notes on kube-proxy's DaemonSet the version of the ConfigMap with which the cluster was adopted. Its pods count as started with that version; kha's usual
  * note is in their template, and would restart them.
  */
-public final class KubeProxyAdopted implements MaintenanceStep {
+public final class KubeProxyAdopted extends NamedStep implements MaintenanceStep {
     private static final String NOTE = "io.kha/adopted-with";
     private static final Read.Api DAEMON_SET =
             new Read.Api("/apis/apps/v1/namespaces/kube-system/daemonsets/kube-proxy");
 
-    @Override
-    public String id() {
-        return "adopt/kube-proxy";
-    }
-
-    @Override
-    public String title() {
-        return "kube-proxy's pods stay as they are";
+    public KubeProxyAdopted() {
+        super("adopt/kube-proxy", "kube-proxy's pods stay as they are");
     }
 
     /** Also what {@link NodeAdopted} needs, which as a host's step cannot announce reads of the API. */

@@ -9,12 +9,12 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.SettingGroup;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -30,17 +30,11 @@ import java.util.regex.Pattern;
  * administrator's kubeconfig that no RBAC rule limits and nobody can revoke. Only kubeadm needs the file, and only until then. An
  * operator can make such a kubeconfig again with the cluster's CA.
  */
-public final class KubeadmInit implements Step {
+public final class KubeadmInit extends NamedStep {
     private static final Pattern SERVER = Pattern.compile("(?m)^\\s*server: \"?https://([^\\s\"]+)");
 
-    @Override
-    public String id() {
-        return "kubeadm/init";
-    }
-
-    @Override
-    public String title() {
-        return "a control plane exists";
+    public KubeadmInit() {
+        super("kubeadm/init", "a control plane exists");
     }
 
     @Override

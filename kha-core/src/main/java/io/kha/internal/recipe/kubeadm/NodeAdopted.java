@@ -17,6 +17,7 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -33,17 +34,11 @@ import java.util.List;
  * Gives a node that somebody made with kubeadm the documents and markers that kha would have left, if the definition agrees with the cluster. The claim comes
  * last, so an interrupted adoption is found again.
  */
-public final class NodeAdopted implements MaintenanceStep {
+public final class NodeAdopted extends NamedStep implements MaintenanceStep {
     private static final String ID = "adopt/node";
 
-    @Override
-    public String id() {
-        return ID;
-    }
-
-    @Override
-    public String title() {
-        return "kha keeps the node";
+    public NodeAdopted() {
+        super(ID, "kha keeps the node");
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.kubeadm;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -12,17 +13,11 @@ import io.kha.transport.Read;
 import java.util.List;
 
 /** Joins a master whose etcd member kubeadm adds. The step for all masters, which follows, finds the host joined. */
-public final class StackedJoin implements MaintenanceStep {
+public final class StackedJoin extends NamedStep implements MaintenanceStep {
     private final KubeadmJoin join = KubeadmJoin.master();
 
-    @Override
-    public String id() {
-        return "kubeadm/join-stacked";
-    }
-
-    @Override
-    public String title() {
-        return "the host has a control plane and a member of etcd";
+    public StackedJoin() {
+        super("kubeadm/join-stacked", "the host has a control plane and a member of etcd");
     }
 
     @Override

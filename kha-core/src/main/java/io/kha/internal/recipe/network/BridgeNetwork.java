@@ -9,12 +9,12 @@ import io.kha.internal.recipe.identity.Leaving;
 import io.kha.internal.render.BridgeCni;
 import io.kha.internal.render.PodRoutes;
 import io.kha.internal.render.PodSubnets;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Content;
 import io.kha.transport.Digests;
 import io.kha.transport.Op;
@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
  * Makes a pod network without any download: a bridge on every node, and routes between the nodes. A node keeps its subnet of the pod
  * network; a new node gets a free subnet.
  */
-public final class BridgeNetwork implements Step {
+public final class BridgeNetwork extends NamedStep {
     private static final Pattern SUBNET = Pattern.compile("\"subnet\"\\s*:\\s*\"([^\"]+)\"");
 
     private static final Pattern ROUTE = Pattern.compile("(?m)^\\S+ via \\S+");
@@ -49,14 +49,8 @@ public final class BridgeNetwork implements Step {
                 String.valueOf(PodRoutes.PROTOCOL));
     }
 
-    @Override
-    public String id() {
-        return "network/bridge";
-    }
-
-    @Override
-    public String title() {
-        return "pods have a network";
+    public BridgeNetwork() {
+        super("network/bridge", "pods have a network");
     }
 
     static boolean wanted(Cluster cluster) {

@@ -10,11 +10,11 @@ import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.runtime.ImageMirrors;
 import io.kha.internal.render.DockerSettings;
 import io.kha.internal.render.Flanneld;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -27,19 +27,13 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Moves Docker's bridge into the subnet that flanneld has leased for the host. */
-public final class DockerBridge implements Step {
+public final class DockerBridge extends NamedStep {
     static final Read.File SUBNET = Read.text(Flanneld.SUBNET);
     private static final Unfinished UNFINISHED = new Unfinished("docker-bridge");
     private static final Pattern LEASE = Pattern.compile("(?m)^FLANNEL_SUBNET=([\\d./]+)\\s+FLANNEL_MTU=(\\d{1,5})$");
 
-    @Override
-    public String id() {
-        return "binaries/docker-bridge";
-    }
-
-    @Override
-    public String title() {
-        return "Docker's bridge is in the host's subnet";
+    public DockerBridge() {
+        super("binaries/docker-bridge", "Docker's bridge is in the host's subnet");
     }
 
     @Override

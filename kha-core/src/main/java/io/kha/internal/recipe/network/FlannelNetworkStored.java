@@ -3,28 +3,22 @@ package io.kha.internal.recipe.network;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.render.Flanneld;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
 /** Writes the pods' network into etcd, by the API that flanneld reads. The first member that answers does so. */
-public final class FlannelNetworkStored implements Step {
+public final class FlannelNetworkStored extends NamedStep {
     private static final String KEY = Flanneld.PREFIX + "/config";
 
-    @Override
-    public String id() {
-        return "binaries/flannel-network";
-    }
-
-    @Override
-    public String title() {
-        return "etcd has flanneld's network";
+    public FlannelNetworkStored() {
+        super("binaries/flannel-network", "etcd has flanneld's network");
     }
 
     private static Read.Command stored(Etcdctl etcdctl) {

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.network;
 
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -10,17 +11,11 @@ import io.kha.transport.Read;
 import java.util.List;
 
 /** Takes away the bridge network's routes to leaving nodes, once these are drained. */
-public final class RoutesRemoved implements MaintenanceStep {
+public final class RoutesRemoved extends NamedStep implements MaintenanceStep {
     private final BridgeNetwork network = new BridgeNetwork();
 
-    @Override
-    public String id() {
-        return "leaving/routes";
-    }
-
-    @Override
-    public String title() {
-        return "no route leads to hosts that have left";
+    public RoutesRemoved() {
+        super("leaving/routes", "no route leads to hosts that have left");
     }
 
     @Override

@@ -2,11 +2,11 @@ package io.kha.internal.recipe.node;
 
 import io.kha.Cluster;
 import io.kha.internal.recipe.etcdmember.EtcdImage;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -16,18 +16,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Loads images that the runtime does not have, from the controller's archives. */
-public final class ImagesLoaded implements Step {
+public final class ImagesLoaded extends NamedStep {
     private static final Set<String> CONTROL_PLANE =
             Set.of("kube-apiserver", "kube-controller-manager", "kube-scheduler");
 
-    @Override
-    public String id() {
-        return "images/loaded";
-    }
-
-    @Override
-    public String title() {
-        return "images are preloaded";
+    public ImagesLoaded() {
+        super("images/loaded", "images are preloaded");
     }
 
     @Override

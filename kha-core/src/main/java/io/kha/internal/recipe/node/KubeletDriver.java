@@ -7,12 +7,12 @@ import io.kha.internal.recipe.runtime.RuntimeCheck;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.ContainerdConfig;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Engine;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
  * Gives the kubelet of a node the cgroup driver that Docker has. After a change in Docker's settings the kubelet would not start. Docker
  * itself stays as it is, because a restart would stop the host's containers.
  */
-public final class KubeletDriver implements Step {
+public final class KubeletDriver extends NamedStep {
     /** The files with the kubelet's driver. The first that names one counts: kubeadm adds a flag up to 1.20, besides the setting. */
     private static final List<Read.File> FILES =
             List.of(Read.text("/var/lib/kubelet/kubeadm-flags.env"), Read.text("/var/lib/kubelet/config.yaml"));
@@ -33,14 +33,8 @@ public final class KubeletDriver implements Step {
     private static final Pattern DRIVER =
             Pattern.compile("(?m)(?:--cgroup-driver=|^cgroupDriver:[ \\t]*[\"']?)(cgroupfs|systemd)\\b");
 
-    @Override
-    public String id() {
-        return "kubelet/driver";
-    }
-
-    @Override
-    public String title() {
-        return "the kubelet has the cgroup driver of the container runtime";
+    public KubeletDriver() {
+        super("kubelet/driver", "the kubelet has the cgroup driver of the container runtime");
     }
 
     @Override

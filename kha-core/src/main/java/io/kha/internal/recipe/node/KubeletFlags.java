@@ -9,12 +9,12 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.KubeletUnit;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** Configures the kubelets of releases that have no configuration file for them, and restarts a node's kubelet that has other flags. */
-public final class KubeletFlags implements Step {
+public final class KubeletFlags extends NamedStep {
     private static final Read.Sysctl HOST_NAME = new Read.Sysctl("kernel.hostname");
 
     /** The hosts of a cluster whose kubelets are configured by flags. */
@@ -32,14 +32,8 @@ public final class KubeletFlags implements Step {
         return Release.of(cluster).joins() ? List.of() : Where.nodes(cluster);
     }
 
-    @Override
-    public String id() {
-        return "kubelet/flags";
-    }
-
-    @Override
-    public String title() {
-        return "the kubelet has its flags";
+    public KubeletFlags() {
+        super("kubelet/flags", "the kubelet has its flags");
     }
 
     @Override

@@ -3,28 +3,22 @@ package io.kha.internal.recipe.node;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Starts the kubelet on nodes. On a new host kubeadm starts it, because there is no configuration before. */
-public final class KubeletRuns implements Step {
+public final class KubeletRuns extends NamedStep {
 
-    @Override
-    public String id() {
-        return "kubelet/runs";
-    }
-
-    @Override
-    public String title() {
-        return "the kubelet of a node runs";
+    public KubeletRuns() {
+        super("kubelet/runs", "the kubelet of a node runs");
     }
 
     @Override

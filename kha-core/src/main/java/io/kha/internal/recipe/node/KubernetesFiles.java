@@ -9,12 +9,12 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.KubeletUnit;
 import io.kha.internal.render.UnitFiles;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Engine;
 import io.kha.transport.Op;
@@ -26,17 +26,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Sends kubeadm, kubelet, kubectl, the CNI plugins and the kubelet's unit from the controller if they are missing or differ. */
-public final class KubernetesFiles implements Step {
+public final class KubernetesFiles extends NamedStep {
     private static final String UNIT = "/etc/systemd/system/kubelet.service";
 
-    @Override
-    public String id() {
-        return "kubernetes/files";
-    }
-
-    @Override
-    public String title() {
-        return "Kubernetes' programs are installed";
+    public KubernetesFiles() {
+        super("kubernetes/files", "Kubernetes' programs are installed");
     }
 
     private static final Read.Command CRICTL = Read.command("crictl", "--version");

@@ -10,11 +10,11 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.base.YumRepository;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -28,19 +28,13 @@ import java.util.TreeMap;
  * changing their versions. If a host with apt already has that repository, kha uses the existing entry with its key, because apt reads no
  * sources at all when two entries disagree on a key.
  */
-public final class KubernetesPackages implements Step {
+public final class KubernetesPackages extends NamedStep {
     private static final String KEY = "/etc/apt/keyrings/kha-kubernetes.asc";
     private static final String RPM_KEY = "/etc/pki/rpm-gpg/kha-kubernetes.asc";
     private static final List<String> HELD = List.of("kubeadm", "kubectl", "kubelet");
 
-    @Override
-    public String id() {
-        return "kubernetes/packages";
-    }
-
-    @Override
-    public String title() {
-        return "Kubernetes' packages are installed and held";
+    public KubernetesPackages() {
+        super("kubernetes/packages", "Kubernetes' packages are installed and held");
     }
 
     @Override

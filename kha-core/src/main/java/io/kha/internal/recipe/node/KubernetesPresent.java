@@ -5,12 +5,12 @@ import io.kha.Version;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
 import java.util.List;
@@ -20,20 +20,14 @@ import java.util.regex.Pattern;
  * Checks that Kubernetes' programs are installed in the wanted version, for clusters whose operator installs them. Enables the
  * kubelet's unit: otherwise the node would not come back after a reboot, and kubeadm only warns of that.
  */
-public final class KubernetesPresent implements Step {
+public final class KubernetesPresent extends NamedStep {
     private static final Read.Command KUBEADM = Read.command("kubeadm", "version", "-o", "short");
     public static final Read.Command KUBELET = Read.command("kubelet", "--version");
     private static final Pattern MINOR = Pattern.compile("1\\.([0-9]{1,4})\\.");
     private static final Read.Unit UNIT = new Read.Unit(Names.KUBELET);
 
-    @Override
-    public String id() {
-        return "kubernetes/present";
-    }
-
-    @Override
-    public String title() {
-        return "Kubernetes' programs are installed";
+    public KubernetesPresent() {
+        super("kubernetes/present", "Kubernetes' programs are installed");
     }
 
     @Override

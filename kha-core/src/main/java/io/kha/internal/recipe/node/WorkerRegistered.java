@@ -6,6 +6,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Safeguard;
 import io.kha.internal.util.Lists;
@@ -22,17 +23,11 @@ import java.util.List;
  * Restarts the kubelet of a worker whose node is gone, as after a restore that did not name the worker. A kubelet registers its node only
  * when it starts.
  */
-public final class WorkerRegistered implements Safeguard {
+public final class WorkerRegistered extends NamedStep implements Safeguard {
     public static final String ID = "kubelet/registered";
 
-    @Override
-    public String id() {
-        return ID;
-    }
-
-    @Override
-    public String title() {
-        return "the API has the worker's node";
+    public WorkerRegistered() {
+        super(ID, "the API has the worker's node");
     }
 
     @Override

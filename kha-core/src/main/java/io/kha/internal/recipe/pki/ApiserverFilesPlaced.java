@@ -4,11 +4,11 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.render.AuditLog;
 import io.kha.internal.render.EncryptionConfig;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -16,15 +16,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Gives masters the audit policy and a first file of encryption keys, before an apiserver is told to read them. */
-public final class ApiserverFilesPlaced implements Step {
-    @Override
-    public String id() {
-        return "settings/files";
-    }
-
-    @Override
-    public String title() {
-        return "the apiserver has its audit policy and encryption keys";
+public final class ApiserverFilesPlaced extends NamedStep {
+    public ApiserverFilesPlaced() {
+        super("settings/files", "the apiserver has its audit policy and encryption keys");
     }
 
     @Override

@@ -5,11 +5,11 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Content;
 import io.kha.transport.FileState;
 import io.kha.transport.Op;
@@ -22,16 +22,10 @@ import java.util.Optional;
  * Puts the CAs on every master before anything starts, so that each master can init, join or be replaced. The key is written first, so
  * a certificate never exists without its key. A CA is never overwritten by another.
  */
-public final class AuthoritiesPlaced implements Step {
+public final class AuthoritiesPlaced extends NamedStep {
 
-    @Override
-    public String id() {
-        return "pki/authorities";
-    }
-
-    @Override
-    public String title() {
-        return "every master has the certificate authorities";
+    public AuthoritiesPlaced() {
+        super("pki/authorities", "every master has the certificate authorities");
     }
 
     @Override

@@ -2,29 +2,23 @@ package io.kha.internal.recipe.pki;
 
 import io.kha.internal.pki.LeafRequest;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
 import java.util.List;
 
 /** Gives every master the client certificate that its apiserver uses for etcd. */
-public final class EtcdClientCertificate implements Step {
+public final class EtcdClientCertificate extends NamedStep {
     public static final LeafFiles LEAF = new LeafFiles(
             PkiFiles.ETCD_CLIENT, CaFiles.ETCD, LeafRequest.client("kube-apiserver-etcd-client", "system:masters"));
 
-    @Override
-    public String id() {
-        return "pki/etcd-client";
-    }
-
-    @Override
-    public String title() {
-        return "the apiserver has its certificate for etcd";
+    public EtcdClientCertificate() {
+        super("pki/etcd-client", "the apiserver has its certificate for etcd");
     }
 
     @Override
@@ -44,6 +38,6 @@ public final class EtcdClientCertificate implements Step {
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
         return LEAF.unsettled(unknown)
                 ? LeafFiles.mayRenew(List.of(LEAF), seen, fleet)
-                : Step.super.bound(seen, fleet, unknown);
+                : super.bound(seen, fleet, unknown);
     }
 }

@@ -6,30 +6,24 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Cells.Cell;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Content;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.Optional;
 
 /** Puts the key pair for service-account tokens on every master. The public key is written last and shows that both files exist. */
-public final class ServiceAccountKeysPlaced implements Step {
+public final class ServiceAccountKeysPlaced extends NamedStep {
     private static final String KEY = PkiFiles.TOKEN_KEY;
     private static final String PUBLIC = PkiFiles.TOKEN_PUBLIC_KEY;
 
-    @Override
-    public String id() {
-        return "pki/service-accounts";
-    }
-
-    @Override
-    public String title() {
-        return "every master has the service-account keys";
+    public ServiceAccountKeysPlaced() {
+        super("pki/service-accounts", "every master has the service-account keys");
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -14,15 +15,9 @@ import io.kha.transport.Read;
 import java.util.List;
 
 /** Refuses to let the last master or etcd member leave: the hosts that stay would found a new, empty cluster. */
-public final class ClusterStays implements MaintenanceStep {
-    @Override
-    public String id() {
-        return "leaving/checked";
-    }
-
-    @Override
-    public String title() {
-        return "the cluster outlives the leaving hosts";
+public final class ClusterStays extends NamedStep implements MaintenanceStep {
+    public ClusterStays() {
+        super("leaving/checked", "the cluster outlives the leaving hosts");
     }
 
     @Override

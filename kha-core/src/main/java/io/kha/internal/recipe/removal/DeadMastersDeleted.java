@@ -4,6 +4,7 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.identity.Leaving;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -12,15 +13,9 @@ import io.kha.transport.Read;
 import java.util.List;
 
 /** Deletes the nodes of masters that are being replaced before an upgrade, because kubeadm upgrades nothing while a master is not Ready. */
-public final class DeadMastersDeleted implements MaintenanceStep {
-    @Override
-    public String id() {
-        return "upgrade/dead-nodes";
-    }
-
-    @Override
-    public String title() {
-        return "the API has no nodes of dead masters";
+public final class DeadMastersDeleted extends NamedStep implements MaintenanceStep {
+    public DeadMastersDeleted() {
+        super("upgrade/dead-nodes", "the API has no nodes of dead masters");
     }
 
     @Override

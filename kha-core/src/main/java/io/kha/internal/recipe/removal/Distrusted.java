@@ -4,6 +4,7 @@ import io.kha.Host;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.host.Firewall;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -17,15 +18,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Has firewalld no longer trust hosts that have left. */
-public final class Distrusted implements MaintenanceStep {
-    @Override
-    public String id() {
-        return "leaving/firewall";
-    }
-
-    @Override
-    public String title() {
-        return "the firewall does not trust hosts that have left";
+public final class Distrusted extends NamedStep implements MaintenanceStep {
+    public Distrusted() {
+        super("leaving/firewall", "the firewall does not trust hosts that have left");
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.restore;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -11,17 +12,11 @@ import io.kha.transport.Read;
 import java.util.List;
 
 /** Waits for the members that a restore had stopped before a new one joins them. {@code EtcdJoined} would take them for lost. */
-final class RestoredQuorumAwaited implements MaintenanceStep {
+final class RestoredQuorumAwaited extends NamedStep implements MaintenanceStep {
     static final String ID = "restore/quorum";
 
-    @Override
-    public String id() {
-        return ID;
-    }
-
-    @Override
-    public String title() {
-        return "the members that have data have a quorum";
+    RestoredQuorumAwaited() {
+        super(ID, "the members that have data have a quorum");
     }
 
     @Override

@@ -7,11 +7,11 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.render.DockerSettings;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -22,7 +22,7 @@ import java.util.List;
  * Lets containers of a pod share their IPC, for a Kubernetes that does not ask Docker for it. A Docker that runs reads the setting without
  * a restart; a marker file tells that it did.
  */
-public final class DockerIpc implements Step {
+public final class DockerIpc extends NamedStep {
     private static final String UNIT = "docker.service";
     private static final String MODE = "default-ipc-mode";
     private static final String SHAREABLE = "shareable";
@@ -32,14 +32,8 @@ public final class DockerIpc implements Step {
         return Release.of(cluster).needsSharedIpc() ? Where.nodes(cluster) : List.of();
     }
 
-    @Override
-    public String id() {
-        return "runtime/ipc";
-    }
-
-    @Override
-    public String title() {
-        return "containers of a pod share their IPC";
+    public DockerIpc() {
+        super("runtime/ipc", "containers of a pod share their IPC");
     }
 
     @Override

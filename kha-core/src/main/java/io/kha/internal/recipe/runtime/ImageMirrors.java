@@ -10,11 +10,11 @@ import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.ContainerdRegistries;
 import io.kha.internal.render.DockerSettings;
 import io.kha.internal.render.RegistryHosts;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Engine;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -26,18 +26,12 @@ import java.util.Optional;
  * Writes the mirrors of registries into the container runtime's settings, before {@code runtime/ready} installs or starts the runtime. So a
  * new host starts with its mirrors. {@link MirrorsUsed} tells a runtime that runs already.
  */
-public final class ImageMirrors implements Step {
+public final class ImageMirrors extends NamedStep {
 
     private static final String CONFIGURATION = ContainerdConfig.PATH;
 
-    @Override
-    public String id() {
-        return "images/mirrors";
-    }
-
-    @Override
-    public String title() {
-        return "the container runtime knows the mirrors of registries";
+    public ImageMirrors() {
+        super("images/mirrors", "the container runtime knows the mirrors of registries");
     }
 
     @Override

@@ -7,11 +7,11 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.DockerSettings;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Engine;
 import io.kha.transport.Op;
@@ -25,19 +25,13 @@ import java.util.Optional;
  * Makes a running container runtime use the mirrors that {@link ImageMirrors} has written, one host at a time. containerd is restarted if
  * its own configuration has changed; pods go on running. Docker reads its mirrors again without a restart, except old versions.
  */
-public final class MirrorsUsed implements Step {
+public final class MirrorsUsed extends NamedStep {
     /** Prints Docker's version and the mirrors it uses. */
     static final Read.Command DOCKER =
             Read.command("docker", "info", "--format", "{{.ServerVersion}} {{json .RegistryConfig.Mirrors}}");
 
-    @Override
-    public String id() {
-        return "images/mirrors-used";
-    }
-
-    @Override
-    public String title() {
-        return "the container runtime uses the mirrors of registries";
+    public MirrorsUsed() {
+        super("images/mirrors-used", "the container runtime uses the mirrors of registries");
     }
 
     @Override

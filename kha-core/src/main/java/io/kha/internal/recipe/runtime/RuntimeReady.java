@@ -10,11 +10,11 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.KubeadmDocuments;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Content;
 import io.kha.transport.Engine;
@@ -28,7 +28,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /** Installs and starts the container runtime. An existing runtime keeps its configuration. */
-public final class RuntimeReady implements Step {
+public final class RuntimeReady extends NamedStep {
     public static final Read.Command DOCKER_DRIVER = Read.command("docker", "info", "--format", "{{.CgroupDriver}}");
     /** A drop-in that makes Docker 29 and later accept the kubelet, which uses an older API. */
     private static final String OLD_CLIENTS = "/etc/systemd/system/docker.service.d/kha-old-clients.conf";
@@ -38,14 +38,8 @@ public final class RuntimeReady implements Step {
 
     private static final Pattern DRIVER = Pattern.compile("(?m)^\\s*SystemdCgroup\\s*=\\s*(true|false)\\b");
 
-    @Override
-    public String id() {
-        return "runtime/ready";
-    }
-
-    @Override
-    public String title() {
-        return "the container runtime runs";
+    public RuntimeReady() {
+        super("runtime/ready", "the container runtime runs");
     }
 
     @Override

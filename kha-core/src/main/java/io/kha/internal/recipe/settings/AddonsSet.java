@@ -20,17 +20,11 @@ public final class AddonsSet extends SettingsStep {
             new Read.Api("/api/v1/namespaces/kube-system/configmaps/kube-proxy"));
 
     public AddonsSet() {
-        super(SettingGroup.KUBE_PROXY, SettingGroup.DNS);
-    }
-
-    @Override
-    public String id() {
-        return "settings/addons";
-    }
-
-    @Override
-    public String title() {
-        return "kube-proxy and the DNS have their settings";
+        super(
+                "settings/addons",
+                "kube-proxy and the DNS have their settings",
+                SettingGroup.KUBE_PROXY,
+                SettingGroup.DNS);
     }
 
     @Override

@@ -32,20 +32,12 @@ import java.util.stream.Stream;
 public final class ControlPlaneSet extends SettingsStep implements Disruptive {
     public ControlPlaneSet() {
         super(
+                "settings/control-plane",
+                "the control plane has its settings",
                 SettingGroup.APISERVER,
                 SettingGroup.CONTROLLER_MANAGER,
                 SettingGroup.SCHEDULER,
                 SettingGroup.CERTIFICATE_NAMES);
-    }
-
-    @Override
-    public String id() {
-        return "settings/control-plane";
-    }
-
-    @Override
-    public String title() {
-        return "the control plane has its settings";
     }
 
     @Override

@@ -28,17 +28,7 @@ import java.util.stream.Stream;
 /** Points a node's kubeconfigs at another endpoint, while the former endpoint still answers. */
 public final class EndpointMoved extends SettingsStep implements BatchedStep, Disruptive {
     public EndpointMoved() {
-        super(SettingGroup.ENDPOINT);
-    }
-
-    @Override
-    public String id() {
-        return "settings/endpoint";
-    }
-
-    @Override
-    public String title() {
-        return "the node uses the endpoint";
+        super("settings/endpoint", "the node uses the endpoint", SettingGroup.ENDPOINT);
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -29,17 +30,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Tells apiservers of etcd members that have come or are leaving, one master at a time. */
-public final class EtcdServersListed implements MaintenanceStep, Disruptive {
+public final class EtcdServersListed extends NamedStep implements MaintenanceStep, Disruptive {
     private static final Unfinished UNFINISHED = new Unfinished("etcd-servers");
 
-    @Override
-    public String id() {
-        return "kubeadm/etcd-servers";
-    }
-
-    @Override
-    public String title() {
-        return "the apiserver knows etcd's members";
+    public EtcdServersListed() {
+        super("kubeadm/etcd-servers", "the apiserver knows etcd's members");
     }
 
     @Override

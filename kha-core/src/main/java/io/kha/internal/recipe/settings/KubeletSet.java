@@ -21,17 +21,7 @@ import java.util.stream.Collectors;
 /** Restarts kubelets with other fields or flags. Masters come first, and write the ConfigMap from which all nodes take the fields. */
 public final class KubeletSet extends SettingsStep implements BatchedStep {
     public KubeletSet() {
-        super(SettingGroup.KUBELET, SettingGroup.KUBELET_FLAGS);
-    }
-
-    @Override
-    public String id() {
-        return "settings/kubelet";
-    }
-
-    @Override
-    public String title() {
-        return "the kubelet has its settings";
+        super("settings/kubelet", "the kubelet has its settings", SettingGroup.KUBELET, SettingGroup.KUBELET_FLAGS);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -13,15 +14,9 @@ import io.kha.transport.Read;
 import java.util.List;
 
 /** Gives a host that is about to join the masters' notes: the founder's document no longer tells those groups. */
-public final class SettingsNoted implements MaintenanceStep {
-    @Override
-    public String id() {
-        return "settings/noted";
-    }
-
-    @Override
-    public String title() {
-        return "a joining host has noted its settings";
+public final class SettingsNoted extends NamedStep implements MaintenanceStep {
+    public SettingsNoted() {
+        super("settings/noted", "a joining host has noted its settings");
     }
 
     @Override

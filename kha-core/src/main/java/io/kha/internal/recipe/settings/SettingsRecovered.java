@@ -13,6 +13,7 @@ import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -26,7 +27,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Where the founder is gone, takes the settings in force from kubeadm's ConfigMaps, before a change overwrites those. */
-public final class SettingsRecovered implements MaintenanceStep {
+public final class SettingsRecovered extends NamedStep implements MaintenanceStep {
     /** What kubeadm and kha add to the definition's settings. */
     private static final List<String> ADDED = List.of(
             "--authorization-mode=Node,RBAC",
@@ -34,14 +35,8 @@ public final class SettingsRecovered implements MaintenanceStep {
             "imageRepository=registry.k8s.io",
             "imageRepository=k8s.gcr.io");
 
-    @Override
-    public String id() {
-        return "settings/recovered";
-    }
-
-    @Override
-    public String title() {
-        return "the node has noted the settings in force";
+    public SettingsRecovered() {
+        super("settings/recovered", "the node has noted the settings in force");
     }
 
     @Override

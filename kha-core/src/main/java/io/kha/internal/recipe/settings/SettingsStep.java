@@ -11,6 +11,7 @@ import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -30,13 +31,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Puts changed groups of settings in force on a node of kubeadm, and notes them there. */
-public abstract class SettingsStep implements MaintenanceStep {
+public abstract class SettingsStep extends NamedStep implements MaintenanceStep {
     private static final Pattern DRIVER = Pattern.compile("(?m)^cgroupDriver: \"?(\\w+)");
     private static final Pattern LASTING = Pattern.compile(
             "--(service-cluster-ip-range|cluster-cidr|cluster-domain|hostname-override|advertise-address|etcd-prefix)\\b|\\bclusterDomain\\b");
     private final List<SettingGroup> groups;
 
-    SettingsStep(SettingGroup... groups) {
+    SettingsStep(String id, String title, SettingGroup... groups) {
+        super(id, title);
         this.groups = List.of(groups);
     }
 

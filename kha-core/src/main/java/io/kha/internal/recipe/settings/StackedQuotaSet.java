@@ -14,6 +14,7 @@ import io.kha.internal.recipe.etcd.FullEtcd;
 import io.kha.internal.recipe.etcdmember.EtcdHealth;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -27,17 +28,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Restarts kubeadm's etcd with the definition's quota, one member at a time. It needs no API, which a full etcd has made useless. */
-public final class StackedQuotaSet implements MaintenanceStep, Disruptive {
+public final class StackedQuotaSet extends NamedStep implements MaintenanceStep, Disruptive {
     private static final Unfinished UNFINISHED = new Unfinished("etcd-quota");
 
-    @Override
-    public String id() {
-        return "stacked/quota";
-    }
-
-    @Override
-    public String title() {
-        return "the member of etcd has its quota";
+    public StackedQuotaSet() {
+        super("stacked/quota", "the member of etcd has its quota");
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -35,7 +36,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Upgrades the control plane, one master at a time, before any kubelet: a new kubelet must not meet an old apiserver behind the VIP. */
-public final class ControlPlaneUpgraded implements MaintenanceStep, Disruptive {
+public final class ControlPlaneUpgraded extends NamedStep implements MaintenanceStep, Disruptive {
     private static final Map<String, Kubeadm.Component> PROGRAMS = Collections.unmodifiableMap(new TreeMap<>(Map.of(
             "kube-apiserver",
             Kubeadm.Component.APISERVER,
@@ -44,14 +45,8 @@ public final class ControlPlaneUpgraded implements MaintenanceStep, Disruptive {
             "kube-scheduler",
             Kubeadm.Component.SCHEDULER)));
 
-    @Override
-    public String id() {
-        return "upgrade/control-plane";
-    }
-
-    @Override
-    public String title() {
-        return "the control plane has the definition's version";
+    public ControlPlaneUpgraded() {
+        super("upgrade/control-plane", "the control plane has the definition's version");
     }
 
     @Override

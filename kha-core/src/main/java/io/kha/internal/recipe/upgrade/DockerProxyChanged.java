@@ -18,17 +18,7 @@ import java.util.Optional;
 /** Gives the Docker of a drained node another proxy. Unlike containerd, Docker stops its containers when it restarts. */
 public final class DockerProxyChanged extends DrainingStep {
     public DockerProxyChanged() {
-        super("docker-proxy");
-    }
-
-    @Override
-    public String id() {
-        return "runtime/docker-proxy";
-    }
-
-    @Override
-    public String title() {
-        return "Docker runs with the definition's proxy";
+        super("runtime/docker-proxy", "Docker runs with the definition's proxy", "docker-proxy");
     }
 
     /** Whether this step restarts a host's runtime, and not {@link RuntimeAccessSet}. */

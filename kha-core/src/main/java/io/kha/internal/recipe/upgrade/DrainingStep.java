@@ -17,6 +17,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.workloads.Workloads;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.Destructive;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -32,10 +33,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Work on a host while its node is drained: masters and etcd members one at a time, then a first worker, then workers in batches. */
-public abstract class DrainingStep implements BatchedStep, Destructive, Disruptive {
+public abstract class DrainingStep extends NamedStep implements BatchedStep, Destructive, Disruptive {
     private final Unfinished unfinished;
 
-    DrainingStep(String work) {
+    DrainingStep(String id, String title, String work) {
+        super(id, title);
         unfinished = new Unfinished(work);
     }
 

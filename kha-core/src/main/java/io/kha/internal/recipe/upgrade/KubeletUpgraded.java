@@ -20,17 +20,7 @@ import java.util.Optional;
 /** Gives drained nodes the kubelet of the definition's version. All other programs are there already. */
 public final class KubeletUpgraded extends DrainingStep {
     public KubeletUpgraded() {
-        super("kubelet");
-    }
-
-    @Override
-    public String id() {
-        return "upgrade/kubelet";
-    }
-
-    @Override
-    public String title() {
-        return "the kubelet has the definition's version";
+        super("upgrade/kubelet", "the kubelet has the definition's version", "kubelet");
     }
 
     /** The operations that replace the kubelet of a node; none if the node has the wanted one. */

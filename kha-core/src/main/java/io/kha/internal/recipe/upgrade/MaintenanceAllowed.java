@@ -10,6 +10,7 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.workloads.Budgets;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -22,23 +23,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Refuses, before anything starts, what only the API shows: budgets that never allow a drain, masters that an upgrade leaves behind, wrong leaving hosts. */
-public final class MaintenanceAllowed implements MaintenanceStep {
+public final class MaintenanceAllowed extends NamedStep implements MaintenanceStep {
     private final List<DrainingStep> steps;
     private final Function<Cluster, List<Host>> leaving;
 
     public MaintenanceAllowed(List<DrainingStep> steps, Function<Cluster, List<Host>> leaving) {
+        super("maintenance/allowed", "the cluster allows the maintenance");
         this.steps = steps;
         this.leaving = leaving;
-    }
-
-    @Override
-    public String id() {
-        return "maintenance/allowed";
-    }
-
-    @Override
-    public String title() {
-        return "the cluster allows the maintenance";
     }
 
     /** None: most plans drain nothing. */

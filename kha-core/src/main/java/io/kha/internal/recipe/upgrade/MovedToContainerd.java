@@ -25,17 +25,7 @@ import java.util.Optional;
 public final class MovedToContainerd extends DrainingStep {
 
     public MovedToContainerd() {
-        super("runtime");
-    }
-
-    @Override
-    public String id() {
-        return "upgrade/runtime";
-    }
-
-    @Override
-    public String title() {
-        return "the node runs its pods with containerd";
+        super("upgrade/runtime", "the node runs its pods with containerd", "runtime");
     }
 
     @Override

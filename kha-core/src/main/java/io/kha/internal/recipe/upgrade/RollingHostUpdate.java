@@ -19,17 +19,7 @@ import java.util.Optional;
 public final class RollingHostUpdate extends DrainingStep {
 
     public RollingHostUpdate() {
-        super("update");
-    }
-
-    @Override
-    public String id() {
-        return "upgrade/host";
-    }
-
-    @Override
-    public String title() {
-        return "the host has had the definition's update";
+        super("upgrade/host", "the host has had the definition's update", "update");
     }
 
     @Override

@@ -20,14 +20,13 @@ import java.util.stream.Stream;
  * host that died and was taken out stays a node, and its pod stays too, never Ready.
  */
 final class AddonReady extends ApiStep {
-    private final String id;
     private final String name;
     private final Optional<String> workload;
     private final String pods;
     private final boolean everywhere;
 
     private AddonReady(String id, String name, Optional<String> workload, String pods, boolean everywhere) {
-        this.id = id;
+        super(id, name + " Ready");
         this.name = name;
         this.workload = workload;
         this.pods = pods;
@@ -61,16 +60,6 @@ final class AddonReady extends ApiStep {
     static AddonReady dns() {
         return new AddonReady(
                 "dns/ready", "the cluster's DNS", Optional.of(DnsSpread.DEPLOYMENT), DnsSpread.PODS, false);
-    }
-
-    @Override
-    public String id() {
-        return id;
-    }
-
-    @Override
-    public String title() {
-        return name + " Ready";
     }
 
     @Override

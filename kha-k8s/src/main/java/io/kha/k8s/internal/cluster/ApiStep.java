@@ -11,6 +11,24 @@ abstract class ApiStep implements Step {
     /** The reason of what a plan has as the most that may be done. */
     static final String OPEN = "decided during the apply";
 
+    private final String id;
+    private final String title;
+
+    ApiStep(String id, String title) {
+        this.id = id;
+        this.title = title;
+    }
+
+    @Override
+    public final String id() {
+        return id;
+    }
+
+    @Override
+    public final String title() {
+        return title;
+    }
+
     /** The decision, called when every answer is an object or its absence. */
     abstract Decision decideOnAnswers(Seen seen, Fleet fleet);
 

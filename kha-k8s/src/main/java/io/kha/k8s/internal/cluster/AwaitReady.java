@@ -15,7 +15,8 @@ import java.util.List;
 abstract class AwaitReady extends ApiStep {
     private final String path;
 
-    AwaitReady(String path) {
+    AwaitReady(String id, String title, String path) {
+        super(id, title);
         this.path = path;
     }
 

@@ -31,14 +31,8 @@ final class ClusterInfoEndpoint extends ApiStep {
         return ApiRelease.of(cluster).clusterInfoHasEndpoint() ? List.of() : List.of(Fleet.API);
     }
 
-    @Override
-    public String id() {
-        return "cluster-info/endpoint";
-    }
-
-    @Override
-    public String title() {
-        return "joining hosts at the endpoint";
+    ClusterInfoEndpoint() {
+        super("cluster-info/endpoint", "joining hosts at the endpoint");
     }
 
     @Override

@@ -8,17 +8,7 @@ import java.util.stream.Stream;
 final class ControlPlaneReady extends AwaitReady {
 
     ControlPlaneReady() {
-        super("/api/v1/namespaces/kube-system/pods");
-    }
-
-    @Override
-    public String id() {
-        return "control-plane/ready";
-    }
-
-    @Override
-    public String title() {
-        return "control planes Ready";
+        super("control-plane/ready", "control planes Ready", "/api/v1/namespaces/kube-system/pods");
     }
 
     @Override

@@ -20,14 +20,8 @@ import java.util.List;
 final class DnsReplicas extends ApiStep {
     private static final int WANTED = 2;
 
-    @Override
-    public String id() {
-        return "dns/replicas";
-    }
-
-    @Override
-    public String title() {
-        return "two DNS pods";
+    DnsReplicas() {
+        super("dns/replicas", "two DNS pods");
     }
 
     @Override

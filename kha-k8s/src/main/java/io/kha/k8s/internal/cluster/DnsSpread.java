@@ -41,14 +41,8 @@ final class DnsSpread extends ApiStep {
     private static final String REST = "all DNS pods are Ready";
     private static final Duration ROLLOUT = Duration.ofMinutes(1); // one makes its first two pods at the same moment
 
-    @Override
-    public String id() {
-        return "dns/spread";
-    }
-
-    @Override
-    public String title() {
-        return "DNS pods on more than one node";
+    DnsSpread() {
+        super("dns/spread", "DNS pods on more than one node");
     }
 
     @Override

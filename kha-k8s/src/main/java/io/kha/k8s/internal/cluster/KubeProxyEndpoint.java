@@ -29,14 +29,8 @@ final class KubeProxyEndpoint extends ApiStep {
         return "https://" + cluster.endpoint().hostPort();
     }
 
-    @Override
-    public String id() {
-        return "kube-proxy/endpoint";
-    }
-
-    @Override
-    public String title() {
-        return "kube-proxy at the endpoint";
+    KubeProxyEndpoint() {
+        super("kube-proxy/endpoint", "kube-proxy at the endpoint");
     }
 
     @Override

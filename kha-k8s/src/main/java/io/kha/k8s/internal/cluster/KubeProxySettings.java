@@ -34,14 +34,8 @@ final class KubeProxySettings extends ApiStep {
                 : List.of(Fleet.API);
     }
 
-    @Override
-    public String id() {
-        return "kube-proxy/settings";
-    }
-
-    @Override
-    public String title() {
-        return "kube-proxy has its settings";
+    KubeProxySettings() {
+        super("kube-proxy/settings", "kube-proxy has its settings");
     }
 
     @Override

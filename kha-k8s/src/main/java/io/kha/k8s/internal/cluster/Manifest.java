@@ -27,27 +27,14 @@ import org.jspecify.annotations.Nullable;
 final class Manifest extends ApiStep {
     private static final int MANY = 10;
 
-    private final String id;
-    private final String title;
     private final Function<Cluster, String> manifest;
     private volatile @Nullable ReadText read; // a manifest of several MB is asked for many times in a run
 
     private record ReadText(String text, List<Desired> objects) {}
 
     Manifest(String id, String title, Function<Cluster, String> manifest) {
-        this.id = id;
-        this.title = title;
+        super(id, title);
         this.manifest = manifest;
-    }
-
-    @Override
-    public String id() {
-        return id;
-    }
-
-    @Override
-    public String title() {
-        return title;
     }
 
     @Override
@@ -103,7 +90,7 @@ final class Manifest extends ApiStep {
         var source = cluster.network().manifestSource();
         return cluster.network()
                 .manifest()
-                .filter(given -> id.startsWith("network/"))
+                .filter(given -> id().startsWith("network/"))
                 .map(given -> (source.isEmpty() ? "the given manifest" : source) + " (sha256 "
                         + Digests.sha256(given.getBytes(StandardCharsets.UTF_8)) + "): ")
                 .orElse("");

@@ -18,14 +18,8 @@ import java.util.function.Predicate;
 
 /** {@code binaries/labels}: the nodes of masters have their role as a label, which a kubelet may not give itself. */
 final class MastersLabelled extends ApiStep {
-    @Override
-    public String id() {
-        return "binaries/labels";
-    }
-
-    @Override
-    public String title() {
-        return "the masters' nodes have their role";
+    MastersLabelled() {
+        super("binaries/labels", "the masters' nodes have their role");
     }
 
     @Override

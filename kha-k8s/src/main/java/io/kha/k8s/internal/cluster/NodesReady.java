@@ -42,7 +42,7 @@ public final class NodesReady extends AwaitReady {
     }
 
     NodesReady() {
-        super(NODES);
+        super("nodes/ready", "nodes Ready", NODES);
     }
 
     /** The hosts that are nodes. */
@@ -50,16 +50,6 @@ public final class NodesReady extends AwaitReady {
         return Stream.concat(cluster.masters().stream(), cluster.workers().stream())
                 .distinct()
                 .toList();
-    }
-
-    @Override
-    public String id() {
-        return "nodes/ready";
-    }
-
-    @Override
-    public String title() {
-        return "nodes Ready";
     }
 
     @Override

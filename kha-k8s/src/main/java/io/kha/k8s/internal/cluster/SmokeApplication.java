@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  */
 public final class SmokeApplication extends ApiStep {
     private static final String PODS = "/api/v1/namespaces/kha-smoke/pods?labelSelector=app%3Dkha-smoke";
-    private static final String MANIFEST = """
+    private static final String MANIFEST =
+            """
             apiVersion: v1
             kind: Namespace
             metadata: {name: kha-smoke}
@@ -59,19 +60,10 @@ public final class SmokeApplication extends ApiStep {
     private final int nodePort;
 
     public SmokeApplication(String image, int port, int nodePort) {
+        super("smoke/application", "a smoke application is reached from outside");
         this.image = image;
         this.port = port;
         this.nodePort = nodePort;
-    }
-
-    @Override
-    public String id() {
-        return "smoke/application";
-    }
-
-    @Override
-    public String title() {
-        return "a smoke application is reached from outside";
     }
 
     private List<Desired> desired(Cluster cluster) {

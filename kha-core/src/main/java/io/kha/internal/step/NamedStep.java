@@ -1,0 +1,24 @@
+package io.kha.internal.step;
+
+import io.kha.step.Step;
+
+/** A step that states its id and its title when it is made. */
+public abstract class NamedStep implements Step {
+    private final String id;
+    private final String title;
+
+    protected NamedStep(String id, String title) {
+        this.id = id;
+        this.title = title;
+    }
+
+    @Override
+    public final String id() {
+        return id;
+    }
+
+    @Override
+    public final String title() {
+        return title;
+    }
+}
