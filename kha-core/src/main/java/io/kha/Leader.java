@@ -1,8 +1,8 @@
 package io.kha;
 
 import io.kha.internal.model.Shown;
+import io.kha.internal.util.Lists;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -65,8 +65,7 @@ public final class Leader {
         if (hosts.contains(host)) {
             return this;
         }
-        var all = new ArrayList<>(hosts);
-        all.add(Objects.requireNonNull(host, "host"));
+        var all = Lists.with(hosts, Objects.requireNonNull(host, "host"));
         return new Leader(component, all, true, "", hosts.isEmpty() ? from : null, changes);
     }
 

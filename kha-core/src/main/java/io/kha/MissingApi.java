@@ -1,6 +1,6 @@
 package io.kha;
 
-import java.util.ArrayList;
+import io.kha.internal.util.Lists;
 
 /** What a {@link Kha} says that has found no client for the Kubernetes API. */
 final class MissingApi {
@@ -11,14 +11,13 @@ final class MissingApi {
     private MissingApi() {}
 
     static Plan addTo(Plan plan) {
-        var problems = new ArrayList<>(plan.problems());
-        problems.add(Problem.error(plan.cluster().name(), WHAT, REMEDY));
+        var problems = Lists.with(plan.problems(), Problem.error(plan.cluster().name(), WHAT, REMEDY));
         return plan.with(plan.steps(), problems, plan.executions());
     }
 
     static Report addTo(Report report) {
-        var findings = new ArrayList<>(report.findings());
-        findings.add(new Finding(Finding.Severity.ERROR, "api/module", "", WHAT, REMEDY));
+        var findings =
+                Lists.with(report.findings(), new Finding(Finding.Severity.ERROR, "api/module", "", WHAT, REMEDY));
         return new Report(report.checks(), findings);
     }
 

@@ -9,31 +9,24 @@ import java.util.function.Function;
 
 /** The keys for the pods' network. */
 final class NetworkSettings {
-    private static final Section<Cni, Cni> MANIFEST = new Section<Cni, Cni>(
-                    () -> Cni.manifest("", ""), cni -> Cni.none(cni.podSubnet()))
-            .required(
-                    "manifest",
-                    "calico.yaml",
-                    "The manifest of a network, such as Calico's or Cilium's: a file on the machine that runs kha, an http or https"
-                            + " URL, or its text.",
-                    new ManifestCodec(),
-                    cni -> cni,
-                    (none, given) -> given)
-            .required(
-                    "podSubnet",
-                    "10.244.0.0/16",
-                    "The pods' network in CIDR form. It is put where the manifests of Calico, Cilium and flannel have their default,"
-                            + " and in place of {podSubnet}.",
-                    TEXT,
-                    Cni::podSubnet,
-                    Cni::podSubnet)
-            .key(
-                    "nodePrefix",
-                    "24",
-                    "The prefix length of each node's part of the network. Default: 24, and 64 for IPv6.",
-                    NUMBER,
-                    Cni::nodePrefix,
-                    Cni::nodePrefix);
+    private static final Section<Cni, Cni> MANIFEST =
+            withNodePrefix(new Section<Cni, Cni>(() -> Cni.manifest("", ""), cni -> Cni.none(cni.podSubnet()))
+                    .required(
+                            "manifest",
+                            "calico.yaml",
+                            "The manifest of a network, such as Calico's or Cilium's: a file on the machine that runs kha, an http or https"
+                                    + " URL, or its text.",
+                            new ManifestCodec(),
+                            cni -> cni,
+                            (none, given) -> given)
+                    .required(
+                            "podSubnet",
+                            "10.244.0.0/16",
+                            "The pods' network in CIDR form. It is put where the manifests of Calico, Cilium and flannel have their default,"
+                                    + " and in place of {podSubnet}.",
+                            TEXT,
+                            Cni::podSubnet,
+                            Cni::podSubnet));
 
     static final ChoiceCodec<Cni> NETWORK = ChoiceCodec.<Cni>none()
             .or(
@@ -77,14 +70,18 @@ final class NetworkSettings {
     private NetworkSettings() {}
 
     private static Section<Cni, Cni> of(String name, String description, Function<String, Cni> make) {
-        return Section.<Cni, String>by("", name, "10.244.0.0/16", description, TEXT, Cni::podSubnet, make)
-                .key(
-                        "nodePrefix",
-                        "24",
-                        "The prefix length of each node's part of the network. Default: 24, and 64 for IPv6.",
-                        NUMBER,
-                        Cni::nodePrefix,
-                        Cni::nodePrefix);
+        return withNodePrefix(
+                Section.<Cni, String>by("", name, "10.244.0.0/16", description, TEXT, Cni::podSubnet, make));
+    }
+
+    private static Section<Cni, Cni> withNodePrefix(Section<Cni, Cni> network) {
+        return network.key(
+                "nodePrefix",
+                "24",
+                "The prefix length of each node's part of the network. Default: 24, and 64 for IPv6.",
+                NUMBER,
+                Cni::nodePrefix,
+                Cni::nodePrefix);
     }
 
     private static Function<Cni, Optional<Cni>> is(Cni.Kind kind) {

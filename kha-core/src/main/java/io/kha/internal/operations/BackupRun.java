@@ -12,6 +12,7 @@ import io.kha.internal.recipe.backup.BackupContents;
 import io.kha.internal.recipe.backup.BackupSnapshot;
 import io.kha.internal.recipe.backup.SnapshotFolder;
 import io.kha.internal.recipe.backup.SnapshotName;
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.restore.RestoreFinished;
 import io.kha.internal.recipe.restore.RestoreProgress;
@@ -37,7 +38,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Makes a backup. The file gets its name only after it was read back whole. Every method returns the size of etcd's snapshot in bytes. */
 public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Backup backup) {
@@ -127,7 +127,7 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
     /** Reads masters and members; once more if an apiserver names a file that the definition does not. */
     private Fleet read(boolean logs) throws InterruptedException {
         var reads = new LinkedHashMap<Host, List<Read<?>>>();
-        Stream.concat(cluster.masters().stream(), cluster.etcdMembers().stream())
+        Where.mastersAndEtcd(cluster)
                 .forEach(host -> reads.put(
                         host, new ArrayList<>(BackupSnapshot.firstReads(new Scope(host, cluster, inventory)))));
         Function<Host, List<Read<?>>> wanted = host -> Objects.requireNonNull(reads.get(host));

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.backup;
 import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Problem;
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.etcd.EtcdDataChecked;
 import io.kha.internal.recipe.etcd.EtcdUndivided;
 import io.kha.internal.recipe.etcdmember.EtcdData;
@@ -15,7 +16,6 @@ import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Refuses a backup that could be empty, another cluster's, or that of the wrong one of two etcds. */
 public final class BackupAllowed {
@@ -44,7 +44,7 @@ public final class BackupAllowed {
     /** @param sources the members whose data may be taken. Who names one may also save one of two etcds */
     public static void require(Fleet fleet, List<Host> sources) {
         var cluster = fleet.cluster();
-        refuse(Stream.concat(cluster.masters().stream(), cluster.etcdMembers().stream())
+        refuse(Where.mastersAndEtcd(cluster).stream()
                 .flatMap(host -> Ownership.refusal(host, fleet).stream())
                 .distinct()
                 .toList());

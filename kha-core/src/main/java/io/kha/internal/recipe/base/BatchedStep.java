@@ -2,16 +2,12 @@ package io.kha.internal.recipe.base;
 
 import io.kha.Cluster;
 import io.kha.internal.step.MaintenanceStep;
-import java.util.stream.Stream;
 
 /** A rolling step that changes masters and etcd members one at a time, then a first worker, then workers in batches. */
 public interface BatchedStep extends MaintenanceStep {
     @Override
     default int alone(Cluster cluster) {
-        return (int) Stream.concat(cluster.masters().stream(), cluster.etcdMembers().stream())
-                        .distinct()
-                        .count()
-                + 1;
+        return Where.mastersAndEtcd(cluster).size() + 1;
     }
 
     @Override

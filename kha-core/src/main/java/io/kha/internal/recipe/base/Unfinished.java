@@ -1,10 +1,10 @@
 package io.kha.internal.recipe.base;
 
+import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,9 +25,6 @@ public record Unfinished(String work) {
     }
 
     public List<Op> around(List<Op> ops) {
-        var all = new ArrayList<>(ops);
-        all.add(0, begin());
-        all.add(new Op.Remove(read().path()));
-        return all;
+        return Lists.concat(List.of(begin()), ops, List.of(new Op.Remove(read().path())));
     }
 }

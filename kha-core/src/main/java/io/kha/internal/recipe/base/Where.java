@@ -16,6 +16,13 @@ public final class Where {
         return Lists.concat(cluster.masters(), cluster.workers());
     }
 
+    /** The masters, then the members of etcd that are no masters. */
+    public static List<Host> mastersAndEtcd(Cluster cluster) {
+        return Lists.concat(cluster.masters(), cluster.etcdMembers()).stream()
+                .distinct()
+                .toList();
+    }
+
     /** The hosts of a cluster and those that leave it. */
     public static List<Host> withLeaving(Cluster cluster) {
         return Lists.concat(cluster.hosts(), cluster.leaving());

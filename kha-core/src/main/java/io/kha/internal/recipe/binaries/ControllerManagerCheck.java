@@ -2,15 +2,14 @@ package io.kha.internal.recipe.binaries;
 
 import io.kha.Cluster;
 import io.kha.Finding;
-import io.kha.Finding.Severity;
 import io.kha.Host;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.CommandOutput;
+import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.render.UnitProgram;
-import io.kha.step.Check;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
@@ -19,16 +18,15 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Checks on each master that the controller-manager's own rights are small, that its controllers have theirs, and who gets its metrics. */
-public final class ControllerManagerCheck implements Check {
+public final class ControllerManagerCheck extends NamedCheck {
     private static final UnitProgram MANAGER = UnitProgram.CONTROLLER_MANAGER;
     private static final String BINDINGS = "look for changed roles in `kubectl get clusterrolebindings -o wide`";
 
     /** A question, what its answer begins with, and what is wrong otherwise. */
     private record Question(Read.Command read, String expected, String otherwise, String remedy) {}
 
-    @Override
-    public String id() {
-        return "controller-manager/rights";
+    public ControllerManagerCheck() {
+        super("controller-manager/rights");
     }
 
     @Override
@@ -123,8 +121,7 @@ public final class ControllerManagerCheck implements Check {
                     throw CommandOutput.unknown(seen, question.read());
                 }
                 if (!answer.out().startsWith(question.expected())) {
-                    findings.add(new Finding(
-                            Severity.WARNING, id(), master.name(), question.otherwise(), question.remedy()));
+                    findings.add(warning(master.name(), question.otherwise(), question.remedy()));
                 }
             }
         }

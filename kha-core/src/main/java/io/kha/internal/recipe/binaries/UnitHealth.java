@@ -9,11 +9,11 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.render.NodeFlags;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -112,8 +112,9 @@ public record UnitHealth(UnitProgram program, Host host, Cluster cluster) {
         var lock = Release.of(cluster).electsByLease()
                 ? "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/"
                 : "/api/v1/namespaces/kube-system/endpoints/";
-        var argv = new ArrayList<>(List.of("bash", "-c", RENEWED, "leads"));
-        argv.addAll(Apiservers.get(Kubeconfig.ADMIN, Names.apiserver(host, cluster), lock + name));
+        var argv = Lists.concat(
+                List.of("bash", "-c", RENEWED, "leads"),
+                Apiservers.get(Kubeconfig.ADMIN, Names.apiserver(host, cluster), lock + name));
         return new Op.Await("a " + program + " leads", argv, Duration.ofMinutes(3), Duration.ofSeconds(1));
     }
 }

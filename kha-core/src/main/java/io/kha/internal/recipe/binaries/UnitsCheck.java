@@ -2,10 +2,9 @@ package io.kha.internal.recipe.binaries;
 
 import io.kha.Cluster;
 import io.kha.Finding;
-import io.kha.Finding.Severity;
 import io.kha.Host;
+import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.render.UnitProgram;
-import io.kha.step.Check;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
@@ -14,10 +13,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Checks that every program of a cluster from binaries runs, says that it is well, and starts at boot. */
-public final class UnitsCheck implements Check {
-    @Override
-    public String id() {
-        return "binaries/units";
+public final class UnitsCheck extends NamedCheck {
+    public UnitsCheck() {
+        super("binaries/units");
     }
 
     @Override
@@ -42,15 +40,12 @@ public final class UnitsCheck implements Check {
                 var health = fleet.seen(host).get(new UnitHealth(program, host, fleet.cluster()).read());
                 if (!unit.isActive() || !health.ok()) {
                     var state = unit.isActive() ? "not healthy: " + health.err().strip() : unit.active();
-                    findings.add(new Finding(
-                            Severity.ERROR,
-                            id(),
+                    findings.add(error(
                             host.name(),
                             program + " is " + state,
                             "read `journalctl -u " + program + "` on the host; an apply starts a stopped unit"));
                 } else if (!unit.enabled().equals("enabled")) {
-                    findings.add(new Finding(
-                            Severity.WARNING, id(), host.name(), program + " would not start at boot", "apply a plan"));
+                    findings.add(warning(host.name(), program + " would not start at boot", "apply a plan"));
                 }
             }
         }

@@ -8,13 +8,13 @@ import io.kha.internal.model.Release;
 import io.kha.internal.pki.BadPemException;
 import io.kha.internal.pki.Lifetimes;
 import io.kha.internal.pki.Lifetimes.Lifetime;
+import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.binaries.UnitCertificates;
 import io.kha.internal.recipe.kubeadm.KubeadmRun;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.PkiFiles;
-import io.kha.step.Check;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Checks that no certificate of masters, etcd members and kubelets has expired or will expire soon. */
-public final class CertificatesCheck implements Check {
+public final class CertificatesCheck extends NamedCheck {
     static final String ID = "pki/ends";
 
     /** The time before the end of a certificate at which a warning begins. */
@@ -58,9 +58,8 @@ public final class CertificatesCheck implements Check {
             KUBERNETES + "controller-manager.conf",
             KUBERNETES + "scheduler.conf");
 
-    @Override
-    public String id() {
-        return ID;
+    public CertificatesCheck() {
+        super(ID);
     }
 
     @Override
@@ -120,9 +119,7 @@ public final class CertificatesCheck implements Check {
         try {
             life = Lifetimes.first(pem);
         } catch (BadPemException e) {
-            return Optional.of(new Finding(
-                    Severity.WARNING,
-                    id(),
+            return Optional.of(warning(
                     host.name(),
                     "the certificate in " + path + " cannot be read: " + e.getMessage(),
                     "check the file on the host"));

@@ -2,10 +2,10 @@ package io.kha.internal.recipe.certificates;
 
 import io.kha.Cluster;
 import io.kha.Finding;
+import io.kha.internal.recipe.base.Where;
 import io.kha.step.Fleet;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Makes a report name expired certificates once, as the cause of what else fails. */
 public final class ExpiredCertificates {
@@ -47,8 +47,7 @@ public final class ExpiredCertificates {
             return findings;
         }
         var hosts = expired.stream().map(Finding::host).distinct().toList();
-        var central = Stream.concat(cluster.masters().stream(), cluster.etcdMembers().stream())
-                .anyMatch(host -> hosts.contains(host.name()));
+        var central = Where.mastersAndEtcd(cluster).stream().anyMatch(host -> hosts.contains(host.name()));
         var all = new ArrayList<>(List.of(merged(expired, hosts)));
         for (var finding : findings) {
             if (!finding.remedy().equals(REMEDY)) {

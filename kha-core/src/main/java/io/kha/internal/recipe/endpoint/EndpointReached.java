@@ -2,10 +2,9 @@ package io.kha.internal.recipe.endpoint;
 
 import io.kha.Cluster;
 import io.kha.Finding;
-import io.kha.Finding.Severity;
 import io.kha.Host;
+import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
-import io.kha.step.Check;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.CommandAnswer;
@@ -20,14 +19,13 @@ import java.util.List;
  * Checks that every node reaches the API's endpoint, since some networks pass a VIP only to some hosts. If no node reaches the
  * endpoint, the API is down, which other checks report.
  */
-public final class EndpointReached implements Check {
+public final class EndpointReached extends NamedCheck {
     private static final String CONNECT = "exec 3<>\"/dev/tcp/$0/$1\"";
     private static final String OR_SAY =
             "timeout 5 bash -c '" + CONNECT + "' \"$0\" \"$1\" || { echo \"$2\"; exit 1; }";
 
-    @Override
-    public String id() {
-        return "endpoint/reached";
+    public EndpointReached() {
+        super("endpoint/reached");
     }
 
     @Override
@@ -78,9 +76,7 @@ public final class EndpointReached implements Check {
         }
         return answers.entrySet().stream()
                 .filter(told -> !told.getValue().ok())
-                .map(told -> new Finding(
-                        Severity.ERROR,
-                        id(),
+                .map(told -> error(
                         told.getKey().name(),
                         "the host cannot reach the API at " + cluster.endpoint().hostPort() + ": "
                                 + why(told.getValue()),

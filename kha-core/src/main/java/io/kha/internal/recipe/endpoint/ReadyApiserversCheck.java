@@ -2,9 +2,8 @@ package io.kha.internal.recipe.endpoint;
 
 import io.kha.Cluster;
 import io.kha.Finding;
-import io.kha.Finding.Severity;
 import io.kha.Host;
-import io.kha.step.Check;
+import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
@@ -12,10 +11,9 @@ import java.util.Collection;
 import java.util.List;
 
 /** Checks that kha-apiservers runs on every master, which removes apiservers that are not ready from the load balancer's list. */
-public final class ReadyApiserversCheck implements Check {
-    @Override
-    public String id() {
-        return "endpoint/apiservers";
+public final class ReadyApiserversCheck extends NamedCheck {
+    public ReadyApiserversCheck() {
+        super("endpoint/apiservers");
     }
 
     @Override
@@ -35,9 +33,7 @@ public final class ReadyApiserversCheck implements Check {
         return masters.stream()
                 .filter(master ->
                         !fleet.seen(master).get(ReadyApiserversListed.UNIT).isActive())
-                .map(master -> new Finding(
-                        Severity.WARNING,
-                        id(),
+                .map(master -> warning(
                         master.name(),
                         ReadyApiserversListed.UNIT.name() + " does not run, so requests through this"
                                 + " load balancer become slow or fail when a master is down",

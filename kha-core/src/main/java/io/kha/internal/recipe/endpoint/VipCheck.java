@@ -2,12 +2,11 @@ package io.kha.internal.recipe.endpoint;
 
 import io.kha.Cluster;
 import io.kha.Finding;
-import io.kha.Finding.Severity;
 import io.kha.Host;
 import io.kha.internal.recipe.base.HostAddresses;
 import io.kha.internal.recipe.base.IpFailure;
+import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.util.Lists;
-import io.kha.step.Check;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
@@ -16,12 +15,11 @@ import java.util.Collection;
 import java.util.List;
 
 /** Checks that the VIP is on exactly one host, and that keepalived and the load balancer run on every master. */
-public final class VipCheck implements Check {
+public final class VipCheck extends NamedCheck {
     private static final Read.Command ADDRESSES = HostAddresses.READ;
 
-    @Override
-    public String id() {
-        return "endpoint/vip";
+    public VipCheck() {
+        super("endpoint/vip");
     }
 
     @Override
@@ -60,17 +58,13 @@ public final class VipCheck implements Check {
                 holders.add(host);
             }
             if (!KeepalivedRuns.runs(seen)) {
-                findings.add(new Finding(
-                        Severity.ERROR,
-                        id(),
+                findings.add(error(
                         host.name(),
                         "keepalived does not run",
                         "apply a plan, or read the log on the host: `journalctl -u kha-keepalived`"));
             }
             if (!NginxRuns.runs(seen, fleet.cluster(), vip.get())) {
-                findings.add(new Finding(
-                        Severity.ERROR,
-                        id(),
+                findings.add(error(
                         host.name(),
                         "the load balancer does not run",
                         "apply a plan, or read nginx's log on the host"));
@@ -80,17 +74,13 @@ public final class VipCheck implements Check {
         silent.removeAll(fleet.answering(fleet.cluster().masters()));
         silent.addAll(untold);
         if (holders.isEmpty() && !silent.isEmpty()) {
-            findings.add(new Finding(
-                    Severity.WARNING,
-                    id(),
+            findings.add(warning(
                     "",
                     "the VIP " + address + " is on no master whose addresses are known",
                     "check these masters, because one of them may have the VIP: " + silent));
         } else if (holders.size() != 1) {
             findings.add(
-                    new Finding(
-                            Severity.ERROR,
-                            id(),
+                    error(
                             "",
                             "the VIP " + address + " is on " + (holders.isEmpty() ? "no host" : holders.toString()),
                             holders.isEmpty()

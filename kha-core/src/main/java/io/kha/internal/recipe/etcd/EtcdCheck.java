@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Finding.Severity;
 import io.kha.Host;
+import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.etcdmember.EtcdHealth;
 import io.kha.internal.recipe.etcdmember.EtcdInstructions;
@@ -12,7 +13,6 @@ import io.kha.internal.recipe.etcdmember.EtcdStatus;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.identity.IdentityCheck;
 import io.kha.internal.util.Lists;
-import io.kha.step.Check;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
@@ -28,12 +28,11 @@ import java.util.TreeMap;
  * Checks that every member is healthy, that all have the same leader, and that etcd has no other members and no alarms. Reports how
  * close etcd is to losing its quorum.
  */
-public final class EtcdCheck implements Check {
+public final class EtcdCheck extends NamedCheck {
     private static final String ID = "etcd/health";
 
-    @Override
-    public String id() {
-        return ID;
+    public EtcdCheck() {
+        super(ID);
     }
 
     @Override
@@ -72,9 +71,7 @@ public final class EtcdCheck implements Check {
             unknown.keySet().removeAll(strangers.keySet());
             if (!unknown.isEmpty()) {
                 strangers.putAll(unknown);
-                findings.add(new Finding(
-                        Severity.ERROR,
-                        id(),
+                findings.add(error(
                         host.name(),
                         "etcd has members that are not in the definition but count for the quorum: " + unknown.values(),
                         EtcdInstructions.STRANGERS));
@@ -83,9 +80,7 @@ public final class EtcdCheck implements Check {
             var status = EtcdStatus.of(seen.get(member.statusRead()));
             alarms.add(member, status);
             if (!health.ok() && !EtcdHealth.corrupt(health)) {
-                findings.add(new Finding(
-                        Severity.ERROR,
-                        id(),
+                findings.add(error(
                         host.name(),
                         "the member is not healthy: " + EtcdHealth.cause(health),
                         "apply a plan to start the member, or read its log on the host"));
@@ -93,9 +88,7 @@ public final class EtcdCheck implements Check {
             }
             healthy++;
             if (status.leader().isEmpty()) {
-                findings.add(new Finding(
-                        Severity.ERROR,
-                        id(),
+                findings.add(error(
                         host.name(),
                         "the member reports no leader",
                         "verify again; if the error stays, read the member's log on the host"));
@@ -104,9 +97,7 @@ public final class EtcdCheck implements Check {
             }
         }
         if (leaders.size() > 1) {
-            findings.add(new Finding(
-                    Severity.ERROR,
-                    id(),
+            findings.add(error(
                     "",
                     "the members do not agree on a leader: " + leaders,
                     "verify again; if the error stays, check the network between the members"));

@@ -2,11 +2,10 @@ package io.kha.internal.recipe.etcd;
 
 import io.kha.Cluster;
 import io.kha.Finding;
-import io.kha.Finding.Severity;
 import io.kha.Host;
+import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.render.KubeadmDocuments;
-import io.kha.step.Check;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
@@ -16,12 +15,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Checks that every apiserver knows all etcd members. kubeadm writes the list when it makes the master, so later members are missing. */
-public final class EtcdServersCheck implements Check {
+public final class EtcdServersCheck extends NamedCheck {
     private static final Pattern SERVERS = Pattern.compile("(?m)^\\s*- --etcd-servers=(\\S+)\\s*$");
 
-    @Override
-    public String id() {
-        return "etcd/servers";
+    public EtcdServersCheck() {
+        super("etcd/servers");
     }
 
     @Override
@@ -45,9 +43,7 @@ public final class EtcdServersCheck implements Check {
             var missing = new ArrayList<>(KubeadmDocuments.etcdEndpoints(fleet.cluster()));
             missing.removeAll(servers);
             if (!missing.isEmpty()) {
-                findings.add(new Finding(
-                        Severity.ERROR,
-                        id(),
+                findings.add(error(
                         master.name(),
                         "the apiserver does not know the etcd members at " + String.join(", ", missing)
                                 + ", so it fails if the other members fail",

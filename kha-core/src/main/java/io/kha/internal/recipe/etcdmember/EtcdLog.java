@@ -3,11 +3,11 @@ package io.kha.internal.recipe.etcdmember;
 import io.kha.Cluster;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.render.Templates;
+import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -24,8 +24,7 @@ public record EtcdLog(long term, long index) {
     private static final Pattern END = Pattern.compile("^(\\d{1,18}) (\\d{1,18}) ");
 
     static Read.Command read(Cluster cluster) {
-        var argv = new ArrayList<>(COMMAND);
-        argv.add(cluster.etcd().dataDir() + "/member");
+        var argv = Lists.with(COMMAND, cluster.etcd().dataDir() + "/member");
         return new Read.Command(argv, Duration.ofMinutes(3), true);
     }
 

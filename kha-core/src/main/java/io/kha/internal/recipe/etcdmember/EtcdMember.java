@@ -248,8 +248,7 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
 
     /** Reads etcd's member list from the host's own member, or from another if that one does not answer. */
     public Read.Command membersRead() {
-        var endpoints = new ArrayList<>(List.of(url(loopback(host))));
-        endpoints.addAll(others());
+        var endpoints = Lists.concat(List.of(url(loopback(host))), others());
         return Read.passing(etcdctl(String.join(",", endpoints), "member", "list", "-w", "json")
                 .toArray(String[]::new));
     }

@@ -4,7 +4,9 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Problem;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
@@ -17,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,8 +34,7 @@ public final class ClosedPorts {
     private ClosedPorts() {}
 
     static Read.Command read(String unless, List<String> addressesAndPorts) {
-        var argv = new ArrayList<>(List.of("bash", "-c", SCRIPT, unless));
-        argv.addAll(addressesAndPorts);
+        var argv = Lists.concat(List.of("bash", "-c", SCRIPT, unless), addressesAndPorts);
         return new Read.Command(argv, Duration.ofSeconds(10), true);
     }
 
@@ -72,9 +72,7 @@ public final class ClosedPorts {
     /** A warning for each host with blocked ports. */
     public static List<Problem> warnings(Fleet fleet) {
         var cluster = fleet.cluster();
-        var peers = Stream.concat(cluster.masters().stream(), cluster.etcdMembers().stream())
-                .distinct()
-                .toList();
+        var peers = Where.mastersAndEtcd(cluster);
         var answering = fleet.answering(peers); // hosts that are down have their own message
         var ports = new HashMap<String, Set<Integer>>();
         var from = new HashMap<String, Set<String>>();

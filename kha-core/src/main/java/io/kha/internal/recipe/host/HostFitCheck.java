@@ -3,7 +3,7 @@ package io.kha.internal.recipe.host;
 import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Host;
-import io.kha.step.Check;
+import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -13,10 +13,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Reports a wrong clock and a full disk. Both arise on running hosts, and every plan refuses them. */
-public final class HostFitCheck implements Check {
-    @Override
-    public String id() {
-        return "host/fit";
+public final class HostFitCheck extends NamedCheck {
+    public HostFitCheck() {
+        super("host/fit");
     }
 
     @Override
@@ -35,12 +34,7 @@ public final class HostFitCheck implements Check {
                 .map(fleet::seen)
                 .flatMap(seen -> Stream.concat(HostFacts.clock(seen).stream(), HostFacts.space(seen).stream()))
                 .map(Decision.Refused.class::cast)
-                .map(refusal -> new Finding(
-                        Finding.Severity.ERROR,
-                        id(),
-                        refusal.where(),
-                        refusal.what() + ", so plans refuse the host",
-                        refusal.remedy()))
+                .map(refusal -> error(refusal.where(), refusal.what() + ", so plans refuse the host", refusal.remedy()))
                 .toList();
     }
 }

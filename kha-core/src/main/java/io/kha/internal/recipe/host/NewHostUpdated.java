@@ -7,6 +7,7 @@ import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -46,8 +47,7 @@ public final class NewHostUpdated extends NamedStep {
                 || seen.file(Notes.ETCD_FORMED).exists()) {
             return Decision.satisfied();
         }
-        var ops = new ArrayList<>(List.of(update(seen)));
-        ops.addAll(Pending.hostUpdateDone(fleet.cluster()));
+        var ops = Lists.concat(List.of(update(seen)), Pending.hostUpdateDone(fleet.cluster()));
         return Decision.change("the definition asks for an update before anything else", ops);
     }
 

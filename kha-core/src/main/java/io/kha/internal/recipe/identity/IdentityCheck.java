@@ -3,7 +3,7 @@ package io.kha.internal.recipe.identity;
 import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Host;
-import io.kha.step.Check;
+import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -12,10 +12,9 @@ import java.util.Collection;
 import java.util.List;
 
 /** Checks that all hosts belong to one cluster. */
-public final class IdentityCheck implements Check {
-    @Override
-    public String id() {
-        return "host/identity";
+public final class IdentityCheck extends NamedCheck {
+    public IdentityCheck() {
+        super("host/identity");
     }
 
     @Override

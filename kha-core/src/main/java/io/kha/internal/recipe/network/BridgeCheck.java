@@ -2,12 +2,11 @@ package io.kha.internal.recipe.network;
 
 import io.kha.Cluster;
 import io.kha.Finding;
-import io.kha.Finding.Severity;
 import io.kha.Host;
 import io.kha.internal.recipe.base.IpFailure;
+import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.render.PodRoutes;
-import io.kha.step.Check;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
@@ -16,10 +15,9 @@ import java.util.Collection;
 import java.util.List;
 
 /** Checks, for the bridge network, that every node has routes to the pods of all others. Other programs on the host can delete routes. */
-public final class BridgeCheck implements Check {
-    @Override
-    public String id() {
-        return "network/routes";
+public final class BridgeCheck extends NamedCheck {
+    public BridgeCheck() {
+        super("network/routes");
     }
 
     @Override
@@ -48,9 +46,7 @@ public final class BridgeCheck implements Check {
             }
             var missing = BridgeNetwork.missing(fleet.seen(node), shares, fleet.cluster());
             if (!missing.isEmpty()) {
-                findings.add(new Finding(
-                        Severity.ERROR,
-                        id(),
+                findings.add(error(
                         node.name(),
                         "the host has no route to the pods of " + missing,
                         "apply a plan, or run `systemctl restart " + PodRoutes.UNIT

@@ -2,13 +2,12 @@ package io.kha.internal.recipe.network;
 
 import io.kha.Cluster;
 import io.kha.Finding;
-import io.kha.Finding.Severity;
 import io.kha.Host;
 import io.kha.internal.recipe.base.HostAddresses;
+import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.render.UnitProgram;
-import io.kha.step.Check;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Scope;
@@ -21,15 +20,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Checks that Docker's bridge on every node has the subnet that etcd has for the node, to which the other nodes route. */
-public final class FlannelLeasesCheck implements Check {
+public final class FlannelLeasesCheck extends NamedCheck {
     private static final String LEASES = Flanneld.PREFIX + "/subnets";
 
     /** A key and the host in its value, in the output of either API. */
     private static final Pattern LEASE = Pattern.compile("(?s)/subnets/([\\d.]+)-(\\d+).*?PublicIP\\W+([\\d.]+)");
 
-    @Override
-    public String id() {
-        return "flanneld/subnets";
+    public FlannelLeasesCheck() {
+        super("flanneld/subnets");
     }
 
     @Override
@@ -61,12 +59,8 @@ public final class FlannelLeasesCheck implements Check {
                 .filter(CommandAnswer::ok)
                 .findFirst();
         if (told.isEmpty()) {
-            return List.of(new Finding(
-                    Severity.ERROR,
-                    id(),
-                    "",
-                    "no member of etcd lists " + LEASES,
-                    "make etcd healthy, then restart flanneld on the nodes"));
+            return List.of(error(
+                    "", "no member of etcd lists " + LEASES, "make etcd healthy, then restart flanneld on the nodes"));
         }
         var leases = LEASE.matcher(told.get().out())
                 .results()
@@ -81,9 +75,7 @@ public final class FlannelLeasesCheck implements Check {
                     .orElse("no address");
             var leased = leases.getOrDefault(node.address(), "no subnet");
             if (!own.equals(leased)) {
-                findings.add(new Finding(
-                        Severity.ERROR,
-                        id(),
+                findings.add(error(
                         node.name(),
                         "docker0 has " + own + ", but etcd has " + leased
                                 + " for the host, so other nodes do not reach its pods",

@@ -2,15 +2,14 @@ package io.kha.internal.recipe.node;
 
 import io.kha.Cluster;
 import io.kha.Finding;
-import io.kha.Finding.Severity;
 import io.kha.Host;
+import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.host.Swap;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.util.Lists;
-import io.kha.step.Check;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
@@ -21,10 +20,9 @@ import java.util.Collection;
 import java.util.List;
 
 /** Names the two most frequent reasons for which a kubelet does not start: swap, and another cgroup driver than the runtime's. */
-public final class KubeletCheck implements Check {
-    @Override
-    public String id() {
-        return "kubelet/starts";
+public final class KubeletCheck extends NamedCheck {
+    public KubeletCheck() {
+        super("kubelet/starts");
     }
 
     @Override
@@ -47,9 +45,7 @@ public final class KubeletCheck implements Check {
             }
             if (Swap.hinders(fleet.cluster())
                     && seen.get(Swap.ACTIVE).out().lines().count() > 1) {
-                findings.add(new Finding(
-                        Severity.ERROR,
-                        id(),
+                findings.add(error(
                         node.name(),
                         "swap is on, so the kubelet does not start",
                         "apply a plan, which turns swap off"));
@@ -63,9 +59,7 @@ public final class KubeletCheck implements Check {
     private Finding driver(Seen seen, String own, Cluster cluster) {
         var docker = cluster.runtime().engine() == Engine.DOCKER;
         var runtime = RuntimeReady.cgroupDriver(seen, cluster);
-        return new Finding(
-                Severity.ERROR,
-                id(),
+        return error(
                 seen.host().name(),
                 "the kubelet has the cgroup driver " + own + ", but " + cluster.runtime() + " has " + runtime + ", so "
                         + (docker ? "the kubelet does not start" : "pods fail to start or lose their limits"),

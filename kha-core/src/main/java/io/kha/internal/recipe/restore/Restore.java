@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.render.EtcdArguments;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -231,8 +232,7 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
         if (reached(stage, seen)) {
             return Decision.satisfied();
         }
-        var ops = new ArrayList<>(work.get());
-        ops.addAll(NeededOps.text(seen, NOTE.path(), stage.note(id)));
+        var ops = Lists.concat(work.get(), NeededOps.text(seen, NOTE.path(), stage.note(id)));
         return Decision.change(
                 switch (kind()) {
                     case RESTORE ->

@@ -3,18 +3,17 @@ package io.kha.internal.recipe.rotation;
 import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Host;
+import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.state.RotationNote;
-import io.kha.step.Check;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
 import java.util.List;
 
 /** Warns of a rotation that is under way: until its end the cluster trusts the old keys. */
-public final class RotationCheck implements Check {
-    @Override
-    public String id() {
-        return "pki/rotation";
+public final class RotationCheck extends NamedCheck {
+    public RotationCheck() {
+        super("pki/rotation");
     }
 
     @Override
@@ -30,8 +29,7 @@ public final class RotationCheck implements Check {
     @Override
     public List<Finding> findings(Fleet fleet) {
         return RotationNote.of(fleet).stream()
-                .map(note -> new Finding(
-                        Finding.Severity.WARNING, id(), fleet.cluster().name(), note.state(), note.remedy()))
+                .map(note -> warning(fleet.cluster().name(), note.state(), note.remedy()))
                 .toList();
     }
 }

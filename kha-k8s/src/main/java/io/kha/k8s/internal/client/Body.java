@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /** The body of an answer, of a known length or in chunks (RFC 9112, 7.1), read to its end and no further. */
-final class Body extends InputStream {
+final class Body extends BulkInput {
     private final InputStream in;
     private final boolean chunked;
     private long left;
@@ -23,12 +23,6 @@ final class Body extends InputStream {
 
     static Body inChunks(InputStream in) {
         return new Body(in, true, 0);
-    }
-
-    @Override
-    public int read() throws IOException {
-        var one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.kha.k8s.internal.client;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
@@ -13,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Received bytes between the thread that reads a tunnel and the threads that use them. Reads have a timeout, which a tunnel's own stream lacks. */
-final class ReceiveBuffer extends InputStream {
+final class ReceiveBuffer extends BulkInput {
     private static final int ROOM = 1 << 18;
 
     private final Deque<ByteBuffer> parts = new ArrayDeque<>();
@@ -48,12 +47,6 @@ final class ReceiveBuffer extends InputStream {
             broken = why;
             notifyAll();
         }
-    }
-
-    @Override
-    public int read() throws IOException {
-        var one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override

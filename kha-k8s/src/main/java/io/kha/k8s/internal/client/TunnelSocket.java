@@ -112,13 +112,7 @@ class TunnelSocket extends Socket {
         return -1;
     }
 
-    private final class In extends InputStream {
-        @Override
-        public int read() throws IOException {
-            var one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-        }
-
+    private final class In extends BulkInput {
         @Override
         public int read(byte[] to, int offset, int length) throws IOException {
             int n = open().in().read(to, offset, length);
