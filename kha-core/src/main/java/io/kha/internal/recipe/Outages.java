@@ -11,6 +11,7 @@ import io.kha.step.Fleet;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
 import io.kha.step.Step;
+import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import java.util.EnumSet;
 import java.util.List;
@@ -50,10 +51,19 @@ public final class Outages {
         return switch (outage) {
             case EVICTION ->
                 cluster.workers().stream().allMatch(worker -> worker.equals(host) || !fleet.answers(worker));
-            case APISERVER_RESTART -> Apiservers.existing(fleet).equals(List.of(host));
+            case APISERVER_RESTART -> apiservers(fleet).equals(List.of(host));
             case ETCD_RESTART ->
-                cluster.etcdMembers().size() < 3 && !Apiservers.existing(fleet).isEmpty();
+                cluster.etcdMembers().size() < 3 && !apiservers(fleet).isEmpty();
             default -> true;
         };
+    }
+
+    /** A user's own recipe may not read which masters have a control plane; then the definition tells. */
+    private static List<Host> apiservers(Fleet fleet) {
+        try {
+            return Apiservers.existing(fleet);
+        } catch (UnknownRead u) {
+            return fleet.cluster().masters();
+        }
     }
 }

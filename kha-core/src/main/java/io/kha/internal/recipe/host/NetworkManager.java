@@ -25,21 +25,18 @@ public final class NetworkManager extends NamedStep {
     /** Its routes cut pods off in clouds. */
     private static final List<String> CLOUD = List.of("nm-cloud-setup.timer", "nm-cloud-setup.service");
 
-    private static final String UNMANAGED =
-            """
+    private static final String UNMANAGED = """
             # Written by kha. The links of pods belong to their network's plugin.
             [keyfile]
             unmanaged-devices+=interface-name:cni*;interface-name:veth*;interface-name:flannel*;interface-name:cali*;interface-name:tunl*;interface-name:vxlan.calico;interface-name:cilium*;interface-name:lxc*
             """;
 
-    private static final String KEEPALIVED_AGAIN =
-            """
+    private static final String KEEPALIVED_AGAIN = """
             #!/bin/sh
             # Written by kha. The VIP's link has lost it when it comes up again, and keepalived sets the VIP when it starts.
             case $2 in up | reapply) ;; *) exit 0 ;; esac
             ! grep -q "^ *interface $1\\$" %s || exec systemctl --no-block try-restart %s
-            """
-                    .formatted(Keepalived.CONFIG, Keepalived.UNIT);
+            """.formatted(Keepalived.CONFIG, Keepalived.UNIT);
 
     public NetworkManager() {
         super("host/network-manager", "NetworkManager leaves the pods' links and the VIP alone");

@@ -24,8 +24,7 @@ import java.util.stream.Stream;
  */
 public final class SmokeApplication extends ApiStep {
     private static final String PODS = "/api/v1/namespaces/kha-smoke/pods?labelSelector=app%3Dkha-smoke";
-    private static final String MANIFEST =
-            """
+    private static final String MANIFEST = """
             apiVersion: v1
             kind: Namespace
             metadata: {name: kha-smoke}
