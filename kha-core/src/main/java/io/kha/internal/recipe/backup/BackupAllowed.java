@@ -35,7 +35,7 @@ public final class BackupAllowed {
         var cluster = fleet.cluster();
         var members = fleet.answering(cluster.etcdMembers());
         var healthy = members.stream()
-                .filter(host -> new EtcdMember(cluster, host, fleet.inventory()).healthy(fleet.seen(host)))
+                .filter(host -> EtcdMember.of(host, fleet).healthy(fleet.seen(host)))
                 .toList();
         require(fleet, healthy.isEmpty() ? members : healthy);
         refuse(EtcdUndivided.refusal(fleet).stream().map(BackupAllowed::error).toList());

@@ -6,6 +6,7 @@ import io.kha.Rotation;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * The programs of a master's control plane. A step restarts them through this type, and need not know how they run.
@@ -68,7 +68,7 @@ public sealed interface Components permits StaticPods, Units {
         var ops = new ArrayList<>(work);
         ops.add(Apiservers.awaitReady(seen.host(), fleet.cluster()));
         var others = awaitOthers(seen, fleet, down.or(master -> interrupted && master.equals(seen.host())));
-        return Stream.concat(others.stream(), marker.around(ops).stream()).toList();
+        return Lists.concat(others, marker.around(ops));
     }
 
     /** Only the wait for the others, for work that stays unfinished also on a master that is whole: a blocked drain, a setting taken back. */

@@ -37,7 +37,7 @@ public final class DeadMembersRemoved extends NamedStep implements MaintenanceSt
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        var member = new EtcdMember(cluster, seen.host(), fleet.inventory());
+        var member = EtcdMember.of(seen.host(), fleet);
         var voters = Apiservers.existing(fleet).stream()
                 .filter(m -> fleet.seen(m).file(member.data()).exists())
                 .toList();

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.etcd;
 
+import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
@@ -30,8 +31,8 @@ public final class EtcdAlarmLifted extends NamedStep implements MaintenanceStep 
         if (FullEtcd.members(fleet).indexOf(host) != 0 || !FullEtcd.isAlarmed(host, fleet)) {
             return Decision.satisfied();
         }
-        var ops = new ArrayList<>(
-                List.of(FullEtcd.member(host, fleet).awaitHealthy(), FullEtcd.script(host, fleet, LIFT)));
+        var ops =
+                new ArrayList<>(List.of(EtcdMember.of(host, fleet).awaitHealthy(), FullEtcd.script(host, fleet, LIFT)));
         if (fleet.cluster().etcd().isStacked()) {
             ops.add(Apiservers.awaitReady(
                     host, fleet.cluster())); // it has only this member, which may just have restarted

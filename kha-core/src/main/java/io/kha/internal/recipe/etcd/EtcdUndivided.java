@@ -42,7 +42,7 @@ public final class EtcdUndivided extends NamedStep {
     public static Optional<Decision.Refused> refusal(Fleet fleet) {
         var cluster = fleet.cluster();
         var members = fleet.answering(cluster.etcdMembers()).stream()
-                .map(host -> new EtcdMember(cluster, host, fleet.inventory()))
+                .map(host -> EtcdMember.of(host, fleet))
                 .toList();
         var lists = members.stream()
                 .map(member -> member.membership(fleet.seen(member.host())))

@@ -35,12 +35,8 @@ public final class FullEtcd {
                 : List.of(status);
     }
 
-    public static EtcdMember member(Host host, Fleet fleet) {
-        return EtcdMember.of(host, fleet);
-    }
-
     static EtcdStatus status(Host host, Fleet fleet) {
-        return EtcdStatus.of(fleet.seen(host).get(member(host, fleet).statusRead()));
+        return EtcdStatus.of(fleet.seen(host).get(EtcdMember.of(host, fleet).statusRead()));
     }
 
     /** Whether a master has a stacked member, and a kubelet that runs it. A restore has stopped the kubelet at this point. */
@@ -80,7 +76,7 @@ public final class FullEtcd {
 
     static Op script(Host host, Fleet fleet, String... arguments) {
         return HostScript.of("etcd-space", arguments)
-                .defining("etcdctl", member(host, fleet).local())
+                .defining("etcdctl", EtcdMember.of(host, fleet).local())
                 .attached(Duration.ofHours(1), Map.of());
     }
 

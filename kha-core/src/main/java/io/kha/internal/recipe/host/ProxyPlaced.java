@@ -5,12 +5,12 @@ import io.kha.internal.recipe.base.PasswordFiles;
 import io.kha.internal.render.ProxyFiles;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Writes the proxy with which kha runs apt and dnf, or removes it. */
@@ -33,10 +33,10 @@ public final class ProxyPlaced extends NamedStep implements MaintenanceStep {
             return Decision.of(
                     "the definition has no proxy", NeededOps.removed(seen, ProxyFiles.PACKAGES, ProxyFiles.EXCEPTIONS));
         }
-        var ops = new ArrayList<>(
-                NeededOps.text(seen, ProxyFiles.EXCEPTIONS, ProxyFiles.exceptions(proxy.get(), fleet.cluster())));
-        ops.addAll(PasswordFiles.written(
-                seen, ProxyFiles.PACKAGES, ProxyFiles.address(proxy.get(), PasswordFiles.salt(seen))));
+        var ops = Lists.concat(
+                NeededOps.text(seen, ProxyFiles.EXCEPTIONS, ProxyFiles.exceptions(proxy.get(), fleet.cluster())),
+                PasswordFiles.written(
+                        seen, ProxyFiles.PACKAGES, ProxyFiles.address(proxy.get(), PasswordFiles.salt(seen))));
         return Decision.of("the settings for the " + proxy.get() + " are missing or differ", ops);
     }
 }

@@ -14,13 +14,13 @@ import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.Kubeconfig;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
 import io.kha.step.Cells.Cell;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -34,35 +34,26 @@ import java.util.Optional;
  * Joins a host to the cluster through the endpoint. The host requests its node certificate with a client certificate that is valid for
  * an hour, in a discovery file that is removed after the join. No token is made.
  */
-public final class KubeadmJoin implements Step {
+public final class KubeadmJoin extends NamedStep {
     static final String DISCOVERY = "/etc/kubernetes/kha-discovery.conf";
     private static final Duration SHARED = Duration.ofMinutes(30);
     private final boolean controlPlane;
     private final KubeadmRun run;
 
-    private KubeadmJoin(boolean controlPlane, KubeadmRun run) {
+    private KubeadmJoin(String id, String title, boolean controlPlane, KubeadmRun run) {
+        super(id, title);
         this.controlPlane = controlPlane;
         this.run = run;
     }
 
     /** The step that joins a master. */
     public static KubeadmJoin master() {
-        return new KubeadmJoin(true, KubeadmRun.JOIN);
+        return new KubeadmJoin(Names.JOIN_MASTER_STEP, "the host has a control plane", true, KubeadmRun.JOIN);
     }
 
     /** The step that joins a worker. */
     public static KubeadmJoin worker() {
-        return new KubeadmJoin(false, new KubeadmRun("join", Notes.WORKER));
-    }
-
-    @Override
-    public String id() {
-        return controlPlane ? Names.JOIN_MASTER_STEP : "kubeadm/join";
-    }
-
-    @Override
-    public String title() {
-        return controlPlane ? "the host has a control plane" : "the host is a node";
+        return new KubeadmJoin("kubeadm/join", "the host is a node", false, new KubeadmRun("join", Notes.WORKER));
     }
 
     @Override

@@ -82,7 +82,7 @@ record RestoreAllowed(ClusterIdentity backup) implements MaintenanceStep {
         if (!cluster.etcdMembers().contains(seen.host())) {
             return Optional.empty();
         }
-        var list = new EtcdMember(cluster, seen.host(), fleet.inventory()).membership(seen);
+        var list = EtcdMember.of(seen.host(), fleet).membership(seen);
         var urls = list.peers().entrySet().stream()
                 .filter(peer -> list.strangers().containsKey(peer.getValue()))
                 .map(peer -> peer.getKey()
@@ -115,7 +115,7 @@ record RestoreAllowed(ClusterIdentity backup) implements MaintenanceStep {
         var cluster = fleet.cluster();
         if (!new Ownership(fleet).masters().isEmpty()
                 && fleet.answering(cluster.etcdMembers()).stream()
-                        .anyMatch(host -> new EtcdMember(cluster, host, fleet.inventory()).healthy(fleet.seen(host)))) {
+                        .anyMatch(host -> EtcdMember.of(host, fleet).healthy(fleet.seen(host)))) {
             return Optional.empty();
         }
         var ready = Read.passing(Apiservers.get(

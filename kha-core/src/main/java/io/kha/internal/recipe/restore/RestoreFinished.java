@@ -6,6 +6,7 @@ import io.kha.Host;
 import io.kha.Plan;
 import io.kha.Problem;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Check;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -16,18 +17,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** Refuses other plans while a restore is under way: they would start members with data of two different times. Tells verify and backups too. */
-public final class RestoreFinished implements MaintenanceStep, Check {
+public final class RestoreFinished extends NamedStep implements MaintenanceStep, Check {
 
     private static final String COMMITTED = "a restore has put all of etcd's data in place, but has not ended";
 
-    @Override
-    public String id() {
-        return "etcd/whole";
-    }
-
-    @Override
-    public String title() {
-        return "no restore is under way";
+    public RestoreFinished() {
+        super("etcd/whole", "no restore is under way");
     }
 
     @Override

@@ -23,7 +23,7 @@ final class RestoreLosses {
                 || (cluster.etcd().isStacked()
                         ? seen.get(StackedEtcd.MANIFEST).exists()
                                 && seen.unit(Names.KUBELET).isActive()
-                        : new EtcdMember(cluster, seen.host(), fleet.inventory()).runs(seen));
+                        : EtcdMember.of(seen.host(), fleet).runs(seen));
     }
 
     /** The loss of a member whose data a restore replaces; none on a bare host. */

@@ -36,9 +36,7 @@ record RestoredMembersRemoved(Step ordinary) implements MaintenanceStep {
         var cluster = fleet.cluster();
         var decision = ordinary.decide(seen, fleet);
         if (!(decision instanceof Decision.Refused)
-                || new EtcdMember(cluster, seen.host(), fleet.inventory())
-                        .membership(seen)
-                        .known()) {
+                || EtcdMember.of(seen.host(), fleet).membership(seen).known()) {
             return decision;
         }
         var progress = new RestoreProgress(fleet);

@@ -12,6 +12,7 @@ import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.recipe.etcd.FullEtcd;
 import io.kha.internal.recipe.etcdmember.EtcdHealth;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
@@ -67,7 +68,7 @@ public final class StackedQuotaSet extends NamedStep implements MaintenanceStep,
         // etcd's own list, because members that the definition lacks count for the quorum too.
         var healthy = new Op.Await(
                 "all members in etcd's member list are healthy",
-                EtcdHealth.of(FullEtcd.member(seen.host(), fleet).local("endpoint", "health", "--cluster")),
+                EtcdHealth.of(EtcdMember.of(seen.host(), fleet).local("endpoint", "health", "--cluster")),
                 Duration.ofMinutes(3),
                 Duration.ofSeconds(1));
         var script = HostScript.of("etcd-quota", wanted).restarting(seen.host(), cluster);

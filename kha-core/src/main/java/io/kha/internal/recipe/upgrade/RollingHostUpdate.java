@@ -45,7 +45,7 @@ public final class RollingHostUpdate extends DrainingStep {
     List<Op> work(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var name = Pending.hostUpdate(seen, cluster);
-        var member = new EtcdMember(cluster, seen.host(), fleet.inventory());
+        var member = EtcdMember.of(seen.host(), fleet);
         var votes = cluster.etcdMembers().contains(seen.host());
         var ops = new ArrayList<Op>();
         if (name.isPresent()) {
