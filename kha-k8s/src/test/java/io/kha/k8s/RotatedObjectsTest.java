@@ -154,6 +154,25 @@ class RotatedObjectsTest {
     }
 
     @Test
+    void aStageThatAnEarlierReleaseLeftAmongThePodsRestartsOnlyTheRest() {
+        create(APPS + "deployments", workload("done", CONTAINERS));
+        create(APPS + "deployments", workload("due", CONTAINERS));
+        var due = get(PODS).at("items").items().stream()
+                .filter(pod -> pod.name().startsWith("due"))
+                .map(pod -> pod.text("metadata", "uid") + " default " + pod.name() + " Deployment/due\n")
+                .findFirst()
+                .orElseThrow();
+        var list = "/var/lib/kha/rotation-trust-both";
+        fleet.host("ip-10-0-0-1").write(list, "2026-01-15T09:00:00Z\n" + due);
+        kha.apply(first()).orThrow();
+        assertEquals(List.of(0L, 1L), List.of(restarts("done"), restarts("due")));
+        for (var stage : List.of(Rotation.ISSUE_NEW, Rotation.DISTRUST_OLD)) {
+            kha.apply(kha.rotate(cluster, stage, Rotation.Key.CLUSTER_CA)).orThrow();
+        }
+        assertEquals("", fleet.host("ip-10-0-0-1").text(list));
+    }
+
+    @Test
     void podsWithoutAWorkloadStopTheStageAlsoIfTheyStartDuringIt() {
         var due = new ArrayList<>(List.of("bare", "spared"));
         fleet.failAlways(
@@ -272,6 +291,9 @@ class RotatedObjectsTest {
                     "PATCH",
                     APPS + "statefulsets/b",
                     json("{spec: {updateStrategy: {type: OnDelete, rollingUpdate: null}}}"));
+            for (int i = 0; i < 500; i++) { // these fill the first page of every list of pods
+                post(PODS + "/a" + i, "spec: {nodeName: n, automountServiceAccountToken: false, " + CONTAINERS + "}");
+            }
             pod("daemon", "DaemonSet", "a", "n");
             pod("replica", "ReplicaSet", "a-123", "n");
             pod("stateful", "StatefulSet", "a", "n");

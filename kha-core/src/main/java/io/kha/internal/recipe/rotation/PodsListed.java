@@ -42,7 +42,12 @@ record PodsListed(Rotation stage) implements Step {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return List.of(LIST);
+        return List.of(LIST, earlierList(stage));
+    }
+
+    /** Where earlier releases kept the list until the stage's pods had ended: the time, then lines that begin with a UID. */
+    static Read.File earlierList(Rotation stage) {
+        return Read.text(RotationStep.MARKERS + RotationRecipe.word(stage));
     }
 
     /** Most programs read the authority only when they start, and some also their token. */
@@ -55,6 +60,12 @@ record PodsListed(Rotation stage) implements Step {
     public Decision decide(Seen seen, Fleet fleet) {
         if (!concerns(stage, fleet) || seen.text(LIST.path()).startsWith(stage + "\n")) {
             return Decision.satisfied();
+        }
+        var earlier = seen.text(earlierList(stage).path());
+        if (!earlier.isEmpty()) {
+            return Decision.change(
+                    "an earlier release of kha has begun to restart the pods",
+                    NeededOps.text(seen, LIST.path(), stage + "\n" + earlier.replaceAll(" .*", "")));
         }
         var list = new Cells.Cell<>(
                 id(),

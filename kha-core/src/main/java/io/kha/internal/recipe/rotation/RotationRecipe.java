@@ -53,8 +53,11 @@ public final class RotationRecipe {
                     .map(Placement::step)
                     .filter(RotationStep.class::isInstance)
                     .map(step -> RotationStep.MARKERS + ((RotationStep) step).name());
-            // A rotation that an earlier release began has a marker for the objects too.
-            var lists = Stream.of(RotationStep.MARKERS + "objects", PodsListed.LIST.path());
+            // A rotation that an earlier release began has a marker for the objects, and may have lists of its own.
+            var lists = Stream.concat(
+                    Stream.of(RotationStep.MARKERS + "objects", PodsListed.LIST.path()),
+                    Stream.of(Rotation.values())
+                            .map(each -> PodsListed.earlierList(each).path()));
             var files = Stream.of(ALL.stream().flatMap(key -> key.temporary().stream()), markers, lists)
                     .flatMap(paths -> paths)
                     .distinct()

@@ -60,7 +60,7 @@ public final class ApiConnection implements Connection {
 
     private ApiAnswer answer(Request request, Map<String, ApiAnswer> silent) throws InterruptedException {
         if (request.anywhere()) {
-            return reach.ask(request);
+            return PagedReads.get(reach, request.target());
         }
         var server = Server.of(request.target()).toString();
         var answer = silent.containsKey(server) ? silent.get(server) : reach.askThere(request);

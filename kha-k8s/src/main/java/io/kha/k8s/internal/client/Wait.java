@@ -74,7 +74,7 @@ public final class Wait {
                 var answer = reach.askThere(Request.get(op.path()));
                 return answer.status() == 0 ? List.of(op.path() + ": " + answer.body()) : List.of();
             }
-            var answer = reach.ask(Request.get(op.path()));
+            var answer = PagedReads.get(reach, op.path());
             if (!answer.found()) {
                 return List.of("GET " + op.path() + " answered " + answer.status() + " "
                         + Doc.parse(answer.body()).text("message"));

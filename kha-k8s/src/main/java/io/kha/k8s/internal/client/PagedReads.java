@@ -1,0 +1,38 @@
+package io.kha.k8s.internal.client;
+
+import com.google.gson.JsonArray;
+import io.kha.k8s.internal.json.Doc;
+import io.kha.transport.ApiAnswer;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+
+/** Reads the pods of all namespaces in pages, because a large cluster has more of them than fit into one answer. */
+final class PagedReads {
+    private PagedReads() {}
+
+    /** The whole answer for a path, or the answer for the first page that failed. */
+    static ApiAnswer get(Reach reach, String path) throws InterruptedException {
+        if (!path.matches("/api/v1/pods(\\?.*)?")) {
+            return reach.ask(Request.get(path));
+        }
+        var paged = path + (path.contains("?") ? "&" : "?") + "limit=500";
+        var items = new JsonArray();
+        for (var next = paged; ; ) {
+            var answer = reach.ask(Request.get(next));
+            var page = Doc.parse(answer.body());
+            if (!answer.found() || !page.at("items").json().isJsonArray()) {
+                return answer;
+            }
+            for (var pod : page.at("items").items()) {
+                pod.at("metadata").json().getAsJsonObject().remove("managedFields"); // half of a pod's text
+                items.add(pod.json());
+            }
+            var token = page.text("metadata", "continue");
+            if (token.isEmpty()) {
+                page.json().getAsJsonObject().add("items", items);
+                return new ApiAnswer(answer.status(), page.json().toString());
+            }
+            next = paged + "&continue=" + URLEncoder.encode(token, StandardCharsets.UTF_8);
+        }
+    }
+}
