@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 
 /** What a simulated object of the API has and the recorded one has not; see {@link Likeness.Differs}. */
 final class Trees {
-    /** What differs from run to run, and what recordings leave out of a node. */
+    /** What differs from run to run, and what recordings leave out of a node or a pod. */
     private static final Pattern GIVEN = Pattern.compile(
             ".*/(bootID|kernelVersion|machineID|osImage|systemUUID|uid|resourceVersion|generation|observedGeneration"
                     + "|creationTimestamp|renewTime|acquireTime|leaseTransitions|holderIdentity|message|reason|startTime|podIP|hash|pod-template-hash)"
-                    + "|.*/config\\.mirror|.*/ownerReferences\\[[^]]*-\\*]/name"
+                    + "|.*/spec/volumes|.*/config\\.mirror|.*/ownerReferences\\[[^]]*-\\*]/name"
                     + "|/items\\[coredns-[^]]*]/spec/nodeName|/items\\[[^]]*]/metadata/name");
 
     /** The end of a pod's name. */

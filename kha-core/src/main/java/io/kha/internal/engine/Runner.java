@@ -86,10 +86,8 @@ final class Runner {
             survey.read(graph);
             job.otherCluster(plan, view(null)).ifPresent(failure::of);
             var overlay = new Overlay(facts);
-            counter.begin(
-                    graph.nodes(),
-                    new FleetView(plan.cluster(), facts, overlay, job.inventory(), CellBox.PLANNED, clock.get()),
-                    overlay);
+            var planned = new FleetView(plan.cluster(), facts, overlay, job.inventory(), CellBox.PLANNED, clock.get());
+            counter.begin(graph.nodes(), planned, overlay);
             new AbsentHosts(plan.cluster(), graph, facts, job.absent()).skip(schedule, failure);
         }
         if (failure.none()) {
@@ -283,19 +281,17 @@ final class Runner {
         var epoch = epoch(host);
         var asked = facts.now();
         var outdated = facts.outdated(host);
-        connections
-                .tasks()
-                .<Reply>submit(
-                        host, survey.execution(host, () -> batch.toBatch(epoch.run()), watch), (reply, trouble) -> {
-                            if (reply != null) {
-                                if (outdated.getAsBoolean()) {
-                                    batch.reads.clear(); // the second check asks again
-                                }
-                                executed(host, batch, asked, reply);
-                            } else if (trouble != null) {
-                                recovery.unanswered(host, batch, trouble);
-                            }
-                        });
+        var work = survey.execution(host, () -> batch.toBatch(epoch.run()), watch);
+        connections.tasks().submit(host, work, (reply, trouble) -> {
+            if (reply != null) {
+                if (outdated.getAsBoolean()) {
+                    batch.reads.clear(); // the second check asks again
+                }
+                executed(host, batch, asked, reply);
+            } else if (trouble != null) {
+                recovery.unanswered(host, batch, trouble);
+            }
+        });
     }
 
     /** A reason to stop waiting; empty to keep waiting. Called from any thread. */

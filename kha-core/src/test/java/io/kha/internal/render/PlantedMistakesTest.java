@@ -22,8 +22,16 @@ class PlantedMistakesTest {
     }
 
     static List<Mistake> mistakes() throws IOException {
-        return List.of(new YAMLMapper()
-                .readValue(ScriptCase.FOLDER.resolve("mistakes.yaml").toFile(), Mistake[].class));
+        return new YAMLMapper()
+                .readTree(ScriptCase.FOLDER.resolve("mistakes.yaml").toFile())
+                .valueStream()
+                .map(each -> new Mistake(
+                        each.get("mistake").asText(),
+                        each.get("script").asText(),
+                        each.get("caughtBy").asText(),
+                        each.get("right").asText(),
+                        each.get("wrong").asText()))
+                .toList();
     }
 
     @ParameterizedTest(name = "{0}")

@@ -1,5 +1,8 @@
 package io.kha.internal.recipe.removal;
 
+import static io.kha.internal.recipe.base.Order.oneAtATime;
+import static io.kha.step.Placement.on;
+
 import io.kha.Host;
 import io.kha.Plan;
 import io.kha.PlannedStep;
@@ -22,7 +25,7 @@ public final class ResetRecipe {
 
     /** Resets all hosts at once. */
     public static Recipe ofCluster() {
-        return Recipe.of(List.of(Placement.on(
+        return Recipe.of(List.of(on(
                 Where::withLeaving, new HostReset(Names.DESTROY_STEP, "the cluster is destroyed, with all its data"))));
     }
 
@@ -30,10 +33,10 @@ public final class ResetRecipe {
     public static Recipe ofHosts(List<Host> hosts) {
         return Recipe.of(List.of(
                 Placement.onApi(new MaintenanceAllowed(List.of(), cluster -> hosts)),
-                Placement.on(cluster -> hosts, new NodeStopped("reset/drained")).rolling(""),
+                oneAtATime(cluster -> hosts, new NodeStopped("reset/drained")),
                 Placement.onApi(new NodesDeleted("reset/nodes", cluster -> hosts))
                         .after("reset/drained"),
-                Placement.on(cluster -> hosts, new HostReset(HOST, "nothing of the cluster is on the host"))
+                on(cluster -> hosts, new HostReset(HOST, "nothing of the cluster is on the host"))
                         .after("reset/nodes")));
     }
 

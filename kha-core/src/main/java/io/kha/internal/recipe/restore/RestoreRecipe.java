@@ -1,5 +1,7 @@
 package io.kha.internal.recipe.restore;
 
+import static io.kha.step.Placement.on;
+
 import io.kha.Cluster;
 import io.kha.KhaException;
 import io.kha.Plan;
@@ -65,9 +67,7 @@ public final class RestoreRecipe {
                             restore.swaps() ? List.of() : List.of(placement);
                         case EtcdDataChecked.ID ->
                             List.of(
-                                    Placement.on(
-                                            Where.when(cluster -> replaces, Cluster::hosts),
-                                            new RestoreAllowed(origin)),
+                                    on(Where.when(cluster -> replaces, Cluster::hosts), new RestoreAllowed(origin)),
                                     with(placement, new EtcdDataChecked(restore.swaps())));
                         case "host/claim" ->
                             List.of(with(
@@ -83,14 +83,12 @@ public final class RestoreRecipe {
                                                     placement.after().toArray(String[]::new));
                         case "pki/service-accounts" ->
                             List.of(
-                                    Placement.on(
-                                            Where.when(cluster -> replaces, Cluster::masters),
-                                            new RestoredKeys(restore)),
+                                    on(Where.when(cluster -> replaces, Cluster::masters), new RestoredKeys(restore)),
                                     placement.after("restore/keys"));
                         case "etcd/formed" -> Lists.with(swapping(restore), placement.after(COMMITTED));
                         case "etcd/joined" ->
                             List.of(
-                                    Placement.on(placement.where(), new RestoredQuorumAwaited())
+                                    on(placement.where(), new RestoredQuorumAwaited())
                                             .after("etcd/formed"),
                                     placement.after(RestoredQuorumAwaited.ID));
                         case "endpoint/keepalived" ->
@@ -103,21 +101,19 @@ public final class RestoreRecipe {
                                     recipe.placements()
                                             .get(ids.indexOf(KUBELET))
                                             .after(COMMITTED, "etcd/healthy"),
-                                    Placement.on(
-                                                    Where.kubeadm(Cluster::masters),
-                                                    new RestoreStage(restore, Stage.SERVING))
+                                    on(Where.kubeadm(Cluster::masters), new RestoreStage(restore, Stage.SERVING))
                                             .after(KUBELET), // a stacked etcd needs other kubelets for its quorum
                                     placement);
                         // A newly restored etcd has only members that live.
                         case "stacked/dead-members" ->
                             List.of(
                                     restore.swaps() && restore.kind() == Restore.Kind.RESTORE
-                                            ? Placement.on(cluster -> List.of(), placement.step())
+                                            ? on(cluster -> List.of(), placement.step())
                                             : with(placement, new RestoredMembersRemoved(placement.step()))
                                                     .after("restore/serving"));
                         case "kubeadm/join-stacked" ->
                             List.of(
-                                    Placement.on(
+                                    on(
                                                     Where.when(
                                                             cluster -> restore.kind() == Restore.Kind.UNDO,
                                                             Cluster::masters),
@@ -131,7 +127,7 @@ public final class RestoreRecipe {
                     });
         }
         // Last of all: after any failure, the next restore has to go on instead of beginning anew.
-        all.add(Placement.on(Cluster::etcdMembers, new RestoreStage(restore, Stage.DONE))
+        all.add(on(Cluster::etcdMembers, new RestoreStage(restore, Stage.DONE))
                 .after(all.stream().map(p -> p.step().id()).toArray(String[]::new)));
         return Recipe.of(all);
     }
@@ -152,15 +148,15 @@ public final class RestoreRecipe {
     /** The steps before etcd starts, each on all hosts before the next. */
     private static List<Placement> swapping(Restore restore) {
         var all = new ArrayList<Placement>();
-        all.add(Placement.on(Cluster::etcdMembers, new RestoreStage(restore, Stage.PREPARED)));
+        all.add(on(Cluster::etcdMembers, new RestoreStage(restore, Stage.PREPARED)));
         if (restore.backup().isPresent()) {
-            all.add(Placement.on(Cluster::etcdMembers, new FormerClusterNoted(restore)));
+            all.add(on(Cluster::etcdMembers, new FormerClusterNoted(restore)));
         }
         if (restore.kind() != Restore.Kind.GIVE_UP) {
-            all.add(Placement.on(Cluster::hosts, new RestoreStage(restore, Stage.STOPPED)));
+            all.add(on(Cluster::hosts, new RestoreStage(restore, Stage.STOPPED)));
         }
-        all.add(Placement.on(Cluster::etcdMembers, new RestoreStage(restore, Stage.SWAPPED)));
-        all.add(Placement.on(Cluster::etcdMembers, new RestoreStage(restore, Stage.COMMITTED)));
+        all.add(on(Cluster::etcdMembers, new RestoreStage(restore, Stage.SWAPPED)));
+        all.add(on(Cluster::etcdMembers, new RestoreStage(restore, Stage.COMMITTED)));
         return Order.inTurn(List.of("restore/keys"), all);
     }
 }

@@ -1,5 +1,8 @@
 package io.kha.internal.recipe.rotation;
 
+import static io.kha.internal.recipe.base.Order.oneAtATime;
+import static io.kha.step.Placement.on;
+
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Plan;
@@ -39,14 +42,14 @@ public final class RotationRecipe {
     /** Each step ends on all hosts before the next begins. */
     public static Recipe of(Rotation stage, Rotation.Key... named) {
         var keys = Set.copyOf(List.of(named));
-        var all = new ArrayList<>(List.of(
-                Placement.on(cluster -> Lists.with(cluster.hosts(), Fleet.API), new RotationAllowed(stage, keys))));
+        var all = new ArrayList<>(
+                List.of(on(cluster -> Lists.with(cluster.hosts(), Fleet.API), new RotationAllowed(stage, keys))));
         if (stage == Rotation.TRUST_BOTH) {
             all.addAll(SnapshotBefore.placements(new SnapshotOccasion.BeforeRotation()));
         }
-        all.add(Placement.on(Cluster::masters, new RotationNoted(stage, false, keys)));
+        all.add(on(Cluster::masters, new RotationNoted(stage, false, keys)));
         all.addAll(work(stage));
-        all.add(Placement.on(Cluster::masters, new RotationNoted(stage, true, keys)));
+        all.add(on(Cluster::masters, new RotationNoted(stage, true, keys)));
         if (stage == Rotation.DISTRUST_OLD) {
             var markers = Stream.of(Rotation.values())
                     .flatMap(each -> work(each).stream())
@@ -62,10 +65,10 @@ public final class RotationRecipe {
                     .flatMap(paths -> paths)
                     .distinct()
                     .toList();
-            all.add(Placement.on(
+            all.add(on(
                     Cluster::hosts,
                     new RotationCleared(word(stage) + "/cleared", "the rotation's files are gone", files)));
-            all.add(Placement.on(
+            all.add(on(
                     Cluster::masters,
                     new RotationCleared(
                             word(stage) + "/over", "the rotation's note is gone", List.of(RotationNote.READ.path()))));
@@ -77,16 +80,16 @@ public final class RotationRecipe {
         Function<Cluster, List<Host>> oneMaster = cluster -> cluster.masters().subList(0, 1);
         var all = new ArrayList<Placement>();
         if (stage == Rotation.TRUST_BOTH) {
-            ALL.forEach(key -> all.add(Placement.on(
+            ALL.forEach(key -> all.add(on(
                     Cluster::masters,
                     new RotationStep(
                             stage, key.toString(), "the master has the new key aside", work -> work.make(key)))));
         }
         if (stage == Rotation.ISSUE_NEW) {
-            all.add(Placement.on(
+            all.add(on(
                     Cluster::masters,
                     new RotationStep(stage, "signing", "the master signs with the new keys", RotationWork::signing)));
-            all.add(Placement.on(
+            all.add(on(
                     Where::nodes,
                     new RotationStep(
                             stage,
@@ -95,7 +98,7 @@ public final class RotationRecipe {
                             RotationWork::certificates)));
         }
         if (stage == Rotation.DISTRUST_OLD) {
-            all.add(Placement.on(
+            all.add(on(
                     oneMaster,
                     new RotationStep(stage, "tokens", "Secrets have tokens of the new key", RotationWork::tokens)));
         }
@@ -107,28 +110,21 @@ public final class RotationRecipe {
                 };
         var verb = stage == Rotation.ISSUE_NEW ? " use" : " trust";
         all.addAll(List.of(
-                Placement.on(
-                                Cluster::etcdMembers,
-                                new RotationStep(stage, "etcd", "etcd's members" + verb + state, RotationWork::etcd))
-                        .rolling(""),
-                Placement.on(
-                                Cluster::masters,
-                                new RotationStep(
-                                        stage,
-                                        "control-plane",
-                                        "the masters" + verb + state,
-                                        RotationWork::controlPlane))
-                        .rolling(""),
-                Placement.on(Cluster::masters, new KubectlUsers()),
-                Placement.on(
-                                Where::nodes,
-                                new RotationStep(stage, "nodes", "the nodes" + verb + state, RotationWork::node))
-                        .rolling(""),
-                Placement.on(Cluster::hosts, new RotationProven(stage))));
+                oneAtATime(
+                        Cluster::etcdMembers,
+                        new RotationStep(stage, "etcd", "etcd's members" + verb + state, RotationWork::etcd)),
+                oneAtATime(
+                        Cluster::masters,
+                        new RotationStep(
+                                stage, "control-plane", "the masters" + verb + state, RotationWork::controlPlane)),
+                on(Cluster::masters, new KubectlUsers()),
+                oneAtATime(
+                        Where::nodes, new RotationStep(stage, "nodes", "the nodes" + verb + state, RotationWork::node)),
+                on(Cluster::hosts, new RotationProven(stage))));
         if (stage != Rotation.ISSUE_NEW) {
             all.add(Placement.onApi(new AuthoritiesPublished(stage, "the API publishes" + state)));
         }
-        all.add(Placement.on(oneMaster, new PodsListed(stage)));
+        all.add(on(oneMaster, new PodsListed(stage)));
         all.add(Placement.onApi(new WorkloadsRestarted(stage, "the pods" + verb + state)));
         return all;
     }
