@@ -2,6 +2,7 @@ package io.kha.internal.recipe.removal;
 
 import static io.kha.internal.recipe.base.Order.oneAtATime;
 import static io.kha.step.Placement.on;
+import static io.kha.step.Placement.onApi;
 
 import io.kha.Host;
 import io.kha.Plan;
@@ -10,7 +11,6 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.upgrade.MaintenanceAllowed;
-import io.kha.step.Placement;
 import io.kha.step.Recipe;
 import java.util.List;
 import java.util.Optional;
@@ -32,10 +32,9 @@ public final class ResetRecipe {
     /** Resets some hosts of a cluster that goes on. */
     public static Recipe ofHosts(List<Host> hosts) {
         return Recipe.of(List.of(
-                Placement.onApi(new MaintenanceAllowed(List.of(), cluster -> hosts)),
+                onApi(new MaintenanceAllowed(List.of(), cluster -> hosts)),
                 oneAtATime(cluster -> hosts, new NodeStopped("reset/drained")),
-                Placement.onApi(new NodesDeleted("reset/nodes", cluster -> hosts))
-                        .after("reset/drained"),
+                onApi(new NodesDeleted("reset/nodes", cluster -> hosts)).after("reset/drained"),
                 on(cluster -> hosts, new HostReset(HOST, "nothing of the cluster is on the host"))
                         .after("reset/nodes")));
     }

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.restore;
 
 import static io.kha.step.Placement.on;
+import static io.kha.step.Placement.onApi;
 
 import io.kha.Cluster;
 import io.kha.KhaException;
@@ -119,7 +120,7 @@ public final class RestoreRecipe {
                                                             Cluster::masters),
                                                     new RestoreStage(restore, Stage.RESTARTED))
                                             .after("kubeadm/init", Names.NODE_UNITS_STEP),
-                                    Placement.onApi(new RestoredNodesDeleted(restore))
+                                    onApi(new RestoredNodesDeleted(restore))
                                             .after("kubeadm/init", Names.NODE_UNITS_STEP, "restore/restarted"),
                                     placement.after("restore/nodes"));
                         case "kubeadm/join-control-plane", "kubeadm/join" -> List.of(placement.after("restore/nodes"));

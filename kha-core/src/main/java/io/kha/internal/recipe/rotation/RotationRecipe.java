@@ -2,6 +2,7 @@ package io.kha.internal.recipe.rotation;
 
 import static io.kha.internal.recipe.base.Order.oneAtATime;
 import static io.kha.step.Placement.on;
+import static io.kha.step.Placement.onApi;
 
 import io.kha.Cluster;
 import io.kha.Host;
@@ -10,16 +11,17 @@ import io.kha.PlannedStep;
 import io.kha.Rotation;
 import io.kha.internal.recipe.backup.SnapshotBefore;
 import io.kha.internal.recipe.backup.SnapshotOccasion;
+import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Order;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.certificates.KubectlUsers;
-import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -51,29 +53,26 @@ public final class RotationRecipe {
         all.addAll(work(stage));
         all.add(on(Cluster::masters, new RotationNoted(stage, true, keys)));
         if (stage == Rotation.DISTRUST_OLD) {
-            var markers = Stream.of(Rotation.values())
-                    .flatMap(each -> work(each).stream())
-                    .map(Placement::step)
-                    .filter(RotationStep.class::isInstance)
-                    .map(step -> RotationStep.MARKERS + ((RotationStep) step).name());
-            // A rotation that an earlier release began has a marker for the objects, and may have lists of its own.
-            var lists = Stream.concat(
-                    Stream.of(RotationStep.MARKERS + "objects", PodsListed.LIST.path()),
-                    Stream.of(Rotation.values())
-                            .map(each -> PodsListed.earlierList(each).path()));
-            var files = Stream.of(ALL.stream().flatMap(key -> key.temporary().stream()), markers, lists)
-                    .flatMap(paths -> paths)
-                    .distinct()
-                    .toList();
-            all.add(on(
-                    Cluster::hosts,
-                    new RotationCleared(word(stage) + "/cleared", "the rotation's files are gone", files)));
-            all.add(on(
-                    Cluster::masters,
-                    new RotationCleared(
-                            word(stage) + "/over", "the rotation's note is gone", List.of(RotationNote.READ.path()))));
+            var files = new RotationCleared(word(stage) + "/cleared", "the rotation's files are gone", files());
+            var note =
+                    new RotationCleared(word(stage) + "/over", "the rotation's note is gone", List.of(Notes.ROTATION));
+            all.addAll(List.of(on(Cluster::hosts, files), on(Cluster::masters, note)));
         }
         return Recipe.of(Order.inTurn(List.of(), all));
+    }
+
+    /** What a rotation leaves on hosts. One that an earlier release began has a marker for the objects, and lists of its own. */
+    private static List<String> files() {
+        var files = new LinkedHashSet<String>();
+        ALL.forEach(key -> files.addAll(key.temporary()));
+        Stream.of(Rotation.values())
+                .flatMap(stage -> work(stage).stream().map(Placement::step))
+                .filter(RotationStep.class::isInstance)
+                .forEach(step -> files.add(RotationStep.MARKERS + ((RotationStep) step).name()));
+        files.addAll(List.of(RotationStep.MARKERS + "objects", PodsListed.LIST.path()));
+        Stream.of(Rotation.values())
+                .forEach(stage -> files.add(PodsListed.earlierList(stage).path()));
+        return List.copyOf(files);
     }
 
     private static List<Placement> work(Rotation stage) {
@@ -122,10 +121,10 @@ public final class RotationRecipe {
                         Where::nodes, new RotationStep(stage, "nodes", "the nodes" + verb + state, RotationWork::node)),
                 on(Cluster::hosts, new RotationProven(stage))));
         if (stage != Rotation.ISSUE_NEW) {
-            all.add(Placement.onApi(new AuthoritiesPublished(stage, "the API publishes" + state)));
+            all.add(onApi(new AuthoritiesPublished(stage, "the API publishes" + state)));
         }
         all.add(on(oneMaster, new PodsListed(stage)));
-        all.add(Placement.onApi(new WorkloadsRestarted(stage, "the pods" + verb + state)));
+        all.add(onApi(new WorkloadsRestarted(stage, "the pods" + verb + state)));
         return all;
     }
 

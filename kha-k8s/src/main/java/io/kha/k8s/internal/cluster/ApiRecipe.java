@@ -1,5 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
+import static io.kha.step.Placement.on;
+
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Host;
@@ -21,28 +23,25 @@ public final class ApiRecipe {
     public static List<Placement> placements() {
         Function<Cluster, List<Host>> api = cluster -> List.of(Fleet.API);
         var today = List.of(
-                Placement.on(kubeadm(ClusterInfoEndpoint::where), new ClusterInfoEndpoint())
+                on(kubeadm(ClusterInfoEndpoint::where), new ClusterInfoEndpoint())
                         .after("kubeadm/join-control-plane"),
-                Placement.on(kubeadm(KubeProxySettings::where), new KubeProxySettings()),
-                Placement.on(kubeadm(api), new KubeProxyEndpoint()),
-                Placement.on(
-                        ApiRecipe::withFlannel,
-                        new Manifest("network/flannel", "flannel", ClusterApi::networkManifest)),
-                Placement.on(
+                on(kubeadm(KubeProxySettings::where), new KubeProxySettings()),
+                on(kubeadm(api), new KubeProxyEndpoint()),
+                on(ApiRecipe::withFlannel, new Manifest("network/flannel", "flannel", ClusterApi::networkManifest)),
+                on(
                         ApiRecipe::withManifest,
                         new Manifest("network/manifest", "the pods' network", ClusterApi::networkManifest)),
-                Placement.on(ApiRecipe::withNetwork, new NodesReady())
-                        .after("kubeadm/join-control-plane", "kubeadm/join"),
-                Placement.on(ApiRecipe::fromBinaries, new MastersLabelled()),
-                Placement.on(
+                on(ApiRecipe::withNetwork, new NodesReady()).after("kubeadm/join-control-plane", "kubeadm/join"),
+                on(ApiRecipe::fromBinaries, new MastersLabelled()),
+                on(
                         ApiRecipe::fromBinaries,
                         new Manifest("binaries/addons", "rights on kubelets, and the cluster's DNS", Addons::manifest)),
-                Placement.on(kubeadm(api), new ControlPlaneReady()),
-                Placement.on(kubeadm(api), AddonReady.kubeProxy()),
-                Placement.on(ApiRecipe::withFlannel, AddonReady.flannel()),
-                Placement.on(ApiRecipe::withDns, AddonReady.dns()),
-                Placement.on(kubeadm(ApiRecipe::withOneDnsPod), new DnsReplicas()),
-                Placement.on(ApiRecipe::withSeveralNodes, new DnsSpread()));
+                on(kubeadm(api), new ControlPlaneReady()),
+                on(kubeadm(api), AddonReady.kubeProxy()),
+                on(ApiRecipe::withFlannel, AddonReady.flannel()),
+                on(ApiRecipe::withDns, AddonReady.dns()),
+                on(kubeadm(ApiRecipe::withOneDnsPod), new DnsReplicas()),
+                on(ApiRecipe::withSeveralNodes, new DnsSpread()));
         return today.stream().map(OlderApi::of).toList();
     }
 
