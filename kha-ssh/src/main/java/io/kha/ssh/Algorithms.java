@@ -24,7 +24,7 @@ import net.schmizz.sshj.transport.random.SingletonRandomFactory;
  * sees it, and ask only it: its AES is plain Java, a tenth as fast as SunJCE's, and its signed classes take a third of a second to load.
  */
 final class Algorithms extends ConfigImpl {
-    private static final int BUFFER = 512 << 10;
+    static final int BUFFER = 512 << 10;
 
     static {
         SecurityUtils.setRegisterBouncyCastle(false);

@@ -1,7 +1,11 @@
 package io.kha.ssh;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import net.schmizz.sshj.common.SSHException;
+import net.schmizz.sshj.common.SSHPacket;
 import net.schmizz.sshj.connection.Connection;
 import net.schmizz.sshj.connection.ConnectionException;
 import net.schmizz.sshj.connection.channel.direct.SessionChannel;
@@ -38,6 +42,21 @@ final class CommandChannel extends SessionChannel {
         } finally {
             rwin.expand(1); // it looks again, and finds the channel closed
         }
+    }
+
+    /** Both outputs share one window, so reading one lets the host overfill the other's buffer. This waits for its reader instead. */
+    @Override
+    protected void gotExtendedData(SSHPacket packet) throws SSHException {
+        try {
+            for (int waited = 0;
+                    waited < 10_000 && getErrorStream().available() + packet.available() >= Algorithms.BUFFER;
+                    waited++) {
+                LockSupport.parkNanos(1_000_000);
+            }
+        } catch (IOException e) {
+            throw new ConnectionException(e);
+        }
+        super.gotExtendedData(packet);
     }
 
     /** Called when sshd has ended it. In sshj 0.40 the whole connection then waits for who writes, and that one for room, for ever. */

@@ -57,6 +57,19 @@ class ChannelEndTest {
         sshd.close();
     }
 
+    @Test
+    void error_output_that_is_read_late_breaks_nothing() throws Exception {
+        try (var pipe = shell.start("head -c 1000 /dev/zero; head -c 5000000 /dev/zero >&2")) {
+            for (int i = 0; i < 10; i++) {
+                assertEquals(0, pipe.out().read()); // each read gives the host room for more of both outputs
+                Thread.sleep(100);
+            }
+            var said = new String(pipe.err().readAllBytes(), java.nio.charset.StandardCharsets.ISO_8859_1);
+            assertEquals(5_000_000, said.chars().filter(c -> c == 0).count()); // the login may have said something too
+        }
+        the_command_goes_on();
+    }
+
     private void the_command_goes_on() throws Exception {
         beside.in().write("on\n".getBytes(StandardCharsets.UTF_8));
         beside.in().flush();

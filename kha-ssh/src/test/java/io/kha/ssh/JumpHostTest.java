@@ -103,11 +103,22 @@ class JumpHostTest extends WithSshd {
         }
     }
 
+    /** A connection that sshd has greeted. At first, the one that waited for sshd's start may still have the only place. */
+    private static java.net.Socket admitted(Sshd sshd) throws Exception {
+        while (true) {
+            var socket = new java.net.Socket(Sshd.ADDRESS, sshd.port);
+            if (socket.getInputStream().read() == 'S') {
+                return socket;
+            }
+            socket.close();
+            Thread.sleep(50);
+        }
+    }
+
     @Test
     void a_host_that_has_too_many_logins_is_named_as_such() throws Exception {
         try (var gate = Sshd.start(folder, "MaxStartups 1:100:1");
-                var idle = new java.net.Socket(Sshd.ADDRESS, gate.port)) {
-            idle.getInputStream().read(); // it is in
+                var idle = admitted(gate)) {
             var e = refused(Kind.UNREACHABLE, gate.ssh().connectAttempts(1), gate.host());
             assertTrue(e.getMessage().contains("MaxStartups"), e.getMessage());
             assertTrue(e.getMessage().contains("PerSourcePenalties"), e.getMessage());
