@@ -8,13 +8,16 @@ public final class ScriptText {
     /** A word, or a part of one, in a place where single quotes count. Nothing nests in it. */
     private static final String PIECE = "\\\\.|'[^']*'|\\$'(?:[^'\\\\]|\\\\.)*+'|\\$[{(]|<<<";
 
+    /** Words in which no character is special are taken at once, for speed. */
+    private static final String PLAIN = "[\\w./=,:-]++(?: [\\w./=,:-]++)*+|";
+
     /** The line that plans show stays. */
     private static final Pattern CODE =
-            Pattern.compile("(?s)(?<=^|\n)# plan: [^\n]*|(?<comment>(?:(?<=^|\n) *| +)#[^\n]*)|"
+            Pattern.compile("(?s)" + PLAIN + "(?<=^|\n)# plan: [^\n]*|(?<comment>(?:(?<=^|\n) *| +)#[^\n]*)|"
                     + "<<-? *['\"\\\\]?(?<document>[A-Za-z_]\\w*)['\"]?|" + PIECE + "|.");
 
-    private static final Pattern IN_BRACES = Pattern.compile("(?s)" + PIECE + "|.");
-    private static final Pattern IN_QUOTES = Pattern.compile("(?s)\\\\.|\\$[{(]|.");
+    private static final Pattern IN_BRACES = Pattern.compile("(?s)" + PLAIN + PIECE + "|.");
+    private static final Pattern IN_QUOTES = Pattern.compile("(?s)" + PLAIN + "\\\\.|\\$[{(]|.");
 
     private ScriptText() {}
 
