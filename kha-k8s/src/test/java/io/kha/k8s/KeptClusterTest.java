@@ -251,6 +251,42 @@ class KeptClusterTest {
     }
 
     @Test
+    void aSavedResetDoesNotWipeAHostThatHasJoinedAgain() {
+        given(cluster);
+        var plan = kha.resetHosts(cluster, workers.get(0).name());
+        assertEquals(List.of(), plan.problems());
+        var saved = plan.toJson();
+        kha.apply(Plan.read(cluster, saved)).orThrow();
+        fleet.advance(java.time.Duration.ofDays(1)); // within a day, a simulated host gets the same certificate
+        become(cluster);
+        fleet.forget();
+        var again = kha.apply(Plan.read(cluster, saved));
+        assertTrue(again.toString().contains("has changed since the plan was saved"), again::toString);
+        assertEquals(List.of(), fleet.log());
+    }
+
+    @Test
+    void anOldDefinitionIsToldOfTheHostsThatItLacks() {
+        given(cluster);
+        var old = cluster.with(c -> c.masters(masters.get(0)));
+        var problems = kha.resetCluster(old).problems().toString();
+        assertTrue(problems.contains("these go on running: 10.0.0.2, 10.0.0.3"), problems);
+        refuses(kha.plan(old.with(c -> c.kubernetes("1.36.3"))), "add all masters to the definition");
+    }
+
+    @Test
+    void aSingleMasterGetsItsEndpointBeforeFurtherMasters() {
+        given(Cluster.of("prod", c -> c.kubernetes("1.35.6")
+                .masters(masters.get(0))
+                .workers(workers.subList(0, 2))
+                .network(cluster.network())
+                .programs(cluster.programs())));
+        refuses(kha.plan(cluster), "add the endpoint and apply; then add the masters");
+        become(cluster.with(c -> c.masters(masters.get(0))));
+        assertTrue(become(cluster).problems().toString().contains("the API is away while the only apiserver restarts"));
+    }
+
+    @Test
     void hostsAndClustersAreReset() {
         given(cluster);
         refuses(kha.resetHosts(cluster, masters.get(0).name()), "the host is a member of etcd");

@@ -8,6 +8,7 @@ import io.kha.Problem;
 import io.kha.internal.engine.Job;
 import io.kha.internal.recipe.Outages;
 import io.kha.internal.recipe.PlanIdentity;
+import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.host.ClosedPorts;
 import io.kha.internal.recipe.identity.FoundingAllowed;
 import io.kha.internal.recipe.identity.Ownership;
@@ -125,6 +126,9 @@ public record ClusterJob(
             problems.addAll(Outages.warnings(recipe, fleet, steps, ops));
             problems.addAll(NodeAdopted.warnings(fleet, steps));
             problems.addAll(ResetScope.warnings(fleet, steps));
+            if (has(recipe, Names.DESTROY_STEP)) {
+                new Ownership(fleet).leftRunning().ifPresent(problems::add);
+            }
         }
         problems.addAll(ClosedPorts.warnings(fleet));
         return problems;

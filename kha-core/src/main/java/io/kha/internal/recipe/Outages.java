@@ -49,8 +49,7 @@ public final class Outages {
     private static boolean isFelt(Outage outage, Host host, Fleet fleet) {
         var cluster = fleet.cluster();
         return switch (outage) {
-            case EVICTION ->
-                cluster.workers().stream().allMatch(worker -> worker.equals(host) || !fleet.answers(worker));
+            case EVICTION -> cluster.workers().stream().allMatch(host::equals);
             case APISERVER_RESTART -> apiservers(fleet).equals(List.of(host));
             case ETCD_RESTART ->
                 cluster.etcdMembers().size() < 3 && !apiservers(fleet).isEmpty();

@@ -135,7 +135,12 @@ public final class CertificatesCheck extends NamedCheck {
                 "the certificate in " + path + (ended ? " expired at " : " expires at ") + life.end(),
                 ended && isRenewedByApply(path, fleet.cluster())
                         ? ExpiredCertificates.REMEDY
-                        : remedy(host, path, fleet.cluster())));
+                        : remedy(host, path, fleet.cluster())
+                                + (isEtcds(path)
+                                                && !fleet.cluster().etcdMembers().stream()
+                                                        .allMatch(fleet::answers)
+                                        ? ". While a member of etcd does not answer, kha puts this off as long as it can"
+                                        : "")));
     }
 
     private static Duration soon(Lifetime life) {

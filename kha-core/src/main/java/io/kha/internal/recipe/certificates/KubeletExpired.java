@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 public final class KubeletExpired extends NamedStep implements MaintenanceStep {
     private static final String PKI = "/var/lib/kubelet/pki/";
     private static final Unfinished UNFINISHED = new Unfinished("expired-kubelet");
-    private static final List<Read.Certificates> CLIENT = List.of(
+    public static final List<Read.Certificates> CLIENT = List.of(
             new Read.Certificates(PKI + "kubelet-client-current.pem"), new Read.Certificates(Roles.KUBELET.path()));
     private static final Read.Certificates SERVER = new Read.Certificates(PKI + "kubelet-server-current.pem");
     private static final Read.Certificates SELF_SIGNED = new Read.Certificates(PKI + "kubelet.crt");

@@ -258,6 +258,17 @@ public final class Ownership {
                 : refusal(host, fleet));
     }
 
+    /** Warns of hosts that the cluster's masters know and the definition lacks: a reset leaves them running. */
+    public Optional<Problem> leftRunning() {
+        return ifKnown(() -> masters().stream().findFirst().map(master -> undefined(known(master))))
+                .filter(unknown -> !unknown.isEmpty())
+                .map(unknown -> Problem.warning(
+                        cluster.name(),
+                        "the cluster has hosts that the definition lacks, and these go on running: "
+                                + String.join(", ", unknown),
+                        "add them to the definition, or name them in .leaving(..)"));
+    }
+
     /** Steps that depend on the answers have made their own problem of an unknown one. */
     public static <A> Optional<A> ifKnown(Supplier<Optional<A>> answer) {
         try {

@@ -10,6 +10,8 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.binaries.UnitCertificates;
+import io.kha.internal.recipe.certificates.KubeletExpired;
 import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.host.Firewall;
 import io.kha.internal.recipe.host.HostNames;
@@ -35,6 +37,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -50,6 +53,7 @@ public record HostReset(String id, String title) implements MaintenanceStep, Des
                         ResetScope.read(scope.cluster()),
                         new Read.Unit(Firewall.FIREWALLD)),
                 Ownership.READS,
+                membership(scope.host(), scope.cluster()),
                 EtcdData.reads(scope.cluster()),
                 RuntimeAccess.none(scope.cluster()).reads(),
                 new DockerLogins(scope.cluster()).reads(),
@@ -77,6 +81,10 @@ public record HostReset(String id, String title) implements MaintenanceStep, Des
         var refusal = scope.refusal().or(() -> EtcdData.foreign(seen, cluster));
         if (refusal.isPresent()) {
             return refusal.get();
+        }
+        for (var certificate : membership(seen.host(), cluster)) {
+            // Only what is read here binds a saved plan. A broken certificate must not stop the reset.
+            Ownership.ifKnown(() -> Optional.of(seen.get(certificate)));
         }
         var ops = new ArrayList<Op>();
         if (cluster.runtime().engine() == Engine.DOCKER) {
@@ -110,5 +118,14 @@ public record HostReset(String id, String title) implements MaintenanceStep, Des
     @Override
     public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
         return id.equals(Names.DESTROY_STEP) ? Set.of(Outage.RESET) : Set.of();
+    }
+
+    /** The certificates that a host gets anew when it joins again, so that a saved plan does not reset it a second time. */
+    private static List<Read.Certificates> membership(Host host, Cluster cluster) {
+        return Lists.concat(
+                KubeletExpired.CLIENT,
+                UnitCertificates.own(host, cluster).stream()
+                        .map(leaf -> new Read.Certificates(leaf.certificate()))
+                        .toList());
     }
 }

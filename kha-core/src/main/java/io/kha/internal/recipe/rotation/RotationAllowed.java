@@ -145,8 +145,8 @@ record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements Mainte
         if (stage != Rotation.TRUST_BOTH || keys.isEmpty()) {
             return Decision.refused(
                     WHERE,
-                    "no rotation is under way; any earlier rotation has ended",
-                    "after DISTRUST_OLD nothing is left to do. A new rotation begins with kha.rotate(cluster, Rotation.TRUST_BOTH, keys), with at least one key");
+                    "no rotation is under way",
+                    "to begin one, name at least one key in kha.rotate(cluster, Rotation.TRUST_BOTH, keys). If you have applied DISTRUST_OLD, that rotation has ended, and nothing is left to do");
         }
         if (!release.isMaintained() || (keys.contains(Rotation.Key.SERVICE_ACCOUNTS) && !release.bindsTokens())) {
             return Decision.refused(
@@ -217,6 +217,6 @@ record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements Mainte
                 : Decision.refused(
                         WHERE,
                         "these nodes are not in the definition, and would lose the API: " + String.join(", ", others),
-                        "drain and delete these nodes, and join them again after the rotation");
+                        "add them to the definition; or drain and delete these nodes, and join them again after the rotation");
     }
 }

@@ -6,6 +6,7 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.BatchedStep;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.endpoint.EndpointReached;
@@ -75,10 +76,15 @@ public final class EndpointMoved extends SettingsStep implements BatchedStep, Di
                         .filter(vip -> former.endsWith(":" + vip.port()))
                         .isEmpty())
                 .findFirst()
-                .map(former -> Decision.refused(
-                        "endpoint",
-                        "the VIP " + former + " can only move to another VIP with the same port",
-                        "change the VIP's address alone"));
+                .map(former -> Names.apiserver(seen.host(), cluster).endsWith("/" + former)
+                        ? Decision.refused(
+                                "endpoint",
+                                "the cluster has no endpoint yet, and cannot get one together with further masters",
+                                "add the endpoint and apply; then add the masters")
+                        : Decision.refused(
+                                "endpoint",
+                                "the VIP " + former + " can only move to another VIP with the same port",
+                                "change the VIP's address alone"));
     }
 
     @Override

@@ -85,7 +85,7 @@ public final class MaintenanceAllowed extends NamedStep implements MaintenanceSt
                         name -> Decision.refused(
                                 name,
                                 work + " needs all masters, and this master would stay behind",
-                                "apply the definition with the master in .leaving(..) first; a dead master can leave in the same apply"));
+                                "add all masters to the definition. If this one is to go, apply the definition with it in .leaving(..) first; a dead master can leave in the same apply"));
     }
 
     private static Optional<Decision> wrongHost(Fleet fleet) {
