@@ -198,6 +198,13 @@ class RotatedObjectsTest {
     }
 
     @Test
+    void thePlanNamesPodsWithoutAWorkload() {
+        create(PODS, json("{metadata: {name: bare}, spec: {nodeName: ip-10-0-0-11}}"));
+        var diff = first().diff();
+        assertTrue(diff.contains("the stage cannot end while they run: default/bare"), diff);
+    }
+
+    @Test
     void aWorkloadThatThePlanDoesNotNameIsNotRestarted() {
         var plan = first();
         create(APPS + "deployments", workload("later", CONTAINERS));

@@ -121,7 +121,15 @@ record WorkloadsRestarted(Rotation stage, String title) implements Step, Disrupt
         }
         var pods = PodsListed.withCredentials(PlannedFleet.unchanged(fleet), ApiLists.PODS)
                 .toList();
-        return Decision.change("the stage has not come here yet", ops(pods, later, fleet.cluster()));
+        var bare = pods.stream()
+                .filter(pod -> Workload.of(pod).isEmpty()
+                        && !pod.at("/status/phase").asText().matches("Succeeded|Failed"))
+                .map(ObjectConditions::name)
+                .collect(Collectors.joining(", "));
+        var reason = bare.isEmpty()
+                ? "the stage has not come here yet"
+                : "no workload restarts these pods, so the stage cannot end while they run: " + bare;
+        return Decision.change(reason, ops(pods, later, fleet.cluster()));
     }
 
     private static List<Op> ops(List<JsonNode> pods, Content patch, Cluster cluster) {
