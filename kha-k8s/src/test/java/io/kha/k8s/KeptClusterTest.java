@@ -15,9 +15,11 @@ import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Programs;
+import io.kha.Rotation;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
+import io.kha.transport.Op;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -263,6 +265,48 @@ class KeptClusterTest {
         var again = kha.apply(Plan.read(cluster, saved));
         assertTrue(again.toString().contains("has changed since the plan was saved"), again::toString);
         assertEquals(List.of(), fleet.log());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSavedResetGoesOnInTheMiddleOfAHost(boolean whole) {
+        given(cluster);
+        var worker = workers.get(0).name();
+        var saved = (whole ? kha.resetCluster(cluster) : kha.resetHosts(cluster, worker)).toJson();
+        fleet.failAlways(
+                point -> point.op() instanceof Op.Remove file && file.path().endsWith("/kha/identity"),
+                Fault.exit(1, "busy"));
+        assertInstanceOf(Outcome.Failed.class, kha.apply(Plan.read(cluster, saved)));
+        fleet.clearFailures();
+        kha.apply(Plan.read(cluster, saved)).orThrow();
+        assertFalse(fleet.host(worker).file("/var/lib/kha/cluster").exists());
+        assertFalse(fleet.host(worker).file("/var/lib/kha/reset-begun").exists());
+    }
+
+    @Test
+    void anApplyThatTakesAHostBackEndsItsSavedReset() {
+        given(cluster);
+        var saved = kha.resetHosts(cluster, workers.get(0).name()).toJson();
+        fleet.failAlways(
+                point -> point.op() instanceof Op.Remove file && file.path().endsWith("/kha/identity"),
+                Fault.exit(1, "busy"));
+        assertInstanceOf(Outcome.Failed.class, kha.apply(Plan.read(cluster, saved)));
+        fleet.clearFailures();
+        fleet.advance(java.time.Duration.ofDays(1));
+        become(cluster);
+        fleet.forget();
+        assertInstanceOf(Outcome.Failed.class, kha.apply(Plan.read(cluster, saved)));
+        assertEquals(List.of(), fleet.log());
+    }
+
+    @Test
+    void aResetDuringARotationWarnsThatTheHostCannotJoinYet() {
+        given(cluster);
+        kha.apply(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.FRONT_PROXY_CA))
+                .orThrow();
+        var plan = kha.resetHosts(cluster, workers.get(0).name());
+        assertEquals(List.of(), plan.errors());
+        assertTrue(plan.problems().toString().contains("cannot join again until the rotation has ended"), plan::diff);
     }
 
     @Test

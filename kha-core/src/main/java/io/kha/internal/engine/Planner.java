@@ -169,8 +169,7 @@ final class Planner {
         }
         problems.addAll(unanswered.problems(unfit));
         var refused = problems.stream().anyMatch(p -> p.severity() == Problem.Severity.ERROR);
-        problems.addAll(job.review(
-                view(null), steps, step -> ops.getOrDefault(step.id() + "@" + step.host(), List.of()), refused));
+        problems.addAll(job.review(view(null), steps, step -> ops(step).orElseThrow(), refused));
         problems.addAll(closed);
     }
 

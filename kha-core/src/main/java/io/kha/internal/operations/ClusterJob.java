@@ -8,7 +8,6 @@ import io.kha.Problem;
 import io.kha.internal.engine.Job;
 import io.kha.internal.recipe.Outages;
 import io.kha.internal.recipe.PlanIdentity;
-import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.host.ClosedPorts;
 import io.kha.internal.recipe.identity.FoundingAllowed;
 import io.kha.internal.recipe.identity.Ownership;
@@ -42,27 +41,39 @@ public record ClusterJob(
         Inventory inventory,
         Set<String> absent,
         Function<Host, String> silentAdvice,
-        Optional<WorkerAdvice> workerAdvice)
+        Optional<WorkerAdvice> workerAdvice,
+        Function<Fleet, Optional<Problem>> warning)
         implements Job {
     public static Job apply(Recipe recipe, Inventory inventory, Set<String> absent) {
         Function<Host, String> advice = host -> ", or plan without it: plan(cluster, \"" + host + "\")";
         // For a worker that does not answer, that advice has named the call already.
-        return new ClusterJob(recipe, inventory, absent, advice, workers(recipe, "plan(cluster, ", false));
+        return new ClusterJob(
+                recipe, inventory, absent, advice, workers(recipe, "plan(cluster, ", false), fleet -> Optional.empty());
     }
 
     public static Job resetCluster(Set<String> absent) {
         Function<Host, String> advice = host -> ", or leave it as it is: resetCluster(cluster, \"" + host + "\")";
-        return new ClusterJob(ResetRecipe.ofCluster(), Inventory.EMPTY, absent, advice, Optional.empty());
+        return new ClusterJob(
+                ResetRecipe.ofCluster(), Inventory.EMPTY, absent, advice, Optional.empty(), fleet -> new Ownership(
+                                fleet)
+                        .leftRunning());
     }
 
     public static Job resetHosts(List<Host> hosts, Set<String> absent) {
         Function<Host, String> advice = host -> ", or name it in .leaving(..)";
-        return new ClusterJob(ResetRecipe.ofHosts(hosts), Inventory.EMPTY, absent, advice, Optional.empty());
+        return new ClusterJob(
+                ResetRecipe.ofHosts(hosts),
+                Inventory.EMPTY,
+                absent,
+                advice,
+                Optional.empty(),
+                ResetRecipe::duringRotation);
     }
 
     /** A stage of a rotation, which needs all hosts. */
     public static Job rotate(Recipe stage, Inventory inventory) {
-        return new ClusterJob(stage, inventory, Set.of(), host -> ", then plan again", Optional.empty());
+        return new ClusterJob(
+                stage, inventory, Set.of(), host -> ", then plan again", Optional.empty(), fleet -> Optional.empty());
     }
 
     /** Adds the steps of a restore to the job that applies the definition. */
@@ -71,7 +82,7 @@ public record ClusterJob(
         Function<Host, String> advice = host ->
                 "; or switch the host off, and define a bare host in its place or none; a worker can be left out by its name, as the call's last argument";
         var workers = workers(recipe, "restore(cluster, backup, ", true);
-        return new ClusterJob(recipe, apply.inventory(), apply.absent(), advice, workers);
+        return new ClusterJob(recipe, apply.inventory(), apply.absent(), advice, workers, fleet -> Optional.empty());
     }
 
     /** Only a recipe with the step that finds hosts unfit gives advice about workers. */
@@ -126,9 +137,7 @@ public record ClusterJob(
             problems.addAll(Outages.warnings(recipe, fleet, steps, ops));
             problems.addAll(NodeAdopted.warnings(fleet, steps));
             problems.addAll(ResetScope.warnings(fleet, steps));
-            if (has(recipe, Names.DESTROY_STEP)) {
-                new Ownership(fleet).leftRunning().ifPresent(problems::add);
-            }
+            warning.apply(fleet).ifPresent(problems::add);
         }
         problems.addAll(ClosedPorts.warnings(fleet));
         return problems;

@@ -12,6 +12,9 @@ public final class Notes {
     /** The identity of that cluster. */
     public static final String IDENTITY = "/var/lib/kha/identity";
 
+    /** Exists from the beginning of a reset until it ends, or until an apply takes the host back. */
+    public static final String RESET_BEGUN = "/var/lib/kha/reset-begun";
+
     /** On a master. Only from binaries does it have a text: the settings that cannot change. */
     public static final String MASTER = "/var/lib/kha/control-plane";
 

@@ -41,6 +41,7 @@ public record HostClaim(boolean restoring) implements Step {
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<Read<?>>(
                 List.of(Read.text(Notes.CLUSTER), HostFiles.READ, Roles.KUBELET, Read.file(Roles.ADMIN.path())));
+        reads.add(Read.file(Notes.RESET_BEGUN));
         reads.addAll(Ownership.READS);
         if (scope.cluster().etcdMembers().contains(scope.host())) {
             reads.add(Read.file(Notes.ETCD_FORMED));
@@ -89,6 +90,7 @@ public record HostClaim(boolean restoring) implements Step {
             return leftovers.get();
         }
         var ops = new ArrayList<Op>(NeededOps.file(seen, Notes.CLUSTER, "0644", Content.of(ours)));
+        ops.addAll(NeededOps.removed(seen, Notes.RESET_BEGUN));
         var reason = ops.isEmpty()
                 ? "network links of an earlier cluster are still there"
                 : "the host is not marked as part of this cluster yet";

@@ -48,6 +48,7 @@ public record HostReset(String id, String title) implements MaintenanceStep, Des
         return Lists.concat(
                 List.of(
                         Read.text(Notes.CLUSTER),
+                        Read.file(Notes.RESET_BEGUN),
                         Read.text(Names.ETC_HOSTS),
                         Read.text(HostNames.TEMPLATE),
                         ResetScope.read(scope.cluster()),
@@ -86,7 +87,8 @@ public record HostReset(String id, String title) implements MaintenanceStep, Des
             // Only what is read here binds a saved plan. A broken certificate must not stop the reset.
             Ownership.ifKnown(() -> Optional.of(seen.get(certificate)));
         }
-        var ops = new ArrayList<Op>();
+        // With the marker one operation less is left, by which a saved plan knows that the host's changes are its own.
+        var ops = new ArrayList<Op>(NeededOps.text(seen, Notes.RESET_BEGUN, ""));
         if (cluster.runtime().engine() == Engine.DOCKER) {
             ops.addAll(new DockerLogins(cluster).removed(seen));
         }
@@ -110,7 +112,10 @@ public record HostReset(String id, String title) implements MaintenanceStep, Des
                     Where.withLeaving(cluster).stream().map(Host::address),
                     Stream.of(cluster.network().podSubnet()))));
         }
-        ops.add(new Op.Remove(ClusterIdentity.FILE.path()));
+        if (seen.get(ClusterIdentity.FILE).exists()) {
+            ops.add(new Op.Remove(ClusterIdentity.FILE.path()));
+        }
+        ops.add(new Op.Remove(Notes.RESET_BEGUN));
         ops.add(new Op.Remove(Notes.CLUSTER));
         return Decision.change("the host belongs to " + cluster.name(), ops);
     }

@@ -14,6 +14,7 @@ import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.identity.Leaving;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.recipe.upgrade.DrainingStep;
 import io.kha.internal.recipe.workloads.Workloads;
 import io.kha.internal.step.Destructive;
@@ -66,6 +67,9 @@ public record NodeStopped(String id) implements MaintenanceStep, Destructive, Di
                     host.name(),
                     "the host is a member of etcd",
                     "take the host out of the definition and name it in .leaving(..), which keeps etcd's quorum");
+        }
+        if (!cluster.leaving().contains(host)) {
+            RotationNote.of(fleet); // for the plan's warning
         }
         var ops = new ArrayList<>(NeededOps.off(seen, Names.KUBELET));
         if (evicts(host, fleet)) {

@@ -7,10 +7,14 @@ import static io.kha.step.Placement.onApi;
 import io.kha.Host;
 import io.kha.Plan;
 import io.kha.PlannedStep;
+import io.kha.Problem;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.recipe.upgrade.MaintenanceAllowed;
+import io.kha.step.Fleet;
 import io.kha.step.Recipe;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +41,17 @@ public final class ResetRecipe {
                 onApi(new NodesDeleted("reset/nodes", cluster -> hosts)).after("reset/drained"),
                 on(cluster -> hosts, new HostReset(HOST, "nothing of the cluster is on the host"))
                         .after("reset/nodes")));
+    }
+
+    /** Warns that hosts which are reset now cannot come back yet. */
+    public static Optional<Problem> duringRotation(Fleet fleet) {
+        return Ownership.ifKnown(() -> RotationNote.of(fleet))
+                .map(
+                        note -> Problem.warning(
+                                "rotation",
+                                note.state()
+                                        + ", and a host that is reset cannot join again until the rotation has ended",
+                                "end the rotation first; or take the host out of the definition after the reset, and put it back after the rotation"));
     }
 
     /** Whether {@link #ofCluster()} has made a plan. */
