@@ -49,7 +49,7 @@ public final class Engine implements AutoCloseable {
     /** Plans without the job's absent hosts, unless they answer and are fit. */
     public Plan plan(Cluster cluster, Job job) throws InterruptedException {
         var before = connections.executions();
-        var facts = new Facts(source::now);
+        var facts = facts(cluster);
         var plan = planner(cluster, job, job.recipe(), facts).result(connections.executions() - before);
         return job.identified(plan, view(cluster, facts, Inventory.EMPTY));
     }
@@ -69,10 +69,10 @@ public final class Engine implements AutoCloseable {
     public Outcome apply(Plan given, Job job, Consumer<RunEvent> listener, Runnable idle, Cancellation cancellation)
             throws InterruptedException {
         var plan = given;
-        var reporter = new EventReporter(given.cluster().name(), id + "-" + ++runs, source::now, listener);
+        var reporter = new EventReporter(given.cluster(), id + "-" + ++runs, source::now, listener);
         if (given.saved()) {
             var before = connections.executions();
-            var facts = UnfitWorkers.asIn(given, new Facts(source::now));
+            var facts = UnfitWorkers.asIn(given, facts(given.cluster()));
             var recipe = given.format() == 1 ? SkippedSteps.withoutSafeguards(job.recipe()) : job.recipe();
             var planner = planner(given.cluster(), job, recipe, facts);
             var fresh = planner.result(connections.executions() - before);
@@ -89,7 +89,7 @@ public final class Engine implements AutoCloseable {
             return new Outcome.Applied(0, 0);
         }
         connections.tasks().begin(idle);
-        var facts = UnfitWorkers.asIn(plan, new Facts(source::now));
+        var facts = UnfitWorkers.asIn(plan, facts(plan.cluster()));
         var survey = survey(plan.cluster(), facts, job);
         try {
             return new Runner(
@@ -132,7 +132,7 @@ public final class Engine implements AutoCloseable {
     public Fleet read(Cluster cluster, Inventory inventory, List<Host> hosts, Function<Host, List<Read<?>>> reads)
             throws InterruptedException {
         connections.tasks().begin();
-        var facts = new Facts(source::now);
+        var facts = facts(cluster);
         var wanted = new LinkedHashMap<Host, List<Read<?>>>();
         hosts.forEach(host -> wanted.put(host, reads.apply(host)));
         survey(cluster, facts, Inventory.EMPTY).read(wanted);
@@ -143,7 +143,7 @@ public final class Engine implements AutoCloseable {
     public Report verify(Cluster cluster, Inventory inventory, List<Check> checks, List<StatusPart> parts)
             throws InterruptedException {
         connections.tasks().begin();
-        var facts = new Facts(source::now);
+        var facts = facts(cluster);
         return new Verifier(cluster, facts, survey(cluster, facts, inventory), inventory, source.now())
                 .verify(checks, parts.stream().filter(StatusPart::findsLeaders).toList());
     }
@@ -152,8 +152,12 @@ public final class Engine implements AutoCloseable {
     public ClusterStatus status(Cluster cluster, Inventory inventory, List<StatusPart> parts, Set<Host> off)
             throws InterruptedException {
         connections.tasks().begin();
-        var facts = new Facts(source::now);
+        var facts = facts(cluster);
         return new StatusReader(cluster, inventory, parts).read(survey(cluster, facts, inventory), facts, off);
+    }
+
+    private Facts facts(Cluster cluster) {
+        return new Facts(source::now, Redactor.of(cluster));
     }
 
     private Survey survey(Cluster cluster, Facts facts, Job job) {

@@ -1,5 +1,6 @@
 package io.kha.internal.engine;
 
+import io.kha.Cluster;
 import io.kha.Event;
 import io.kha.RunEvent;
 import java.time.Duration;
@@ -14,13 +15,15 @@ import java.util.function.Supplier;
 final class EventReporter implements Consumer<Event> {
     private final String cluster;
     private final String run;
+    private final Redactor redactor;
     private final Supplier<Instant> clock;
     private final Consumer<RunEvent> listener;
     private final Map<List<String>, List<String>> waits = new HashMap<>(); // by host and step, as the following
     private final Map<List<String>, RunEvent> last = new HashMap<>();
 
-    EventReporter(String cluster, String run, Supplier<Instant> clock, Consumer<RunEvent> listener) {
-        this.cluster = cluster;
+    EventReporter(Cluster cluster, String run, Supplier<Instant> clock, Consumer<RunEvent> listener) {
+        this.cluster = cluster.name();
+        this.redactor = Redactor.of(cluster);
         this.run = run;
         this.clock = clock;
         this.listener = listener;
@@ -49,10 +52,20 @@ final class EventReporter implements Consumer<Event> {
         if (event instanceof Event.Ended ended) {
             took = took.plus(ended.took());
         }
-        var told = RunEvent.of(cluster, run, time, took, event);
+        var told = RunEvent.of(cluster, run, time, took, clean(event));
         var before = last.get(waits.getOrDefault(place, List.of()));
         told = before == null ? told : told.after(before);
         last.put(place, told);
         listener.accept(told);
+    }
+
+    /** The command of a caller's step may have a secret. */
+    private Event clean(Event event) {
+        if (event instanceof Event.Began it) {
+            return new Event.Began(it.host(), it.step(), redactor.clean(it.operation()));
+        }
+        return event instanceof Event.Ended it
+                ? new Event.Ended(it.host(), it.step(), redactor.clean(it.operation()), it.exit(), it.took())
+                : event;
     }
 }

@@ -43,9 +43,16 @@ final class Facts {
     private final Map<Host, OfHost> hosts = new LinkedHashMap<>();
     private final ReadErrors readErrors = new ReadErrors();
     private final Supplier<Instant> clock;
+    private final Redactor redactor;
 
-    Facts(Supplier<Instant> clock) {
+    Facts(Supplier<Instant> clock, Redactor redactor) {
         this.clock = clock;
+        this.redactor = redactor;
+    }
+
+    /** Cleans the words of hosts. Answers stay as they are, because steps decide on them. */
+    Redactor redactor() {
+        return redactor;
     }
 
     /** Errors of programs that could not answer a read. */
@@ -93,7 +100,7 @@ final class Facts {
     /** Notes that a host does not answer. */
     void silent(Host host, String why) {
         var facts = of(host);
-        facts.silent = why;
+        facts.silent = redactor.clean(why);
         facts.kind = null;
     }
 
@@ -151,7 +158,7 @@ final class Facts {
             throw new UnknownRead(host, read, UnknownRead.Why.UNASKED);
         }
         if (answer.value() == NONE) {
-            throw new UnknownRead(host, read, UnknownRead.Why.UNANSWERED, readErrors.words(host, read));
+            throw new UnknownRead(host, read, UnknownRead.Why.UNANSWERED, redactor.clean(readErrors.words(host, read)));
         }
         return answer;
     }

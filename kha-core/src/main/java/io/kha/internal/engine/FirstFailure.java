@@ -10,15 +10,16 @@ import io.kha.transport.OpResult;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The first failure of a run, which ends it. Its text contains none of the secrets that the run has sent. Later failures are ignored. */
+/** The first failure of a run, which ends it. Its text contains no secret of the definition, and none that the run has sent. Later failures are ignored. */
 final class FirstFailure {
     private final Consumer<Event> listener;
-    private final Redactor redactor = new Redactor();
+    private final Redactor redactor;
 
     @Nullable
     private volatile Failure failure;
 
-    FirstFailure(Consumer<Event> listener) {
+    FirstFailure(Consumer<Event> listener, Redactor redactor) {
+        this.redactor = redactor;
         this.listener = listener;
     }
 
@@ -78,7 +79,7 @@ final class FirstFailure {
     /** Removes the secrets first, because escaping the text could hide them. */
     private void of(String host, String step, String operation, int exit, String said, String remedy) {
         if (failure == null) {
-            var first = new Failure(host, step, clean(operation), exit, clean(said), remedy);
+            var first = new Failure(host, step, clean(operation), exit, clean(said), clean(remedy));
             failure = first;
             listener.accept(new Event.Failed(host, step, first.said()));
         }

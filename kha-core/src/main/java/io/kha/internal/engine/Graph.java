@@ -1,5 +1,7 @@
 package io.kha.internal.engine;
 
+import java.io.StringWriter;
+import java.io.PrintWriter;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.KhaException;
@@ -55,21 +57,23 @@ final class Graph {
 
         /** Lets the step decide. An exception becomes a refusal, so that a faulty step cannot break a run. */
         Decision decide(Fleet fleet) {
-            return whole(() -> step.decide(fleet.seen(host), fleet));
+            return whole(fleet, () -> step.decide(fleet.seen(host), fleet));
         }
 
         /** The most that its step may do. */
         Decision bound(Fleet fleet, UnknownRead unknown) {
-            return whole(() -> step.bound(fleet.seen(host), fleet, unknown));
+            return whole(fleet, () -> step.bound(fleet.seen(host), fleet, unknown));
         }
 
-        private Decision whole(Supplier<Decision> decision) {
+        private Decision whole(Fleet fleet, Supplier<Decision> decision) {
             try {
                 return decision.get();
             } catch (UnknownRead u) {
                 throw u;
             } catch (RuntimeException e) {
-                LOG.debug("{} could not decide", this, e);
+                var trace = new StringWriter(); // its messages may quote a host
+                e.printStackTrace(new PrintWriter(trace));
+                LOG.debug("{} could not decide: {}", this, Redactor.of(fleet.cluster()).clean(trace.toString()));
                 var what = e instanceof KhaException ? e.getMessage() : e.toString();
                 return Decision.refused(
                         host.name(),

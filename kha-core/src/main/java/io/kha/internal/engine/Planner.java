@@ -119,7 +119,7 @@ final class Planner {
     }
 
     List<Problem> problems() {
-        return unfit.advised(problems);
+        return unfit.advised(problems).stream().map(facts.redactor()::clean).toList();
     }
 
     private FleetView view(@Nullable Overlay overlay) {
@@ -255,7 +255,7 @@ final class Planner {
                     node.step().id(),
                     node.step().title(),
                     node.host().name(),
-                    c.reason(),
+                    facts.redactor().clean(c.reason()),
                     PlannedOps.of(c.ops()),
                     open,
                     diff,

@@ -1,44 +1,109 @@
 package io.kha.internal.engine;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.kha.Cluster;
+import io.kha.Finding;
+import io.kha.Problem;
+import io.kha.Secret;
+import io.kha.internal.model.Logins;
+import io.kha.internal.model.ManifestSecrets;
 import io.kha.internal.model.Shown;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Removes the secrets that this run has sent from the output of hosts and the API. */
-final class Redactor {
-    private static final int SHORTEST = 8; // what is shorter would take out too much else
+/**
+ * Masks secrets in what hosts and the API say: those of the definition, those that it was told of, and whatever has the form of a login in
+ * a URL, a private key or a bootstrap token. A known secret is also found URL-encoded, escaped as in JSON, and in base64. The time grows
+ * with the length of the text only. Used by one thread at a time.
+ */
+public final class Redactor {
     private static final String MASK = "******";
     private static final Set<String> PUBLIC = Set.of("apiVersion", "kind", "metadata", "type");
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\\n\\t]]");
 
-    /** JSON is YAML too. No buffer with a secret stays with the thread. */
-    private final YAMLMapper yaml = new YAMLMapper(YAMLFactory.builder()
-            .disable(JsonFactory.Feature.USE_THREAD_LOCAL_FOR_BUFFER_RECYCLING)
-            .build());
+    /** The first group of each is a secret. A key may lack its end, and its lines may end in an escaped line feed. */
+    private static final List<Pattern> FORMS = List.of(
+            Logins.IN_ADDRESS,
+            Pattern.compile("-----BEGIN [A-Z ]*PRIVATE KEY-----\\s*([A-Za-z0-9+/=\\\\\\s]*[A-Za-z0-9+/=])"),
+            Pattern.compile("(?<![\\w.-])[a-z0-9]{6}\\.([a-z0-9]{16})(?![\\w-]|\\.\\w)"));
 
-    /** The longest first: one may be part of another. */
-    private final Set<String> known =
-            new TreeSet<>(Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()));
+    private final KnownTexts known = new KnownTexts();
+
+    /** The definition, until the first text is cleaned. */
+    @Nullable
+    private Cluster unread;
+
+    Redactor() {}
+
+    /** Returns a redactor that knows the passwords and keys of a definition. */
+    public static Redactor of(Cluster cluster) {
+        var redactor = new Redactor();
+        redactor.unread = cluster;
+        return redactor;
+    }
+
+    private void learn(Cluster cluster) {
+        cluster.system().proxy().ifPresent(proxy -> proxy.password()
+                .ifPresent(password -> login(proxy.user().orElse(""), password.revealText())));
+        cluster.images().logins().values().forEach(it -> login(it.user(), it.password().revealText()));
+        cluster.system().repositories().values().stream()
+                .flatMap(text -> Logins.passwords(text).stream())
+                .forEach(this::password);
+        cluster.kubeadm().encryptionKeys().forEach(this::learn);
+        var pki = cluster.pki();
+        Stream.of(pki.clusterCa(), pki.etcdCa(), pki.frontProxyCa())
+                .flatMap(Optional::stream)
+                .forEach(authority -> learn(authority.key()));
+        ManifestSecrets.in(cluster.network().manifest().orElse("")).forEach(found -> value(found.value()));
+    }
+
+    private void login(String user, String password) {
+        password(password);
+        known.add(Base64.getEncoder().encodeToString((user + ":" + password).getBytes(UTF_8)));
+    }
+
+    /** Unlike a line of a file, a password is a secret however short it is. */
+    private void password(String password) {
+        learn(Secret.of(password));
+        spellings(password.strip());
+    }
+
+    /** Remembers every line of a secret, and the whole in base64. */
+    public void learn(Secret secret) {
+        lines(secret.revealText());
+        var bytes = secret.reveal();
+        for (var base64 : List.of(Base64.getEncoder(), Base64.getUrlEncoder())) {
+            lines(base64.encodeToString(bytes));
+            // As a part of a longer text, the secret begins anywhere in a group of three bytes.
+            for (int from = 0; from < 3 && from < bytes.length; from++) {
+                lines(base64.encodeToString(Arrays.copyOfRange(bytes, from, from + (bytes.length - from) / 3 * 3)));
+            }
+        }
+    }
 
     /**
      * Remembers the secrets of an operation: every line, and for an object of the API every value except those that identify the object.
      */
     void learn(Op op) {
         if (op.content() instanceof Content.Hidden hidden) {
-            var text = new String(hidden.secret().reveal(), StandardCharsets.UTF_8);
+            var text = hidden.secret().revealText();
             lines(text);
             if (op instanceof Op.Api) {
                 object(text);
@@ -49,24 +114,31 @@ final class Redactor {
     private void lines(String text) {
         text.lines()
                 .map(String::strip)
-                .filter(line -> line.length() >= SHORTEST && !line.startsWith("-----"))
-                .forEach(known::add);
+                .filter(line -> line.length() >= KnownTexts.SHORTEST && !line.startsWith("-----"))
+                .forEach(this::spellings);
+    }
+
+    /** Adds what a line is after {@link #clean} has removed control characters, and after {@link Escapes} were undone. */
+    private void spellings(String line) {
+        var plain = CONTROL.matcher(line).replaceAll("");
+        var bytes = new String(line.getBytes(UTF_8), ISO_8859_1);
+        Stream.of(plain, bytes, bytes.replace(' ', '+')).distinct().forEach(known::add);
     }
 
     private void object(String text) {
+        // JSON is YAML too. No buffer with a secret stays with the thread.
+        var yaml = new YAMLMapper(YAMLFactory.builder()
+                .disable(JsonFactory.Feature.USE_THREAD_LOCAL_FOR_BUFFER_RECYCLING)
+                .build());
         try (var documents = yaml.readerFor(JsonNode.class).<JsonNode>readValues(text)) {
             while (documents.hasNextValue()) {
                 var document = documents.nextValue();
                 document.properties().stream()
                         .filter(field -> !PUBLIC.contains(field.getKey()))
                         .forEach(field -> values(field.getValue()));
-                document.elements()
-                        .forEachRemaining(
-                                element -> { // a patch that is a list of changes
-                                    if (document.isArray()) {
-                                        values(element.path("value"));
-                                    }
-                                });
+                if (document.isArray()) { // a patch that is a list of changes
+                    document.forEach(change -> values(change.path("value")));
+                }
             }
         } catch (JsonProcessingException e) {
             return; // not an object: its lines are known
@@ -77,47 +149,47 @@ final class Redactor {
 
     private void values(JsonNode node) {
         if (node.isContainerNode()) {
-            node.elements().forEachRemaining(this::values);
-            return;
+            node.forEach(this::values);
+        } else {
+            value(node.asText());
         }
-        lines(node.asText());
+    }
+
+    private void value(String text) {
+        lines(text);
         try {
-            lines(new String(Base64.getDecoder().decode(node.asText()), StandardCharsets.UTF_8));
+            lines(new String(Base64.getDecoder().decode(text), UTF_8));
         } catch (IllegalArgumentException e) {
             return; // not in base64, as the data of a Secret is
         }
     }
 
-    /**
-     * Masks the end of a secret at the start of a line, and the start of a secret at its end: hosts only keep the last bytes of output,
-     * which can cut a secret.
-     */
-    private String withoutParts(String line) {
-        var result = line;
-        for (var secret : known) {
-            for (int length = secret.length() - 1; length >= SHORTEST; length--) {
-                if (result.regionMatches(0, secret, secret.length() - length, length)) {
-                    result = MASK + result.substring(length);
-                }
-                if (result.regionMatches(result.length() - length, secret, 0, length)) {
-                    result = result.substring(0, result.length() - length) + MASK;
-                }
-            }
+    /** Returns the text without secrets and without control characters other than line feeds and tabs. */
+    public String clean(String given) {
+        if (unread != null) {
+            learn(unread);
+            unread = null;
         }
-        return result;
+        var text = CONTROL.matcher(given).replaceAll("");
+        var secret = known.in(text);
+        for (var escapes : Escapes.values()) {
+            secret.or(escapes.search(text, known::in));
+        }
+        FORMS.forEach(form -> form.matcher(text).results().forEach(it -> secret.set(it.start(1), it.end(1))));
+        var clean = new StringBuilder(text.length());
+        int done = 0;
+        for (int start = secret.nextSetBit(0); start >= 0; start = secret.nextSetBit(done)) {
+            clean.append(text, done, start).append(MASK);
+            done = secret.nextClearBit(start);
+        }
+        return Shown.lines(clean.append(text, done, text.length()).toString());
     }
 
-    /** Returns the text without secrets and without control characters other than line feeds and tabs. */
-    String clean(String text) {
-        var result = text;
-        for (var secret : known) {
-            result = result.replace(secret, MASK);
-        }
-        result = Arrays.stream(result.split("\n", -1)).map(this::withoutParts).collect(Collectors.joining("\n"));
-        var clean = new StringBuilder(result.length());
-        result.codePoints()
-                .filter(c -> c == '\n' || c == '\t' || !Character.isISOControl(c))
-                .forEach(clean::appendCodePoint);
-        return Shown.lines(clean.toString());
+    Problem clean(Problem it) {
+        return new Problem(it.severity(), it.where(), clean(it.what()), clean(it.remedy()));
+    }
+
+    Finding clean(Finding it) {
+        return new Finding(it.severity(), it.check(), it.host(), clean(it.what()), clean(it.remedy()));
     }
 }

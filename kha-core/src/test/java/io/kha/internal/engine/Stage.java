@@ -30,7 +30,7 @@ public final class Stage {
         this.inventory = inventory;
         this.source = source;
         this.cells = new CellBox(source);
-        this.facts = new Facts(source::now);
+        this.facts = new Facts(source::now, new Redactor());
         seen.forEach((host, answers) ->
                 answers.ifPresentOrElse(a -> answered(host, a), () -> facts.silent(host, "cut off")));
     }
