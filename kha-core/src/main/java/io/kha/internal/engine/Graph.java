@@ -1,7 +1,5 @@
 package io.kha.internal.engine;
 
-import java.io.StringWriter;
-import java.io.PrintWriter;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.KhaException;
@@ -12,6 +10,8 @@ import io.kha.step.Placement;
 import io.kha.step.Recipe;
 import io.kha.step.Step;
 import io.kha.step.UnknownRead;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -73,7 +73,10 @@ final class Graph {
             } catch (RuntimeException e) {
                 var trace = new StringWriter(); // its messages may quote a host
                 e.printStackTrace(new PrintWriter(trace));
-                LOG.debug("{} could not decide: {}", this, Redactor.of(fleet.cluster()).clean(trace.toString()));
+                LOG.debug(
+                        "{} could not decide: {}",
+                        this,
+                        Redactor.of(fleet.cluster()).clean(trace.toString()));
                 var what = e instanceof KhaException ? e.getMessage() : e.toString();
                 return Decision.refused(
                         host.name(),

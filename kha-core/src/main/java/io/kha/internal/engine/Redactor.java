@@ -62,7 +62,10 @@ public final class Redactor {
     private void learn(Cluster cluster) {
         cluster.system().proxy().ifPresent(proxy -> proxy.password()
                 .ifPresent(password -> login(proxy.user().orElse(""), password.revealText())));
-        cluster.images().logins().values().forEach(it -> login(it.user(), it.password().revealText()));
+        cluster.images()
+                .logins()
+                .values()
+                .forEach(it -> login(it.user(), it.password().revealText()));
         cluster.system().repositories().values().stream()
                 .flatMap(text -> Logins.passwords(text).stream())
                 .forEach(this::password);

@@ -79,7 +79,9 @@ final class Verifier {
             findings.addAll(ask(check, fleet, silent));
         }
         var leaders = StatusText.line(status.status(fleet, facts).leaders());
-        return new Report(new CheckIds(checks.stream().map(Check::id).toList(), leaders), findings.stream().map(facts.redactor()::clean).toList());
+        return new Report(
+                new CheckIds(checks.stream().map(Check::id).toList(), leaders),
+                findings.stream().map(facts.redactor()::clean).toList());
     }
 
     private String remedy(Host host) {

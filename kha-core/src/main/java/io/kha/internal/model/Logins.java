@@ -1,9 +1,9 @@
 package io.kha.internal.model;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.nio.charset.StandardCharsets;
 import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Passwords that people have in the settings of package managers and container runtimes. */
@@ -28,7 +28,8 @@ public final class Logins {
         IN_ADDRESS.matcher(text).results().forEach(login -> {
             var password = login.group().substring(login.group().indexOf(':') + 1);
             found.add(password);
-            found.add(URLDecoder.decode(password.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), StandardCharsets.UTF_8));
+            found.add(URLDecoder.decode(
+                    password.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), StandardCharsets.UTF_8));
         });
         SETTING.matcher(text).results().forEach(it -> found.add(text.substring(it.end(1), it.end())));
         return found;

@@ -32,7 +32,9 @@ class DefinitionSecretsTest {
                 .images(i -> i.login("r.example.org", "robot", Secret.of("registry's token")))
                 .kubeadm(k -> k.encryptionKeys(Secret.of(KEY)))
                 .system(s -> s.repository("corp.list", "deb https://me:mirror%21word@apt.example.org/ stable main")
-                        .proxy(HttpProxy.at("http://proxy.example.org:3128").user("kha").password(Secret.of(password)))));
+                        .proxy(HttpProxy.at("http://proxy.example.org:3128")
+                                .user("kha")
+                                .password(Secret.of(password)))));
     }
 
     private static String base64(String text) {
@@ -43,7 +45,13 @@ class DefinitionSecretsTest {
     void everyKindOfSecret() {
         var redactor = Redactor.of(cluster("example-password"));
 
-        for (var secret : List.of("example-password", base64("kha:example-password"), "registry's token", KEY, "mirror!word", "the network's key")) {
+        for (var secret : List.of(
+                "example-password",
+                base64("kha:example-password"),
+                "registry's token",
+                KEY,
+                "mirror!word",
+                "the network's key")) {
             assertEquals("said ****** here", redactor.clean("said " + secret + " here"));
         }
     }
@@ -78,12 +86,14 @@ class DefinitionSecretsTest {
     void aShortPasswordOnlyAsAWord() {
         assertEquals(
                 "wrong password \"******\" for the administrator in /etc/kubernetes/admin.conf: ******.",
-                Redactor.of(cluster("admin")).clean("wrong password \"admin\" for the administrator in /etc/kubernetes/admin.conf: admin."));
+                Redactor.of(cluster("admin"))
+                        .clean("wrong password \"admin\" for the administrator in /etc/kubernetes/admin.conf: admin."));
     }
 
     @Test
     void aPasswordAtWhichAMessageWasCut() {
-        assertEquals("\"said ******...\"", Redactor.of(cluster("example-password")).clean("\"said example-pas...\""));
+        assertEquals(
+                "\"said ******...\"", Redactor.of(cluster("example-password")).clean("\"said example-pas...\""));
     }
 
     @Test
