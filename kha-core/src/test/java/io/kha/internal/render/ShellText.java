@@ -20,7 +20,9 @@ final class ShellText {
     static Stream<String> command(JsonNode words) {
         return StreamSupport.stream(words.spliterator(), false).flatMap(word -> {
             if (word.has("template")) {
-                return Stream.of(Templates.text(word.path("template").asText()));
+                var text = Templates.text(word.path("template").asText());
+                return Stream.of(
+                        word.has("quoted") ? text.substring(text.indexOf('\'') + 1, text.lastIndexOf('\'')) : text);
             }
             return word.has("constant")
                     ? words(constant(word.path("constant").asText()))

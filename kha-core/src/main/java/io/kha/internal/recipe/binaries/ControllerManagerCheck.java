@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 /** Checks on each master that the controller-manager's own rights are small, that its controllers have theirs, and who gets its metrics. */
 public final class ControllerManagerCheck extends NamedCheck {
     private static final UnitProgram MANAGER = UnitProgram.CONTROLLER_MANAGER;
+    private static final List<String> FIRST_LINE = List.of("bash", "-c", "\"$@\" 2>&1 | head -n 1", "first-line");
     private static final String BINDINGS = "look for changed roles in `kubectl get clusterrolebindings -o wide`";
 
     /** A question, what its answer begins with, and what is wrong otherwise. */
@@ -87,9 +88,7 @@ public final class ControllerManagerCheck extends NamedCheck {
     }
 
     private static Read.Command metrics(String kubeconfig, String server) {
-        return Read.passing(Stream.concat(
-                        Stream.of("bash", "-c", "\"$@\" 2>&1 | head -n 1", "first-line"),
-                        Apiservers.get(kubeconfig, server, "/metrics").stream())
+        return Read.passing(Stream.concat(FIRST_LINE.stream(), Apiservers.get(kubeconfig, server, "/metrics").stream())
                 .toArray(String[]::new));
     }
 
