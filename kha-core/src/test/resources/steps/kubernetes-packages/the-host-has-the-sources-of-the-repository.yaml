@@ -1,6 +1,6 @@
 cluster: {apt: {key: "-----BEGIN PGP PUBLIC KEY BLOCK-----\n\nabc\n-----END PGP PUBLIC KEY BLOCK-----\n"}}
 given:
-  m1: {files: {/etc/apt/sources.list: "deb-src [signed-by=/a.gpg] https://pkgs.k8s.io/core:/stable:/v1.36/deb/ /\n"}}
+  m1: {files: {/etc/apt/sources.list: "deb-src [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] https://pkgs.k8s.io/core:/stable:/v1.36/deb/ /\n"}}
 expect:
   change: packages are missing, have another version, or are not held
   ops:
@@ -9,4 +9,4 @@ expect:
     - apt install kubernetes-cni
     - "systemd: enable kubelet.service"
   contents:
-    /etc/apt/sources.list.d/kha-kubernetes.list: "deb [signed-by=/a.gpg] https://pkgs.k8s.io/core:/stable:/v1.36/deb/ /\n"
+    /etc/apt/sources.list.d/kha-kubernetes.list: "deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] https://pkgs.k8s.io/core:/stable:/v1.36/deb/ /\n"

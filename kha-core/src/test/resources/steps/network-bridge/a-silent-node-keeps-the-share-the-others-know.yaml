@@ -10,9 +10,10 @@ expect:
     - write /etc/cni/net.d/10-kha.conflist 0644
     - write /usr/local/sbin/kha-pod-routes 0755
     - write /etc/systemd/system/kha-pod-routes.service 0644
+    - write /etc/systemd/system/kha-pod-routes.service.d/50-kha.conf 0644
     - "systemd: reload kha-pod-routes.service"
     - "systemd: enable kha-pod-routes.service"
-    - "systemd: start kha-pod-routes.service"
+    - "systemd: restart kha-pod-routes.service"
     - run /usr/local/sbin/kha-pod-routes
   contents:
     /usr/local/sbin/kha-pod-routes: [10.244.77.0/24 via 10.0.0.2, 10.244.11.0/24 via 10.0.0.11]

@@ -6,9 +6,10 @@ expect:
     - write /etc/cni/net.d/10-kha.conflist 0644
     - write /usr/local/sbin/kha-pod-routes 0755
     - write /etc/systemd/system/kha-pod-routes.service 0644
+    - write /etc/systemd/system/kha-pod-routes.service.d/50-kha.conf 0644
     - "systemd: reload kha-pod-routes.service"
     - "systemd: enable kha-pod-routes.service"
-    - "systemd: start kha-pod-routes.service"
+    - "systemd: restart kha-pod-routes.service"
     - run /usr/local/sbin/kha-pod-routes
   contents:
     /etc/cni/net.d/10-kha.conflist: [10.244.2.0/24]

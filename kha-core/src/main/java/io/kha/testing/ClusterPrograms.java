@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 
 /** The programs that clusters are made with. */
 final class ClusterPrograms {
-    private static final Pattern ROUTE = Pattern.compile("(?m)^\\S+ route replace (\\S+) via (\\S+)");
+    private static final Pattern ROUTE = Pattern.compile("(?m)^(?:\\S+ )?route replace (\\S+) via (\\S+)");
 
     private static final Pattern FULL = Pattern.compile("Active Alarm\\(s\\):( NOSPACE)+ *$");
 
@@ -33,6 +33,17 @@ final class ClusterPrograms {
                     : Program.failed(127, "env: '" + command.get(0) + "': No such file or directory\n");
         });
         fleet.programWhenInstalled("kha-pod-routes", ClusterPrograms::podRoutes);
+        fleet.daemon("kha-pod-routes", new Daemon() {
+            @Override
+            public void started(SimulatedHost host, Launch launch) {
+                podRoutes(host, launch.argv(), new byte[0]);
+            }
+
+            @Override
+            public State state(SimulatedHost host, Launch launch) {
+                return State.ACTIVE;
+            }
+        });
         fleet.programWhenInstalled("kha-drill", new DrillProgram());
         fleet.program(
                 "bash",

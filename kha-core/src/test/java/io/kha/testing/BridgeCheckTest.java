@@ -32,6 +32,14 @@ class BridgeCheckTest {
     }
 
     @Test
+    void a_unit_that_would_not_bring_routes_back_is_named() {
+        var built = Lab.built();
+        built.fleet.host("ip-10-0-0-2").stop("kha-pod-routes.service");
+        var found = built.findings("network/routes").toString();
+        assertTrue(found.startsWith("[WARNING network/routes ip-10-0-0-2: kha-pod-routes.service does not run"), found);
+    }
+
+    @Test
     void where_the_command_is_missing_nobody_knows_which_routes_there_are() {
         lab.apply().orThrow();
         lab.fleet.host("ip-10-0-0-2").delete("/usr/bin/ip");

@@ -41,7 +41,8 @@ class ReleasedHostsTest {
             "endpoint/nginx",
             "etcd/guarded",
             "etcd/identity",
-            "host/identity");
+            "host/identity",
+            "network/bridge");
 
     private static final List<String> FILES = List.of(
             "kubeadm",

@@ -40,7 +40,7 @@ public final class Remedies {
             return "look at `journalctl -u " + u.name() + "` on the host" + AGAIN;
         }
         if (op instanceof Op.Install) {
-            return "check that the host's package repositories answer and have these packages" + AGAIN;
+            return PackageRemedies.of(said) + AGAIN;
         }
         if (op instanceof Op.Await) {
             return "read the last answer above and check the service that gave it" + AGAIN;

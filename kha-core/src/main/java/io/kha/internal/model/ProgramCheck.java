@@ -93,7 +93,9 @@ final class ProgramCheck implements Check {
                     "programs.key",
                     "no key is given to verify the packages of pkgs.k8s.io",
                     "run `curl -fsSL -o kubernetes.asc "
-                            + draft.version().map(apt::uri).orElse("https://pkgs.k8s.io/core:/stable:/v1.<minor>/deb/")
+                            + draft.version()
+                                    .map(v -> apt.uri(new Release(v).orNewest()))
+                                    .orElse("https://pkgs.k8s.io/core:/stable:/v1.<minor>/deb/")
                             + "Release.key` and "
                             + findings.syntax(
                                     "set .programs(Programs.apt(a -> a.key(Path.of(\"kubernetes.asc\"))))",

@@ -45,6 +45,11 @@ public record Release(Version version) {
         return new Release(cluster.kubernetes());
     }
 
+    /** This version, or the newest known one if that is newer. */
+    public Version orNewest() {
+        return since(NEWEST) ? version : Version.parse("1." + NEWEST + ".0");
+    }
+
     private boolean since(int minor) {
         return version.atLeast(1, minor);
     }

@@ -13,6 +13,7 @@ import io.kha.internal.recipe.identity.FoundingAllowed;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.kubeadm.NodeAdopted;
 import io.kha.internal.recipe.node.PulledImages;
+import io.kha.internal.recipe.node.SigningKeys;
 import io.kha.internal.recipe.node.WorkersBehind;
 import io.kha.internal.recipe.removal.RemovedHosts;
 import io.kha.internal.recipe.removal.ResetRecipe;
@@ -137,6 +138,9 @@ public record ClusterJob(
             problems.addAll(Outages.warnings(recipe, fleet, steps, ops));
             problems.addAll(NodeAdopted.warnings(fleet, steps));
             problems.addAll(ResetScope.warnings(fleet, steps));
+            if (has(recipe, "kubernetes/packages")) {
+                problems.addAll(SigningKeys.warnings(fleet));
+            }
             warning.apply(fleet).ifPresent(problems::add);
         }
         problems.addAll(ClosedPorts.warnings(fleet));

@@ -17,6 +17,7 @@ import io.kha.internal.recipe.identity.IdentityCheck;
 import io.kha.internal.recipe.network.BridgeCheck;
 import io.kha.internal.recipe.network.FlannelLeasesCheck;
 import io.kha.internal.recipe.node.KubeletCheck;
+import io.kha.internal.recipe.node.SigningKeys;
 import io.kha.internal.recipe.restore.RestoreFinished;
 import io.kha.internal.recipe.rotation.RotationCheck;
 import io.kha.step.Check;
@@ -44,6 +45,7 @@ public final class StandardChecks {
                 new ControllerManagerCheck(),
                 new FlannelLeasesCheck(),
                 new CertificatesCheck(),
+                new SigningKeys(),
                 new RotationCheck());
     }
 

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The routes from a node to the pods of all other nodes. A unit sets them at every boot. */
+/** The routes from a node to the pods of all other nodes. A unit sets them again every few seconds. */
 public final class PodRoutes {
     /** The unit's name. */
     public static final String UNIT = "kha-pod-routes.service";
@@ -54,19 +54,16 @@ public final class PodRoutes {
             return Optional.empty();
         }
         return Pattern.compile(
-                        "^\\$ip route replace (\\S+) via " + Pattern.quote(node.address()) + " ", Pattern.MULTILINE)
+                        "^(?:\\$ip )?route replace (\\S+) via " + Pattern.quote(node.address()) + " ",
+                        Pattern.MULTILINE)
                 .matcher(script)
                 .results()
                 .map(route -> route.group(1))
                 .findFirst();
     }
 
-    /**
-     * The unit's text.
-     *
-     * @param digest the digest of the program
-     */
-    public static String unit(String digest) {
-        return Text.POD_ROUTES_UNIT.with(Map.of("script", SCRIPT, "digest", digest));
+    /** The unit's text. */
+    public static String unit() {
+        return Text.POD_ROUTES_UNIT.with(Map.of("script", SCRIPT));
     }
 }

@@ -6,6 +6,17 @@ iptables=${iptables}
 pods=${podSubnet}
 protocol=${protocol}
 
+# Routes go with a link's carrier, and when systemd-networkd or NetworkManager restarts; rules go when a firewall is loaded.
+while [ "$*" = --keep ]; do
+    "$0" || true
+    sleep 3
+done
+
+# One run at a time, or two would add the same rule.
+umask 077
+exec 9>/run/kha-pod-routes.lock
+flock 9
+
 # Routes of hosts that are gone.
 wanted='<#list routes as route> ${route.subnet}</#list> '
 $ip route show proto "$protocol" | while read -r subnet rest; do
@@ -14,10 +25,6 @@ $ip route show proto "$protocol" | while read -r subnet rest; do
         *) $ip route del "$subnet" proto "$protocol" ;;
     esac
 done
-
-<#list routes as route>
-$ip route replace ${route.subnet} via ${route.address} proto "$protocol"
-</#list>
 
 # Adds a rule unless it is there.
 rule() {
@@ -28,3 +35,10 @@ rule() {
 rule filter FORWARD -s "$pods" -j ACCEPT -m comment --comment kha
 rule filter FORWARD -d "$pods" -j ACCEPT -m comment --comment kha
 rule nat POSTROUTING -s "$pods" ! -d "$pods" -j MASQUERADE -m comment --comment kha
+
+# With -force, a route that fails does not keep the others out.
+$ip -force -batch - <<'ROUTES'
+<#list routes as route>
+route replace ${route.subnet} via ${route.address} proto ${protocol}
+</#list>
+ROUTES

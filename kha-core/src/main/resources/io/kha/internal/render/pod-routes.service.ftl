@@ -3,12 +3,12 @@
 Description=Routes to the pods of the other hosts
 Wants=network-online.target
 After=network-online.target
+StartLimitIntervalSec=0
 
 [Service]
-Type=oneshot
-RemainAfterExit=yes
-Environment=KHA_CONFIG=${digest}
-ExecStart=${script}
+ExecStart=${script} --keep
+Restart=always
+RestartSec=3
 
 [Install]
 WantedBy=multi-user.target

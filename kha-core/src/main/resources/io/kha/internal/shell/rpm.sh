@@ -28,7 +28,7 @@ rpmget() {
     *) set -- --setopt=disable_excludes=all "$@" ;;
     esac
     rpmrun "$@"
-    if [ "$r" != 0 ] && grep -q 'not correct for this package' "$W/dnf" && forgotten; then
+    if [ "$r" != 0 ] && grep -q -e 'not correct for this package' -e 'Signature verification failed' "$W/dnf" && forgotten; then
         rpmrun "$@"
     fi
     [ "$r" = 0 ] || tail -c 3000 "$W/dnf" >&2

@@ -225,7 +225,13 @@ class InjectionTest {
     /** Has a shell do what shells were to do. */
     private void run() throws Exception {
         var shell = new StubbedShell(
-                Files.createDirectory(folder.resolve("shell")), "docker", "kubeadm", "ip", "iptables", "ip6tables");
+                Files.createDirectory(folder.resolve("shell")),
+                "docker",
+                "kubeadm",
+                "ip",
+                "iptables",
+                "flock",
+                "ip6tables");
         var containers = operations.stream()
                 .filter(op -> op instanceof Op.RunContainer c && bytes(c.spec().command()) < MOST)
                 .toList();
@@ -253,13 +259,14 @@ class InjectionTest {
                 .toList();
         assertFalse(scripts.isEmpty());
         for (var script : scripts) {
-            var routes = shell.ran(script, "/bin/sh").stream()
-                    .filter(call -> call.contains("replace"))
-                    .toList();
-            var wished = script.lines()
-                    .filter(line -> line.startsWith("$ip route replace"))
-                    .count();
-            assertTrue(wished > 0 && wished == routes.size(), script);
+            var calls = shell.ran(script.replace("/run/", ""), "/bin/sh"); // its lock goes into the test's folder
+            assertEquals(
+                    List.of("-force", "-batch", "-"),
+                    calls.get(calls.size() - 1).subList(2, 5));
+            var routes = script.substring(script.indexOf("<<'ROUTES'\n"));
+            assertTrue(
+                    routes.matches("<<'ROUTES'\n(route replace [0-9a-f.:/]+ via [0-9a-f.:]+ proto 107\n)+ROUTES\n"),
+                    script);
         }
     }
 

@@ -69,7 +69,7 @@ class NetworkTextsTest {
     void routesGoToTheOthers() throws Exception {
         var shares = PodSubnets.assign(bridged, Map.of());
         var script = PodRoutes.script(bridged, Samples.M1, shares);
-        assertTrue(script.contains("$ip route replace 10.244.12.0/24 via 10.0.0.12 proto \"$protocol\"\n"), script);
+        assertTrue(script.contains("\nroute replace 10.244.12.0/24 via 10.0.0.12 proto 107\n"), script);
         assertTrue(!script.contains("10.244.11.0/24"), script);
         Tool.of("sh").accepts("-n", "-c", script);
     }

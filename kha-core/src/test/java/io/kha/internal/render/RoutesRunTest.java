@@ -28,6 +28,7 @@ class RoutesRunTest {
         Files.writeString(folder.resolve("all"), PodRoutes.script(cluster, Samples.M1, all));
         Files.writeString(folder.resolve("fewer"), PodRoutes.script(cluster, Samples.M1, fewer));
         var output = namespace.run(folder, """
+                mount -t tmpfs none /run
                 ip link add eth0 type veth peer name other
                 ip addr add 10.0.0.11/24 dev eth0
                 ip link set eth0 up
@@ -55,5 +56,38 @@ class RoutesRunTest {
                 -P POSTROUTING ACCEPT
                 -A POSTROUTING -s 10.244.0.0/16 ! -d 10.244.0.0/16 -m comment --comment kha -j MASQUERADE
                 """, output.replaceAll(" +\n", "\n"));
+    }
+
+    @Test
+    void theUnitBringsBackRoutesAndRules() throws IOException {
+        Tool.of("ip");
+        Tool.of("iptables");
+        var cluster = Samples.cluster("1.36.2").with(c -> c.network(Cni.bridge("10.244.0.0/16")));
+        var program = folder.resolve("routes");
+        Files.writeString(program, PodRoutes.script(cluster, Samples.M1, PodSubnets.assign(cluster, Map.of())));
+        var command = PodRoutes.unit()
+                .replaceFirst("(?s).*ExecStart=([^\n]*).*", "$1")
+                .replace(PodRoutes.SCRIPT, program.toString());
+
+        // The stand-in for sleep tells of each round's end, and waits for the word to go on.
+        var output = new Namespace().run(folder, """
+                mount -t tmpfs none /run
+                cd %s
+                mkfifo ended go
+                printf '#!/bin/sh\\necho >ended; cat go\\n' >sleep
+                chmod +x sleep routes
+                count() { read -r <ended; echo "$(ip route show proto 107 | wc -l) routes, $(iptables -S | grep -c kha) rules"; }
+                ip link add eth0 type veth peer name other
+                ip addr add 10.0.0.11/24 dev eth0
+                ip link set eth0 up
+                PATH=$PWD:$PATH %s 2>errors &
+                count
+                ip addr flush eth0; : >go
+                count
+                ip addr add 10.0.0.11/24 dev eth0; iptables -F; : >go
+                count
+                """.formatted(folder, command));
+
+        assertEquals("3 routes, 2 rules\n0 routes, 2 rules\n3 routes, 2 rules\n", output);
     }
 }

@@ -30,7 +30,7 @@ class UnitTextsTest {
                 .with(c -> c.etcd(Etcd.external().extraArgs(Map.of("log-outputs", "a %n $b \"c\" \\d"))));
         var arguments = EtcdArguments.of(cluster, Samples.M1, cluster.etcdMembers(), false);
         verify(systemd, "kha-etcd.service", EtcdUnit.unit(cluster, arguments, "/bin/true", "abc"));
-        verify(systemd, "kha-pod-routes.service", PodRoutes.unit("abc").replace(PodRoutes.SCRIPT, "/bin/true"));
+        verify(systemd, "kha-pod-routes.service", PodRoutes.unit().replace(PodRoutes.SCRIPT, "/bin/true"));
         verify(systemd, "kubelet.service", KubeletUnit.unit().replace("/usr/bin/kubelet", "/bin/true"));
         verify(
                 systemd,

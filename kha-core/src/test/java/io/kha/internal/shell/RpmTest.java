@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What kha asks of dnf, and what it makes of the answers. */
 class RpmTest {
@@ -40,13 +42,17 @@ class RpmTest {
                 said("case $* in *enablerepo*) echo 'Error: Unable to find a match: kubeadm'; return 1 ;; esac"));
     }
 
-    @Test
-    void aKeyThatLivesLongerNowIsReadAgain() throws Exception {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "The GPG keys are already installed but they are not correct for this package.",
+                "Transaction failed: Signature verification failed."
+            })
+    void aKeyThatLivesLongerNowIsReadAgain(String error) throws Exception {
         var asked = "dnf --setopt=disable_excludes=all --disablerepo=* --enablerepo=a,b install kubeadm-1.36.2-*";
         assertEquals(
                 List.of(asked, "rpm -e --allmatches gpg-pubkey-9a296436", asked, "status 0"),
-                said(
-                        "grep -q ^rpm \"$W/said\" || { echo 'The GPG keys are already installed but they are not correct for this package.'; return 1; }"));
+                said("grep -q ^rpm \"$W/said\" || { echo '" + error + "'; return 1; }"));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.host;
 
+import io.kha.Cluster;
 import io.kha.internal.model.Logins;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.NeededOps;
@@ -14,9 +15,14 @@ import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Gives hosts the package repositories of the definition, in files that the host's own package manager reads. */
 public final class RepositoriesPlaced extends NamedStep {
+    private static final Pattern KEY_FILE =
+            Pattern.compile("(?im)(?:\\bsigned-by\\s*[=:][ \\t]*|^gpgkey\\s*=\\s*file://)(/[\\w./+-]+)");
+
     public RepositoriesPlaced() {
         super("host/repositories", "the definition's package repositories are known");
     }
@@ -29,6 +35,14 @@ public final class RepositoriesPlaced extends NamedStep {
         return (isRpm(name) ? Op.Install.RPM : "/etc/apt/sources.list.d") + "/" + name;
     }
 
+    /** The files on hosts that the repositories name as their keys. */
+    public static Stream<String> keyFiles(Cluster cluster) {
+        return cluster.system().repositories().values().stream()
+                .flatMap(text -> KEY_FILE.matcher(text).results())
+                .map(key -> key.group(1))
+                .distinct();
+    }
+
     @Override
     public List<Read<?>> reads(Scope scope) {
         var names = scope.cluster().system().repositories().keySet();
@@ -36,6 +50,8 @@ public final class RepositoriesPlaced extends NamedStep {
         if (!names.isEmpty()) {
             reads.addAll(OsRelease.READS);
             names.forEach(name -> reads.add(Read.text(path(name))));
+            keyFiles(scope.cluster())
+                    .forEach(key -> reads.add(Read.secret(key))); // for the plan's warning of their expiry
         }
         return reads;
     }

@@ -7,6 +7,7 @@ import io.kha.internal.recipe.base.IpFailure;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.render.PodRoutes;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
@@ -27,7 +28,7 @@ public final class BridgeCheck extends NamedCheck {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return BridgeNetwork.routeReads(scope.cluster());
+        return Lists.with(BridgeNetwork.routeReads(scope.cluster()), new Read.Unit(PodRoutes.UNIT));
     }
 
     @Override
@@ -49,9 +50,14 @@ public final class BridgeCheck extends NamedCheck {
                 findings.add(error(
                         node.name(),
                         "the host has no route to the pods of " + missing,
-                        "apply a plan, or run `systemctl restart " + PodRoutes.UNIT
-                                + "` on the host; if the routes disappear again, find the program that removes them"
-                                + " (systemd-networkd: set ManageForeignRoutes=no)"));
+                        "apply a plan; if the routes stay away, `journalctl -u " + PodRoutes.UNIT
+                                + "` on the host says why"));
+            } else if (shares.containsKey(node)
+                    && !fleet.seen(node).unit(PodRoutes.UNIT).isActive()) {
+                findings.add(warning(
+                        node.name(),
+                        PodRoutes.UNIT + " does not run, so routes that the host loses do not come back",
+                        "apply a plan"));
             }
         }
         return findings;

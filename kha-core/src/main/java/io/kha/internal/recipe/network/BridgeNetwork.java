@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Host;
 import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Service;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.identity.Leaving;
 import io.kha.internal.render.BridgeCni;
@@ -16,10 +17,8 @@ import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
-import io.kha.transport.Digests;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -37,6 +36,9 @@ public final class BridgeNetwork extends NamedStep {
     private static final Pattern SUBNET = Pattern.compile("\"subnet\"\\s*:\\s*\"([^\"]+)\"");
 
     private static final Pattern ROUTE = Pattern.compile("(?m)^\\S+ via \\S+");
+    /** It starts the program anew for each round, so other routes need no restart. */
+    private static final Service KEEPER =
+            new Service(PodRoutes.UNIT, Map.of(PodRoutes.UNIT_PATH, PodRoutes.unit()), List.of());
 
     /** Reads the routes that kha has set. Without -4 or -6, ip(8) shows only IPv4. */
     static Read.Command routes(Cluster cluster) {
@@ -62,7 +64,7 @@ public final class BridgeNetwork extends NamedStep {
         if (!wanted(scope.cluster())) {
             return List.of();
         }
-        return Lists.with(routeReads(scope.cluster()), Read.text(PodRoutes.UNIT_PATH), new Read.Unit(PodRoutes.UNIT));
+        return Lists.concat(routeReads(scope.cluster()), KEEPER.reads());
     }
 
     /** The reads for {@link #known} and {@link #missing}. */
@@ -123,21 +125,12 @@ public final class BridgeNetwork extends NamedStep {
                     "define fewer nodes; existing nodes keep their subnets, also with another .nodePrefix(..)");
         }
         var script = PodRoutes.script(fleet.cluster(), seen.host(), shares);
-        var digest = Digests.sha256(script.getBytes(StandardCharsets.UTF_8)).substring(0, 16);
         var ops = new ArrayList<Op>(NeededOps.text(seen, BridgeCni.PATH, BridgeCni.conflist(own)));
         ops.addAll(NeededOps.file(seen, PodRoutes.SCRIPT, "0755", Content.of(script)));
-        var unit = seen.unit(PodRoutes.UNIT);
-        var file = NeededOps.text(seen, PodRoutes.UNIT_PATH, PodRoutes.unit(digest));
-        ops.addAll(file);
-        if (!file.isEmpty() || unit.needsReload()) {
-            ops.add(new Op.Unit(PodRoutes.UNIT, Op.Unit.Action.RELOAD));
-        }
-        ops.addAll(NeededOps.enabled(seen, PodRoutes.UNIT));
-        if (!unit.isActive()) {
-            ops.add(new Op.Unit(PodRoutes.UNIT, Op.Unit.Action.START));
-        }
-        // Also needed after a start: on a host that boots, the unit can be active before its routes exist.
-        if (!unit.isActive()
+        var keeper = KEEPER.ops(seen);
+        ops.addAll(keeper);
+        // The unit would set the routes a few seconds later, and would not tell of a failure.
+        if (!keeper.isEmpty()
                 || outdated(seen, shares, fleet.cluster(), !ops.isEmpty())
                 || !missing(seen, shares, fleet.cluster()).isEmpty()) {
             ops.add(NeededOps.command(
@@ -155,7 +148,7 @@ public final class BridgeNetwork extends NamedStep {
                         && (rewritten || seen.get(routes(cluster)).out().contains(" via " + host.address() + " ")));
     }
 
-    /** The nodes to whose subnets the kernel has no route. The unit's state does not show this, because the unit runs only once. */
+    /** The nodes to whose subnets the kernel has no route. */
     static List<Host> missing(Seen seen, Map<Host, String> shares, Cluster cluster) {
         var routes = ROUTE.matcher(seen.get(routes(cluster)).out())
                 .results()

@@ -29,8 +29,8 @@ import java.util.TreeMap;
  * sources at all when two entries disagree on a key.
  */
 public final class KubernetesPackages extends NamedStep {
-    private static final String KEY = "/etc/apt/keyrings/kha-kubernetes.asc";
-    private static final String RPM_KEY = "/etc/pki/rpm-gpg/kha-kubernetes.asc";
+    static final String KEY = "/etc/apt/keyrings/kha-kubernetes.asc";
+    static final String RPM_KEY = "/etc/pki/rpm-gpg/kha-kubernetes.asc";
     private static final List<String> HELD = List.of("kubeadm", "kubectl", "kubelet");
 
     public KubernetesPackages() {
@@ -46,7 +46,7 @@ public final class KubernetesPackages extends NamedStep {
                 List.of(Read.text(Names.APT_SOURCE), Read.text(KEY), HostFiles.READ, new Read.Unit("kubelet.service")));
         reads.addAll(Roles.reads());
         reads.addAll(OsRelease.READS);
-        reads.addAll(List.of(Read.text(repository(scope.cluster()).path()), Read.text(RPM_KEY)));
+        reads.addAll(List.of(Read.text(repository(scope.cluster()).path()), Read.text(RPM_KEY), SigningKeys.USUAL));
         HELD.forEach(name -> reads.add(new Read.Package(name)));
         reads.add(new Read.Package("kubernetes-cni"));
         return reads;
@@ -79,6 +79,12 @@ public final class KubernetesPackages extends NamedStep {
             }
         }
         var plugins = !seen.get(new Read.Package("kubernetes-cni")).installed();
+        if (plugins || !wanted.isEmpty() || !kubelet(seen, fleet.cluster(), apt).isEmpty()) {
+            var expired = SigningKeys.refusal(seen, fleet, apt);
+            if (expired.isPresent()) {
+                return expired.get();
+            }
+        }
         if (plugins && rpm) {
             wanted.put("kubernetes-cni", "*");
         }
