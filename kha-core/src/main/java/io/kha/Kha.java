@@ -8,6 +8,7 @@ import io.kha.internal.operations.AdoptionRun;
 import io.kha.internal.operations.BackupRun;
 import io.kha.internal.operations.ClusterJob;
 import io.kha.internal.operations.Credentials;
+import io.kha.internal.operations.DiagnosisRun;
 import io.kha.internal.operations.DrillTarget;
 import io.kha.internal.operations.HostNames;
 import io.kha.internal.operations.KeptSnapshots;
@@ -28,8 +29,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -52,6 +56,9 @@ public final class Kha implements AutoCloseable {
     private final InventoryReader inventories;
     private final boolean incomplete;
     private final Calls calls = new Calls();
+
+    /** Why the last apply of a cluster failed, by its name. Hosts keep only the output of detached commands. */
+    private final Map<String, Failure> failures = new HashMap<>();
 
     private Kha(Transport transport, Builder options) {
         Libraries.check();
@@ -256,7 +263,12 @@ public final class Kha implements AutoCloseable {
                     ClusterJob.of(plan, recipe, () -> inventories.read(plan.cluster()), accepted, resources.restores());
             return engine.apply(plan, job, events, idle, cancellation);
         });
-        return listener instanceof Screen screen ? screen.during(plan, run) : run.get();
+        failures.remove(plan.cluster().name());
+        var outcome = listener instanceof Screen screen ? screen.during(plan, run) : run.get();
+        if (outcome instanceof Outcome.Failed failed) {
+            failures.put(plan.cluster().name(), failed.failure());
+        }
+        return outcome;
     }
 
     /**
@@ -296,6 +308,29 @@ public final class Kha implements AutoCloseable {
     public synchronized ClusterStatus status(Cluster cluster) {
         Objects.requireNonNull(cluster, "cluster");
         return calls.run(() -> engine.status(cluster, inventories.read(cluster), parts, Set.of()));
+    }
+
+    /**
+     * Writes a ZIP archive for a ticket, of at most 50 MB before compression: the status, the findings, the plan and the definition, and
+     * from each host the journals, the logs of the system's pods, the output of failed commands, and the settings. Secrets are masked. If
+     * this {@code Kha} ran the cluster's last apply and it failed, the archive has that failure too.
+     *
+     * <p>Changes nothing, takes no locks, and works without the API. Hosts that do not answer are left out; the result names them.
+     *
+     * @throws KhaException if the file exists or cannot be written
+     */
+    public synchronized Diagnosis diagnose(Cluster cluster, Path file) {
+        Objects.requireNonNull(cluster, "cluster");
+        Objects.requireNonNull(file, "file");
+        var run = new DiagnosisRun(
+                engine,
+                cluster,
+                checks,
+                parts,
+                () -> inventories.read(cluster),
+                () -> resources.restores().ordinary(cluster, job(cluster, Set.of())),
+                Optional.ofNullable(failures.get(cluster.name())));
+        return calls.run(() -> run.into(file));
     }
 
     /** Returns a drill with the default parts. See {@link #drill(Cluster, Consumer)}. */

@@ -96,6 +96,11 @@ final class ClusterPrograms {
                     ? Program.ok("1.24\n")
                     : Program.failed(1, "Cannot connect to the Docker daemon");
         }
+        if (argv.get(1).equals("ps")) {
+            return host.answers(io.kha.transport.Engine.DOCKER)
+                    ? Program.ok(String.join("\n", host.parts().containers.names()))
+                    : Program.failed(1, "Cannot connect to the Docker daemon at unix:///var/run/docker.sock.");
+        }
         if (argv.get(1).equals("stop")) {
             host.stopContainer(argv.get(2));
             return Program.ok("");
@@ -145,6 +150,9 @@ final class ClusterPrograms {
         }
         if (argv.indexOf("etcd-versions") == 3) {
             return UnitPrograms.etcdVersions(host, argv.get(4));
+        }
+        if (argv.indexOf("diagnose") == 3) {
+            return DiagnoseScript.run(host, argv.subList(4, argv.size()));
         }
         if (argv.indexOf("reset-scope") == 3) {
             return ResetScript.survey(host, argv.get(4));

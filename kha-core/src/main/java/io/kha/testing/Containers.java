@@ -5,6 +5,7 @@ import io.kha.transport.ContainerState;
 import io.kha.transport.Engine;
 import io.kha.transport.ImageList;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -65,6 +66,10 @@ final class Containers {
     String image(String name) {
         var box = boxes.get(name);
         return box == null ? "" : box.spec().image();
+    }
+
+    List<String> names() {
+        return List.copyOf(boxes.keySet());
     }
 
     boolean has(String name) {

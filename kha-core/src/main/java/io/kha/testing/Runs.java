@@ -3,7 +3,9 @@ package io.kha.testing;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Op;
 import io.kha.transport.RunState;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -15,6 +17,10 @@ final class Runs {
 
     RunState state(String id) {
         return runs.getOrDefault(id, RunState.ABSENT);
+    }
+
+    Map<String, RunState> all() {
+        return Collections.unmodifiableMap(runs);
     }
 
     void begin(String id, String intent) {

@@ -148,6 +148,21 @@ public final class Engine implements AutoCloseable {
                 .verify(checks, parts.stream().filter(StatusPart::findsLeaders).toList());
     }
 
+    /** The findings and the status of the same moment. */
+    public record Examined(Report report, ClusterStatus status) {}
+
+    /** Verifies a cluster and reads its status, with the executions of a verification. */
+    public Examined examine(Cluster cluster, Inventory inventory, List<Check> checks, List<StatusPart> parts)
+            throws InterruptedException {
+        connections.tasks().begin();
+        var facts = facts(cluster);
+        var report = new Verifier(cluster, facts, survey(cluster, facts, inventory), inventory, source.now())
+                .verify(checks, parts);
+        var reader = new StatusReader(cluster, inventory, parts);
+        reader.addReads(new LinkedHashMap<>()); // the verifier has made them
+        return new Examined(report, reader.status(view(cluster, facts, inventory), facts));
+    }
+
     /** Reads the status of a cluster without asking hosts that are known to be off. */
     public ClusterStatus status(Cluster cluster, Inventory inventory, List<StatusPart> parts, Set<Host> off)
             throws InterruptedException {

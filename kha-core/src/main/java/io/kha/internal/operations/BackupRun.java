@@ -44,10 +44,6 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
     /** Pieces of a megabyte in one execution, and so in memory. */
     private static final int AT_ONCE = 16;
 
-    private interface Work {
-        long into(Path part) throws IOException, InterruptedException;
-    }
-
     /** A backup from the first healthy member. */
     public long run() throws InterruptedException {
         return made(part -> {
@@ -101,24 +97,10 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
         });
     }
 
-    private long made(Work work) throws InterruptedException {
+    private long made(NewFile.Work<Long> work) throws InterruptedException {
         var file = backup.file().toAbsolutePath();
-        var folder = file.getParent();
-        if (Files.exists(file) || folder == null || !Files.isDirectory(folder)) {
-            throw new KhaException(file
-                    + (Files.exists(file)
-                            ? " exists, and kha overwrites no backup: give another name"
-                            : " is in no folder that exists: create the folder"));
-        }
         try {
-            var part = Files.createTempFile(folder, ".kha-backup-", ".part"); // for its owner alone
-            try {
-                long bytes = work.into(part);
-                Files.move(part, file);
-                return bytes;
-            } finally {
-                Files.deleteIfExists(part);
-            }
+            return NewFile.write(file, "backup", work);
         } catch (IOException | UnknownRead e) {
             throw new KhaException("no backup was made in " + file + ": " + e.getMessage(), e);
         }

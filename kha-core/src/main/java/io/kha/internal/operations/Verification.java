@@ -17,7 +17,10 @@ public final class Verification {
     public static Report of(
             Engine engine, Cluster cluster, Inventory inventory, List<Check> checks, List<StatusPart> parts)
             throws InterruptedException {
-        var report = engine.verify(cluster, inventory, checks, parts);
+        return explained(engine.verify(cluster, inventory, checks, parts), cluster);
+    }
+
+    static Report explained(Report report, Cluster cluster) {
         return new Report(report.checks(), ExpiredCertificates.explain(report.findings(), cluster));
     }
 }

@@ -44,6 +44,7 @@ class ChaptersTest {
             "removal",
             "rotation",
             "restore",
+            "diagnosis",
             "");
 
     private static Map<String, List<Path>> chapters() throws IOException {

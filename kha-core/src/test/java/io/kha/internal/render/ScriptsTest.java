@@ -61,7 +61,8 @@ class ScriptsTest {
         var without = new ArrayList<>(ScriptCase.names(SCRIPTS, ".sh"));
         assertFalse(without.isEmpty());
         for (var each : allCases()) {
-            var text = read(each).input();
+            var given = read(each);
+            var text = given.input() + String.join("\n", given.argv());
             without.removeIf(script -> text.contains(ScriptText.of(script)));
         }
         assertEquals(List.of(), without, "scripts without a case, see " + ScriptCase.FOLDER.resolve("README.md"));

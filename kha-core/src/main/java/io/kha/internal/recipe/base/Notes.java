@@ -76,7 +76,7 @@ public final class Notes {
     static final String AUTHORITY = "/var/lib/kha/ca.crt";
 
     /** The folder with the output and the result of each detached command. */
-    static final String RUNS = "/var/lib/kha/runs/";
+    public static final String RUNS = "/var/lib/kha/runs/";
 
     /** Patterns for what the script {@code reset} deletes. The runtime's notes stay with its configuration; name and identity go later. */
     public static final List<String> OF_THE_CLUSTER = List.of(

@@ -1,0 +1,25 @@
+package io.kha;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The result of {@link Kha#diagnose}. Immutable.
+ *
+ * @param file the archive
+ * @param report what {@link Kha#verify} finds
+ * @param missing what the archive lacks and why, such as a host that does not answer
+ */
+public record Diagnosis(Path file, Report report, List<String> missing) {
+    public Diagnosis {
+        missing = List.copyOf(missing);
+    }
+
+    /** Returns the archive's path, what it lacks, and the findings. */
+    @Override
+    public String toString() {
+        var text = new StringBuilder("wrote " + file);
+        missing.forEach(what -> text.append("\n  missing: ").append(what));
+        return text.append('\n').append(report).toString();
+    }
+}

@@ -1,0 +1,126 @@
+package io.kha.internal.operations;
+
+import io.kha.Cluster;
+import io.kha.Definition;
+import io.kha.Diagnosis;
+import io.kha.Failure;
+import io.kha.Finding;
+import io.kha.Host;
+import io.kha.KhaException;
+import io.kha.Plan;
+import io.kha.internal.engine.Engine;
+import io.kha.step.Check;
+import io.kha.step.Inventory;
+import io.kha.step.StatusPart;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Makes a diagnosis. It is wanted when things are broken, so a part that cannot be had is named and does not stop the others.
+ *
+ * @param failure why the cluster's last apply failed, if this {@code Kha} ran it
+ */
+public record DiagnosisRun(
+        Engine engine,
+        Cluster cluster,
+        List<Check> checks,
+        List<StatusPart> parts,
+        Supplier<Inventory> inventory,
+        Planning planning,
+        Optional<Failure> failure) {
+
+    /** Plans the definition. */
+    public interface Planning {
+        Plan plan() throws InterruptedException;
+    }
+
+    /** Writes the archive. The file gets its name when it is whole. */
+    public Diagnosis into(Path given) throws InterruptedException {
+        try {
+            return NewFile.write(given, "diagnosis", part -> write(part, given.toAbsolutePath()));
+        } catch (IOException e) {
+            throw new KhaException("no diagnosis was written to " + given.toAbsolutePath() + ": " + e, e);
+        }
+    }
+
+    private Diagnosis write(Path part, Path file) throws IOException, InterruptedException {
+        var missing = new ArrayList<String>();
+        var found = engine.examine(cluster, files(missing), checks, parts);
+        var report = Verification.explained(found.report(), cluster);
+        var documents = new LinkedHashMap<String, String>();
+        documents.put("findings.txt", report.toString());
+        documents.put("status.txt", found.status().toString());
+        documents.put("status.json", found.status().toJson());
+        failure.ifPresent(last -> documents.put("failure.txt", last.message()));
+        try {
+            documents.put("plan.txt", planning.plan().summary());
+        } catch (KhaException e) {
+            missing.add("no plan could be made: " + e.getMessage());
+        }
+
+        var filter = new SecretFilter(cluster);
+        try {
+            var definition = Definition.toYaml(cluster, setting -> Map.of("file", setting));
+            filter.learn(definition);
+            documents.put("definition.yaml", filter.settings(definition));
+        } catch (KhaException e) {
+            missing.add("the definition is left out: " + e.getMessage());
+        }
+
+        var hosts = new ArrayList<Host>();
+        for (var host : cluster.hosts()) {
+            var state = found.status().host(host.name());
+            if (state.reachable()) {
+                hosts.add(host);
+            } else {
+                missing.add(HostTexts.leftOut(host, state.unreachableReason()));
+            }
+        }
+        hosts.addAll(cluster.leaving());
+        var named = report.findings().stream().map(Finding::host).collect(Collectors.toCollection(HashSet::new));
+        failure.ifPresent(last -> named.add(last.host()));
+        cluster.masters().forEach(host -> named.add(host.name()));
+        cluster.etcdMembers().forEach(host -> named.add(host.name()));
+        var texts = new HostTexts(engine, cluster, filter, missing::add).read(hosts, host -> named.contains(host.name()));
+
+        // Only now does the filter know the secrets of all hosts.
+        missing.replaceAll(what -> filter.text(what.strip()));
+        try (var archive = new DiagnosisFile(part, filter, found.status().at())) {
+            archive.document("README.txt", readme(found.status().at().toString(), missing));
+            for (var document : documents.entrySet()) {
+                archive.document(document.getKey(), document.getValue());
+            }
+            for (var text : texts) {
+                text.addTo(archive);
+            }
+        }
+        return new Diagnosis(file, report, missing);
+    }
+
+    private Inventory files(List<String> missing) {
+        try {
+            return inventory.get();
+        } catch (KhaException e) {
+            missing.add("the checks were made without the definition's programs and images: " + e.getMessage());
+            return Inventory.EMPTY;
+        }
+    }
+
+    private String readme(String at, List<String> missing) {
+        return "A diagnosis of the cluster " + cluster.name() + ", made by kha at " + at + ".\n\n" + """
+            Begin with findings.txt, and with failure.txt if it is there. The folder hosts has the journals,
+            the logs of the system's pods, the output of kha's failed commands, and the settings of each host.
+            Secrets are replaced by ******. Of a long log, only the end is here.
+
+            """
+                + (missing.isEmpty() ? "Nothing is missing." : "Missing:\n- " + String.join("\n- ", missing));
+    }
+}

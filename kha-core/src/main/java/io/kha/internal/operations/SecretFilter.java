@@ -1,0 +1,98 @@
+package io.kha.internal.operations;
+
+import io.kha.Cluster;
+import io.kha.Secret;
+import io.kha.internal.engine.Redactor;
+import io.kha.internal.model.Logins;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/**
+ * Masks the secrets in files and logs that go to other people. Beyond what a {@link Redactor} knows, these are the secrets that kha was
+ * never told of, which their names or their form give away.
+ */
+final class SecretFilter {
+    private static final String MASK = "******";
+
+    /** How the name of a secret ends. Names such as {@code --token-auth-file} and {@code --anonymous-auth} do not. */
+    private static final String NAME = "(?i:(?<!/)passw(?:or)?d|passphrase|[_-]pass|secret|token|authorization"
+            + "|(?:certificate|private|secret|access|api)[_-]?key|key-data|(?<![\\w-])auth)";
+
+    private static final String IS = "\\\\{0,7}[\"']?[ \\t]*+[=:][ \\t]*+";
+
+    /** Switches, empty values, and the references of a definition. */
+    private static final String PUBLIC = "(?!(?:true|false|null|nil)\\b|\\{(?:}|file: |$)|\\[?\\\\*(?:\"\\\\*\"|''))";
+
+    /** Errors say "cannot fetch token: unexpected status". */
+    private static final String SENTENCE = "(?<=token: |secret: )[A-Za-z][a-z]*+[: \\n]";
+
+    /** The last group of each is a secret, in any text. */
+    private static final List<Pattern> NAMED = List.of(
+            Pattern.compile(NAME + IS + PUBLIC + "\\[?(\\\\{0,7}[\"'])(.{1,4096}?)(?<!\\\\)\\1"),
+            Pattern.compile(NAME + IS + PUBLIC + "(?!" + SENTENCE + ")\\[?+(?:Basic |Bearer )?+([^\\s\"'\\\\](?:\\S*[^\\s\"'\\\\,\\]}])?)"),
+            Pattern.compile("(?:auth_pass|--certificate-key|--password|--token|Bearer)[ \\t]++(?!token\\b)([^\\s\"\\\\]++)"),
+            Pattern.compile("name: [\"']?(?i:[\\w.-]{0,80}?(?:pass|secret|token|key))[\\w.-]{0,80}+[\"']?,?\\s++value: [\"']?+([^\\s/](?:.*[^\\s\"'])?)"));
+
+    /** In a file with settings, a value without quotes goes to the end of its line. */
+    private static final Pattern SETTING =
+            Pattern.compile("(?m)^[ \\t-]*+[\\w.-]{0,80}?" + NAME + IS + PUBLIC + "(?:[|>]-?\\n[ \\t]++)?([^\\s\"'\\[].*)");
+
+    /** A signed token; a line of a key, or other base64 of that length; the short last line of a key in a log. */
+    private static final List<Pattern> FORMS = List.of(
+            Pattern.compile("(?<![\\w-])(eyJ[\\w-]{8,}+\\.[\\w-]++\\.[\\w-]*+)"),
+            Pattern.compile("(?<![A-Za-z0-9+/])(?=[a-z0-9+/]*+[A-Z])(?=[A-Za-z+/]*+[0-9])([A-Za-z0-9+/]{60,}+=*+)"),
+            Pattern.compile("(?<![A-Za-z0-9+/=])([A-Za-z0-9+/=]++)\\n.{0,80}-----END [A-Z ]*PRIVATE KEY"));
+
+    private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]{8,}={0,2}");
+
+    private final Redactor redactor;
+
+    SecretFilter(Cluster cluster) {
+        this.redactor = Redactor.of(cluster);
+    }
+
+    /** Remembers the secrets in a file with settings, because a log may have them without their names. */
+    void learn(String settings) {
+        Logins.passwords(settings).forEach(password -> redactor.learn(Secret.of(password)));
+        NAMED.forEach(form -> form.matcher(settings).results().forEach(this::learn));
+        SETTING.matcher(settings).results().forEach(this::learn);
+    }
+
+    private void learn(MatchResult found) {
+        var secret = found.group(found.groupCount());
+        redactor.learn(Secret.of(secret));
+        if (secret.length() % 4 == 0 && BASE64.matcher(secret).matches()) { // a registry's login is USER:PASSWORD in base64
+            var login = new String(Base64.getDecoder().decode(secret), StandardCharsets.UTF_8);
+            redactor.learn(Secret.of(login.substring(login.indexOf(':') + 1)));
+        }
+    }
+
+    /** Returns a file with settings without its secrets. */
+    String settings(String text) {
+        return masked(text(text), SETTING);
+    }
+
+    /** Returns any text without its secrets. */
+    String text(String text) {
+        var result = redactor.clean(text);
+        for (var form : NAMED) {
+            result = masked(result, form);
+        }
+        for (var form : FORMS) {
+            result = masked(result, form);
+        }
+        return result;
+    }
+
+    private static String masked(String text, Pattern form) {
+        var result = new StringBuilder(text.length());
+        int done = 0;
+        for (var found = form.matcher(text); found.find(); done = found.end(found.groupCount())) {
+            result.append(text, done, found.start(found.groupCount())).append(MASK);
+        }
+        return result.append(text, done, text.length()).toString();
+    }
+}
