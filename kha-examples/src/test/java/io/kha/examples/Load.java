@@ -90,6 +90,14 @@ final class Load implements AutoCloseable {
                 this::toString);
     }
 
+    /** Asserts that every request was answered in time, except one for each move of the VIP: a connection that is open then is reset. */
+    void assertNoneRefused(int moves) {
+        System.out.println("  through the endpoint: " + this);
+        assertTrue(
+                failed.size() <= moves && failed.stream().allMatch(failure -> failure.endsWith("Connection reset")),
+                this::toString);
+    }
+
     /** The share of requests that failed. */
     double failures() {
         return failed.size() / (double) sent.get();

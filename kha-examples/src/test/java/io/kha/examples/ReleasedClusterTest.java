@@ -19,15 +19,16 @@ class ReleasedClusterTest extends OnTheLab {
     private static final String PROCESSES =
             "pgrep -l 'etcd|kube|nginx|keepalived|containerd$|dockerd' | grep -v -e kubectl -e etcdctl -e kha- | awk '!seen[$2]++'";
 
-    private void released(String... arguments) throws Exception {
+    /** Runs a program of {@code src/test/resources/released} with the earlier release. */
+    static void released(String program, String... arguments) throws Exception {
         var argv = new ArrayList<>(List.of(
                 System.getProperty("java.home") + "/bin/java",
                 "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
                 "-cp",
-                lab.get("KHA_LAB_RELEASED"),
+                Lab.ofThisProcess().get("KHA_LAB_RELEASED"),
                 "--source",
                 "17",
-                "src/test/resources/released/BuildAndBackUp.java.txt"));
+                "src/test/resources/released/" + program + ".java.txt"));
         argv.addAll(List.of(arguments));
         assertEquals(0, new ProcessBuilder(argv).inheritIO().start().waitFor());
     }
@@ -40,10 +41,10 @@ class ReleasedClusterTest extends OnTheLab {
 
     @Test
     void itGetsItsIdentityUnnoticedAndItsBackupIsRestored() throws Exception {
-        released();
+        released("Build");
         clean("healthy", Duration.ofMinutes(3));
         persistently("create", "configmap", "before", "--from-literal=a=b");
-        released(file("backup").toString());
+        released("BackUp", file("backup").toString());
         persistently("create", "configmap", "after", "--from-literal=a=b");
 
         var processes = onAllHosts(PROCESSES);

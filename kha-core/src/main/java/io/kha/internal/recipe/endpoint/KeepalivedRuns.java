@@ -88,6 +88,29 @@ public record KeepalivedRuns(boolean keepsPeers) implements Step {
         return seen.text(config(seen));
     }
 
+    /**
+     * Adds what moves the VIP to another master before some operations interrupt the load balancer. Otherwise the host refuses connections
+     * until keepalived's check has failed twice. A keepalived that ends tells its peers so, and it does not take the VIP back when it
+     * starts. Every master does this, because a plan cannot know which one will have the VIP by then.
+     *
+     * <p>Needs the {@link #reads} of this step, which has to follow before the next master begins.
+     */
+    static List<Op> withoutVip(Seen seen, Fleet fleet, List<Op> ops) {
+        boolean hasPeer = fleet.answering(fleet.cluster().masters()).stream()
+                .anyMatch(master -> !master.equals(seen.host()) && Keepalived.has(present(seen), master.address()));
+        if (!hasPeer || !runs(seen)) {
+            return ops;
+        }
+        var all = new ArrayList<Op>();
+        all.add(new Op.Unit(seen.unit(UNIT).isActive() ? UNIT : PACKAGES.unit(), Op.Unit.Action.RESTART));
+        all.addAll(ops);
+        // If keepalived changes too, its present check may not fit the new load balancer, and its own step waits.
+        if (keepingPeers().decide(seen, fleet) instanceof Decision.Satisfied) {
+            all.add(CAN_TAKE_VIP);
+        }
+        return all;
+    }
+
     @Override
     public List<Read<?>> reads(Scope scope) {
         var vip = scope.cluster().endpoint().vip();

@@ -90,7 +90,8 @@ public final class NginxRuns extends NamedStep {
                         : service(cluster, "").reads(),
                 OsRelease.READS,
                 List.of(Read.file(ReadyApiservers.LIST)),
-                modeReads(cluster, vip.get()));
+                modeReads(cluster, vip.get()),
+                KeepalivedRuns.keepingPeers().reads(scope));
     }
 
     /** The reads that show whether nginx runs as a container but should be a unit, or the reverse. Only Docker allows both. */
@@ -129,8 +130,17 @@ public final class NginxRuns extends NamedStep {
                             .exists()) { // nginx needs the list to start; later kha-apiservers updates it
                 ops.add(0, NeededOps.written(ReadyApiservers.LIST, "0644", Content.of(ReadyApiservers.all(cluster))));
             }
-            return Decision.of("the load balancer is missing or runs with another configuration", ops);
+            return Decision.of(
+                    "the load balancer is missing or runs with another configuration",
+                    interrupts(seen, cluster, vip.get(), ops) ? KeepalivedRuns.withoutVip(seen, fleet, ops) : ops);
         });
+    }
+
+    /** Whether operations end a load balancer that runs. */
+    private static boolean interrupts(Seen seen, Cluster cluster, Vip vip, List<Op> ops) {
+        boolean starts = ops.contains(new Op.Unit(UNIT, Op.Unit.Action.RESTART))
+                || ops.stream().anyMatch(Op.RunContainer.class::isInstance);
+        return starts && (runs(seen, cluster, vip) || ops.containsAll(NeededOps.containerRemoved(NAME)));
     }
 
     private static List<Op> packaged(Seen seen, Cluster cluster) {
