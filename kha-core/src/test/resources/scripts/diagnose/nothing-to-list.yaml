@@ -1,0 +1,3 @@
+command: [bash, -c, {constant: Listing.SCRIPT}, diagnose]
+arguments: [list, '/var/log/pods/kube-system_*/*']
+output: ''
