@@ -105,7 +105,7 @@ class DiagnosisTest {
         var host = "hosts/" + first.name() + "/";
         has(archive, host + "journal/kubelet-distinct.log", "unknown flag: --wrong");
         has(archive, host + "journal/kubelet.log", "19999 connection refused");
-        assertTrue(archive.get(host + "journal/kubelet.log").matches("(?s)\\[kha left out what came before]\n\\d{4} c.*"));
+        assertTrue(archive.get(host + "journal/kubelet.log").matches("(?s)\\[kha left out what came before]\n10\\d{3} c.*"));
         has(archive, host + "pods/kube-system_kube-apiserver-1_2b/kube-apiserver/4.log", "no such file");
         has(archive, host + "disks.txt", " 0 ");
         has(archive, "findings.txt", "NOT healthy");

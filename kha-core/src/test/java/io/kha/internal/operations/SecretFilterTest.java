@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.Programs;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Random;
@@ -15,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Secrets that the definition does not have. */
 class SecretFilterTest {
-    private static final Cluster CLUSTER = Cluster.of("prod", c -> c.kubernetes("1.36.2").masters("10.0.0.1"));
+    private static final Cluster CLUSTER = Cluster.of("prod", c -> c.kubernetes("1.36.2").masters("10.0.0.1").network(Cni.bridge("10.244.0.0/16")).programs(Programs.present()));
 
     private final SecretFilter filter = new SecretFilter(CLUSTER);
 

@@ -64,7 +64,7 @@ final class StepCase {
         var inventory = clusters.inventory(said.path("inventory"));
         cluster.hosts().forEach(h -> hosts.put(h.name(), new GivenHost(h, pems)));
         say("given");
-        for (var done : said.path("done")) { // what the step itself has left, on a host, some time ago, for a cluster
+        for (var done : said.path("done")) { // what this or another step has left, on a host, some time ago, for a cluster
             var then = done.has("cluster") ? clusters.of(done.get("cluster")) : cluster;
             var host =
                     then.host(done.isTextual() ? done.asText() : done.get("on").asText());
@@ -72,7 +72,8 @@ final class StepCase {
                     Pems.NOW.minus(Duration.ofDays(done.path("days-ago").asInt())));
             var files = done.has("inventory") ? clusters.inventory(done.get("inventory")) : inventory;
             var stage = stage(then, files, source);
-            if (decide(stage, then, host, true, new ArrayList<>()) instanceof Decision.Change change) {
+            var doer = done.has("step") ? stepOf(done.get("step").asText()) : step;
+            if (decide(doer, stage, host, true, new ArrayList<>()) instanceof Decision.Change change) {
                 var made = stage.made(host, change.ops());
                 hosts.get(host.name()).made(change.ops(), made);
             } else {
@@ -83,13 +84,21 @@ final class StepCase {
         if (said.has("planned")) { // before it, on another host, in the same plan
             var host = cluster.host(said.get("planned").asText());
             var stage = stage(cluster, inventory, pems.source(Pems.NOW));
-            var change = (Decision.Change) decide(stage, cluster, host, false, new ArrayList<>());
+            var change = (Decision.Change) decide(step, stage, host, false, new ArrayList<>());
             hosts.get(host.name()).values(stage.made(host, change.ops()));
         }
         var on = said.has("on")
                 ? cluster.host(said.get("on").asText())
                 : cluster.hosts().get(0);
         decide(cluster, inventory, on);
+    }
+
+    private Step stepOf(String id) {
+        return recipe.placements().stream()
+                .map(placement -> placement.step())
+                .filter(each -> each.id().equals(id))
+                .findFirst()
+                .orElseThrow();
     }
 
     private void say(String what) {
@@ -114,11 +123,11 @@ final class StepCase {
         return new Stage(cluster, inventory, source, seen);
     }
 
-    private Decision decide(Stage stage, Cluster cluster, Host on, boolean apply, List<String> asked) {
+    private Decision decide(Step which, Stage stage, Host on, boolean apply, List<String> asked) {
         var fleet = stage.fleet(apply, on, List.of());
         while (true) {
             try {
-                return step.decide(fleet.seen(on), fleet);
+                return which.decide(fleet.seen(on), fleet);
             } catch (UnknownRead u) {
                 if (u.why() != UnknownRead.Why.UNASKED) {
                     throw u;
@@ -135,12 +144,12 @@ final class StepCase {
         var expect = said.path("expect");
         var asked = new ArrayList<String>();
         try {
-            var planned = decide(stage, cluster, on, false, asked);
+            var planned = decide(step, stage, on, false, asked);
             assertFalse(expect.has("unknown"), "known: " + planned);
             assertEquals(List.of(), asked, "a plan reads everything at once");
             compare(expect, planned);
             if (planned instanceof Decision.Change shown) {
-                var applied = decide(stage, cluster, on, true, asked);
+                var applied = decide(step, stage, on, true, asked);
                 var ops = assertInstanceOf(Decision.Change.class, applied).ops();
                 assertEquals(describe(shown.ops()), describe(ops));
                 assertEquals(Optional.empty(), stage.beyond(step, on, shown.ops(), ops), "the plan showed it");
