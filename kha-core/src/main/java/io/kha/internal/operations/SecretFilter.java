@@ -17,14 +17,14 @@ import java.util.regex.Pattern;
 final class SecretFilter {
     private static final String MASK = "******";
 
-    /** How the name of a secret ends. Names such as {@code --token-auth-file} and {@code --anonymous-auth} do not. */
-    private static final String NAME = "(?i:(?<!/)passw(?:or)?d|passphrase|[_-]pass|secret|token|authorization"
+    /** How the name of a secret ends. Paths, {@code --token-auth-file} and {@code --anonymous-auth} do not, and etcd's cluster token is only a name. */
+    private static final String NAME = "(?<!/)(?i:passw(?:or)?d|passphrase|[_-]pass|secret|(?<!cluster[_-])token|authorization"
             + "|(?:certificate|private|secret|access|api)[_-]?key|key-data|(?<![\\w-])auth)";
 
     private static final String IS = "\\\\{0,7}[\"']?[ \\t]*+[=:][ \\t]*+";
 
-    /** Switches, empty values, and the references of a definition. */
-    private static final String PUBLIC = "(?!(?:true|false|null|nil)\\b|\\{(?:}|file: |$)|\\[?\\\\*(?:\"\\\\*\"|''))";
+    /** Switches, the beginnings of blocks, the references of a definition, and empty values. */
+    private static final String PUBLIC = "(?!(?:true|false|null|nil)\\b|[{|>][-+]?\\n|\\{(?:}|file: )|\\[?\\\\*(?:\"\\\\*\"|''))";
 
     /** Errors say "cannot fetch token: unexpected status". */
     private static final String SENTENCE = "(?<=token: |secret: )[A-Za-z][a-z]*+[: \\n]";
@@ -36,9 +36,10 @@ final class SecretFilter {
             Pattern.compile("(?:auth_pass|--certificate-key|--password|--token|Bearer)[ \\t]++(?!token\\b)([^\\s\"\\\\]++)"),
             Pattern.compile("name: [\"']?(?i:[\\w.-]{0,80}?(?:pass|secret|token|key))[\\w.-]{0,80}+[\"']?,?\\s++value: [\"']?+([^\\s/](?:.*[^\\s\"'])?)"));
 
-    /** In a file with settings, a value without quotes goes to the end of its line. */
-    private static final Pattern SETTING =
-            Pattern.compile("(?m)^[ \\t-]*+[\\w.-]{0,80}?" + NAME + IS + PUBLIC + "(?:[|>]-?\\n[ \\t]++)?([^\\s\"'\\[].*)");
+    /** In a file with settings, a value without quotes goes to the end of its line, and a block as far as it is indented. */
+    private static final List<Pattern> SETTINGS = List.of(
+            Pattern.compile("(?m)^[ \\t-]*+[\\w.-]{0,80}?" + NAME + IS + PUBLIC + "([^\\s\"'\\[].*)"),
+            Pattern.compile("(?m)^( *+)[\\w.-]{0,80}?" + NAME + ": [|>][-+]?\\n\\1 ++(.*+(?:\\n\\1 .*+)*+)"));
 
     /** A signed token; a line of a key, or other base64 of that length; the short last line of a key in a log. */
     private static final List<Pattern> FORMS = List.of(
@@ -56,13 +57,15 @@ final class SecretFilter {
 
     /** Remembers the secrets in a file with settings, because a log may have them without their names. */
     void learn(String settings) {
-        Logins.passwords(settings).forEach(password -> redactor.learn(Secret.of(password)));
+        Logins.IN_ADDRESS.matcher(settings).results()
+                .flatMap(login -> Logins.passwords("://" + login.group() + "@").stream())
+                .forEach(password -> redactor.learn(Secret.of(password)));
         NAMED.forEach(form -> form.matcher(settings).results().forEach(this::learn));
-        SETTING.matcher(settings).results().forEach(this::learn);
+        SETTINGS.forEach(form -> form.matcher(settings).results().forEach(this::learn));
     }
 
     private void learn(MatchResult found) {
-        var secret = found.group(found.groupCount());
+        var secret = found.group(found.groupCount()).replaceFirst("^(Basic|Bearer) ", "");
         redactor.learn(Secret.of(secret));
         if (secret.length() % 4 == 0 && BASE64.matcher(secret).matches()) { // a registry's login is USER:PASSWORD in base64
             var login = new String(Base64.getDecoder().decode(secret), StandardCharsets.UTF_8);
@@ -72,16 +75,17 @@ final class SecretFilter {
 
     /** Returns a file with settings without its secrets. */
     String settings(String text) {
-        return masked(text(text), SETTING);
+        return masked(text(text), SETTINGS);
     }
 
     /** Returns any text without its secrets. */
     String text(String text) {
-        var result = redactor.clean(text);
-        for (var form : NAMED) {
-            result = masked(result, form);
-        }
-        for (var form : FORMS) {
+        return masked(masked(redactor.clean(text), NAMED), FORMS);
+    }
+
+    private static String masked(String text, List<Pattern> forms) {
+        var result = text;
+        for (var form : forms) {
             result = masked(result, form);
         }
         return result;

@@ -65,6 +65,7 @@ class SecretFilterTest {
             strings = {
                 "    - --enable-bootstrap-token-auth=true\n    - --token-auth-file=/etc/kubernetes/tokens.csv",
                 "    - --authorization-mode=Node,RBAC\n    - --tls-private-key-file=/etc/kubernetes/pki/apiserver.key",
+                "ETCD_INITIAL_CLUSTER_TOKEN=production",
                 "automountServiceAccountToken: false\nauthorization:\n  mode: Webhook",
                 "  password = \"\"\n  auth = ''\n  password: {file: system.proxy.password}",
                 "E1226 failed to authorize: failed to fetch anonymous token: Get \"https://auth.docker.io/token\": timeout",
@@ -80,7 +81,7 @@ class SecretFilterTest {
     void aSettingWithoutQuotesGoesToTheEndOfItsLine() {
         assertEquals("password: ******\nuser: me", filter.settings("password: two words\nuser: me"));
         assertEquals("token: ******\n", filter.settings("token: letters\n"));
-        assertFalse(filter.settings("password: |\n  two words\n").contains("words"));
+        assertEquals(" token: |\n  ******\n user: me", filter.settings(" token: |\n  two\n  lines\n user: me"));
     }
 
     @Test

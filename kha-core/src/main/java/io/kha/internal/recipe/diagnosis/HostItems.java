@@ -40,7 +40,7 @@ public final class HostItems {
         /etc/keepalived/keepalived.conf
         /etc/systemd/system/kha-*.service /etc/systemd/system/kube*.service /etc/systemd/system/flanneld.service
         /etc/systemd/system/kubelet.service.d/*.conf /usr/lib/systemd/system/kubelet.service.d/*.conf
-        /etc/systemd/system/containerd.service.d/*.conf /etc/systemd/system/docker.service.d/*.conf
+        /etc/systemd/system/kha-etcd.service.d/*.conf /etc/systemd/system/containerd.service.d/*.conf /etc/systemd/system/docker.service.d/*.conf
         /etc/os-release /etc/hosts /etc/resolv.conf /etc/fstab"""));
 
     private static final Listing RUNS = new Listing(List.of(Notes.RUNS + "*/output"));
