@@ -36,10 +36,12 @@ final class DiagnoseScript {
     private static CommandAnswer answer(SimulatedHost host, List<String> argv) {
         var last = argv.get(argv.size() - 1);
         return switch (argv.get(0)) {
-            case "tail" -> Program.ok(last.startsWith(Notes.RUNS) ? files(host).getOrDefault(last, "") : host.text(last));
+            case "tail" ->
+                Program.ok(last.startsWith(Notes.RUNS) ? files(host).getOrDefault(last, "") : host.text(last));
             case "df" -> host.fleet().runProgram(host, List.of("df", "/"), new byte[0]);
             case "cat", "uname", "ip" -> host.fleet().runProgram(host, argv, new byte[0]);
-            case "ls" -> Program.ok(host.below(last).stream().map(path -> path + "\n").collect(Collectors.joining()));
+            case "ls" ->
+                Program.ok(host.below(last).stream().map(path -> path + "\n").collect(Collectors.joining()));
             case "journalctl" -> Program.ok(host.text("/var/log/journal/" + last.replaceFirst(".*=", "")));
             case "docker", "systemctl" -> Program.ok("");
             default -> Defaults.unknown(argv);

@@ -65,13 +65,21 @@ class DiagnosisTest {
     @Test
     void itChangesNothingAndTakesFourExecutionsAndNoLock() throws IOException {
         var lab = Lab.built();
-        var before = lab.fleet.hosts().stream().map(h -> List.of(h.snapshot(), h.epoch())).toList();
+        var before = lab.fleet.hosts().stream()
+                .map(h -> List.of(h.snapshot(), h.epoch()))
+                .toList();
         lab.fleet.forget();
 
         var diagnosis = diagnose(lab);
 
-        assertEquals(before, lab.fleet.hosts().stream().map(h -> List.of(h.snapshot(), h.epoch())).toList());
-        lab.cluster.hosts().forEach(host -> assertEquals(4, lab.fleet.executions().get(host.name())));
+        assertEquals(
+                before,
+                lab.fleet.hosts().stream()
+                        .map(h -> List.of(h.snapshot(), h.epoch()))
+                        .toList());
+        lab.cluster
+                .hosts()
+                .forEach(host -> assertEquals(4, lab.fleet.executions().get(host.name())));
         assertEquals(List.of(), diagnosis.missing());
         assertTrue(diagnosis.report().healthy());
         assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(diagnosis.file())));
@@ -89,7 +97,9 @@ class DiagnosisTest {
     @Test
     void withoutTheApiItHasTheCauseAndNamesTheHostThatIsOff() throws IOException {
         var lab = Lab.built();
-        var masters = lab.cluster.masters().stream().map(m -> lab.fleet.host(m.name())).toList();
+        var masters = lab.cluster.masters().stream()
+                .map(m -> lab.fleet.host(m.name()))
+                .toList();
         masters.forEach(master -> master.stop("kubelet.service"));
         lab.fleet.crash(masters.get(2));
         var first = masters.get(0);
@@ -105,7 +115,8 @@ class DiagnosisTest {
         var host = "hosts/" + first.name() + "/";
         has(archive, host + "journal/kubelet-distinct.log", "unknown flag: --wrong");
         has(archive, host + "journal/kubelet.log", "19999 connection refused");
-        assertTrue(archive.get(host + "journal/kubelet.log").matches("(?s)\\[kha left out what came before]\n10\\d{3} c.*"));
+        assertTrue(archive.get(host + "journal/kubelet.log")
+                .matches("(?s)\\[kha left out what came before]\n10\\d{3} c.*"));
         has(archive, host + "pods/kube-system_kube-apiserver-1_2b/kube-apiserver/4.log", "no such file");
         has(archive, host + "disks.txt", " 0 ");
         has(archive, "findings.txt", "NOT healthy");
@@ -137,15 +148,20 @@ class DiagnosisTest {
         try (var kha = lab.kha()) {
             assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(lab.cluster)));
             host.write("/etc/keepalived/keepalived.conf", "authentication {\n  auth_pass vrrp-canary\n}\n");
-            host.write("/var/lib/kubelet/config.json", "{\"auths\": {\"r\": {\"auth\": \"" + base64("me:former-canary") + "\"}}}");
+            host.write(
+                    "/var/lib/kubelet/config.json",
+                    "{\"auths\": {\"r\": {\"auth\": \"" + base64("me:former-canary") + "\"}}}");
             host.below("/etc/kubernetes/pki").stream()
                     .filter(path -> path.endsWith(".key"))
                     .flatMap(path -> host.text(path).lines().filter(line -> line.length() == 64))
                     .forEach(secrets::add);
-            var said = secrets.stream().map(secret -> "cannot use " + secret + " here\n").collect(Collectors.joining());
+            var said = secrets.stream()
+                    .map(secret -> "cannot use " + secret + " here\n")
+                    .collect(Collectors.joining());
             host.write("/var/log/journal/containerd", said + host.text("/etc/kha/proxy.env"));
             host.write("/var/log/pods/kube-system_a_1/a/0.log", said);
-            archive = Archives.read(kha.diagnose(lab.cluster, folder.resolve("a.zip")).file());
+            archive = Archives.read(
+                    kha.diagnose(lab.cluster, folder.resolve("a.zip")).file());
         }
 
         has(archive, "failure.txt", "pause:3.10 not found");
@@ -154,7 +170,8 @@ class DiagnosisTest {
         has(archive, "hosts/" + host.name() + "/journal/containerd.log", "cannot use ****** here");
         has(archive, "definition.yaml", "http://proxy.example.org:3128");
         secrets.add("canary");
-        archive.forEach((name, text) -> secrets.forEach(secret -> assertFalse(text.contains(secret), name + " has " + secret)));
+        archive.forEach(
+                (name, text) -> secrets.forEach(secret -> assertFalse(text.contains(secret), name + " has " + secret)));
     }
 
     private static Program failingInit(Lab lab) {
@@ -175,7 +192,9 @@ class DiagnosisTest {
 
         var archive = Archives.read(diagnose(lab).file());
 
-        var sizes = archive.values().stream().mapToInt(text -> text.getBytes(UTF_8).length).summaryStatistics();
+        var sizes = archive.values().stream()
+                .mapToInt(text -> text.getBytes(UTF_8).length)
+                .summaryStatistics();
         assertTrue(sizes.getMax() <= 250_000 && sizes.getSum() <= 50_000_000, sizes::toString);
         var pod = "/pods/kube-system_a_0/a/0.log";
         assertTrue(archive.get("hosts/ip-10-0-0-1" + pod).length() > 100_000);

@@ -14,8 +14,7 @@ class FirstReleaseTest extends OnTheLab {
     @Test
     void noRequestIsRefusedDuringItsFirstApply() throws Exception {
         ReleasedClusterTest.released("Build");
-        assertEquals(
-                "active", script.ssh(holder(), "systemctl is-active nginx").strip());
+        assertEquals("active", script.ssh(holder(), "systemctl is-active nginx").strip());
         var plan = kha.plan(cluster);
         assertTrue(plan.steps().stream().anyMatch(step -> step.id().equals("endpoint/nginx")), plan::summary);
 

@@ -89,7 +89,8 @@ public record DiagnosisRun(
         failure.ifPresent(last -> named.add(last.host()));
         cluster.masters().forEach(host -> named.add(host.name()));
         cluster.etcdMembers().forEach(host -> named.add(host.name()));
-        var texts = new HostTexts(engine, cluster, filter, missing::add).read(hosts, host -> named.contains(host.name()));
+        var texts =
+                new HostTexts(engine, cluster, filter, missing::add).read(hosts, host -> named.contains(host.name()));
 
         // Only now does the filter know the secrets of all hosts.
         missing.replaceAll(what -> filter.text(what.strip()));

@@ -57,7 +57,9 @@ record HostTexts(Engine engine, Cluster cluster, SecretFilter filter, Consumer<S
     /** Reads hosts, and teaches the filter the secrets of their settings. */
     List<Text> read(List<Host> hosts, Predicate<Host> matters) throws InterruptedException {
         var listed = engine.read(cluster, hosts, host -> HostItems.READS);
-        long weights = hosts.stream().mapToLong(host -> matters.test(host) ? WEIGHT : 1).sum();
+        long weights = hosts.stream()
+                .mapToLong(host -> matters.test(host) ? WEIGHT : 1)
+                .sum();
         var shares = new LinkedHashMap<Host, Share>();
         for (var host : hosts) {
             try {
@@ -123,9 +125,11 @@ record HostTexts(Engine engine, Cluster cluster, SecretFilter filter, Consumer<S
     }
 
     private static String leftOut(Host host, UnknownRead e) {
-        return leftOut(host, e.read() instanceof Read.File file && e.why() != UnknownRead.Why.UNREACHABLE
-                ? file.path() + " cannot be read: " + reason(e)
-                : reason(e));
+        return leftOut(
+                host,
+                e.read() instanceof Read.File file && e.why() != UnknownRead.Why.UNREACHABLE
+                        ? file.path() + " cannot be read: " + reason(e)
+                        : reason(e));
     }
 
     private static String reason(UnknownRead e) {

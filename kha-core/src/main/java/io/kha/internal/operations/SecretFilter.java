@@ -18,13 +18,15 @@ final class SecretFilter {
     private static final String MASK = "******";
 
     /** How the name of a secret ends. Paths, {@code --token-auth-file} and {@code --anonymous-auth} do not, and etcd's cluster token is only a name. */
-    private static final String NAME = "(?<!/)(?i:passw(?:or)?d|passphrase|[_-]pass|secret|(?<!cluster[_-])token|authorization"
-            + "|(?:certificate|private|secret|access|api)[_-]?key|key-data|(?<![\\w-])auth)";
+    private static final String NAME =
+            "(?<!/)(?i:passw(?:or)?d|passphrase|[_-]pass|secret|(?<!cluster[_-])token|authorization"
+                    + "|(?:certificate|private|secret|access|api)[_-]?key|key-data|(?<![\\w-])auth)";
 
     private static final String IS = "\\\\{0,7}[\"']?[ \\t]*+[=:][ \\t]*+";
 
     /** Switches, the beginnings of blocks, the references of a definition, and empty values. */
-    private static final String PUBLIC = "(?!(?:true|false|null|nil)\\b|[{|>][-+]?\\n|\\{(?:}|file: )|\\[?\\\\*(?:\"\\\\*\"|''))";
+    private static final String PUBLIC =
+            "(?!(?:true|false|null|nil)\\b|[{|>][-+]?\\n|\\{(?:}|file: )|\\[?\\\\*(?:\"\\\\*\"|''))";
 
     /** Errors say "cannot fetch token: unexpected status". */
     private static final String SENTENCE = "(?<=token: |secret: )[A-Za-z][a-z]*+[: \\n]";
@@ -32,9 +34,12 @@ final class SecretFilter {
     /** The last group of each is a secret, in any text. */
     private static final List<Pattern> NAMED = List.of(
             Pattern.compile(NAME + IS + PUBLIC + "\\[?(\\\\{0,7}[\"'])(.{1,4096}?)(?<!\\\\)\\1"),
-            Pattern.compile(NAME + IS + PUBLIC + "(?!" + SENTENCE + ")\\[?+(?:Basic |Bearer )?+([^\\s\"'\\\\](?:\\S*[^\\s\"'\\\\,\\]}])?)"),
-            Pattern.compile("(?:auth_pass|--certificate-key|--password|--token|Bearer)[ \\t]++(?!token\\b)([^\\s\"\\\\]++)"),
-            Pattern.compile("name: [\"']?(?i:[\\w.-]{0,80}?(?:pass|secret|token|key))[\\w.-]{0,80}+[\"']?,?\\s++value: [\"']?+([^\\s/](?:.*[^\\s\"'])?)"));
+            Pattern.compile(NAME + IS + PUBLIC + "(?!" + SENTENCE
+                    + ")\\[?+(?:Basic |Bearer )?+([^\\s\"'\\\\](?:\\S*[^\\s\"'\\\\,\\]}])?)"),
+            Pattern.compile(
+                    "(?:auth_pass|--certificate-key|--password|--token|Bearer)[ \\t]++(?!token\\b)([^\\s\"\\\\]++)"),
+            Pattern.compile(
+                    "name: [\"']?(?i:[\\w.-]{0,80}?(?:pass|secret|token|key))[\\w.-]{0,80}+[\"']?,?\\s++value: [\"']?+([^\\s/](?:.*[^\\s\"'])?)"));
 
     /** In a file with settings, a value without quotes goes to the end of its line, and a block as far as it is indented. */
     private static final List<Pattern> SETTINGS = List.of(
@@ -57,7 +62,9 @@ final class SecretFilter {
 
     /** Remembers the secrets in a file with settings, because a log may have them without their names. */
     void learn(String settings) {
-        Logins.IN_ADDRESS.matcher(settings).results()
+        Logins.IN_ADDRESS
+                .matcher(settings)
+                .results()
                 .flatMap(login -> Logins.passwords("://" + login.group() + "@").stream())
                 .forEach(password -> redactor.learn(Secret.of(password)));
         NAMED.forEach(form -> form.matcher(settings).results().forEach(this::learn));
@@ -67,7 +74,8 @@ final class SecretFilter {
     private void learn(MatchResult found) {
         var secret = found.group(found.groupCount()).replaceFirst("^(Basic|Bearer) ", "");
         redactor.learn(Secret.of(secret));
-        if (secret.length() % 4 == 0 && BASE64.matcher(secret).matches()) { // a registry's login is USER:PASSWORD in base64
+        if (secret.length() % 4 == 0
+                && BASE64.matcher(secret).matches()) { // a registry's login is USER:PASSWORD in base64
             var login = new String(Base64.getDecoder().decode(secret), StandardCharsets.UTF_8);
             redactor.learn(Secret.of(login.substring(login.indexOf(':') + 1)));
         }

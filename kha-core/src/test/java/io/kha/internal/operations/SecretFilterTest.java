@@ -17,7 +17,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Secrets that the definition does not have. */
 class SecretFilterTest {
-    private static final Cluster CLUSTER = Cluster.of("prod", c -> c.kubernetes("1.36.2").masters("10.0.0.1").network(Cni.bridge("10.244.0.0/16")).programs(Programs.present()));
+    private static final Cluster CLUSTER = Cluster.of("prod", c -> c.kubernetes("1.36.2")
+            .masters("10.0.0.1")
+            .network(Cni.bridge("10.244.0.0/16"))
+            .programs(Programs.present()));
 
     private final SecretFilter filter = new SecretFilter(CLUSTER);
 
@@ -88,7 +91,8 @@ class SecretFilterTest {
     void keysAndSignedTokensAreKnownByTheirForm() {
         var bytes = new byte[118];
         new Random(1).nextBytes(bytes);
-        var lines = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(bytes) + "\n-----END EC PRIVATE KEY-----";
+        var lines =
+                Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(bytes) + "\n-----END EC PRIVATE KEY-----";
         var log = lines.lines().map(line -> "stdout F " + line + "\n").collect(Collectors.joining());
         assertEquals("stdout F ******\n".repeat(3) + "stdout F -----END EC PRIVATE KEY-----\n", filter.text(log));
         assertEquals("with ****** at", filter.text("with eyJhbGciOiJSUzI1NiJ9.eyJzdWIiOiJhIn0.c2ln-_ at"));

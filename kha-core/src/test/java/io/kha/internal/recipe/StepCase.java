@@ -64,7 +64,8 @@ final class StepCase {
         var inventory = clusters.inventory(said.path("inventory"));
         cluster.hosts().forEach(h -> hosts.put(h.name(), new GivenHost(h, pems)));
         say("given");
-        for (var done : said.path("done")) { // what this or another step has left, on a host, some time ago, for a cluster
+        for (var done :
+                said.path("done")) { // what this or another step has left, on a host, some time ago, for a cluster
             var then = done.has("cluster") ? clusters.of(done.get("cluster")) : cluster;
             var host =
                     then.host(done.isTextual() ? done.asText() : done.get("on").asText());

@@ -89,8 +89,9 @@ class ItemsTest {
                     .mapToObj(size -> new Item("", Item.Kind.LOG, List.of(), size))
                     .toList();
             long room = random.nextInt(5_000_000);
-            IntToLongFunction taken =
-                    most -> items.stream().mapToLong(item -> Math.min(most, item.size())).sum();
+            IntToLongFunction taken = most -> items.stream()
+                    .mapToLong(item -> Math.min(most, item.size()))
+                    .sum();
             int limit = Item.limit(items, room);
             assertTrue(taken.applyAsLong(limit) <= room);
             assertTrue(limit == Item.LARGEST || taken.applyAsLong(limit + 1) > room);
