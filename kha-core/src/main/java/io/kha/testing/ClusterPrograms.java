@@ -50,16 +50,22 @@ final class ClusterPrograms {
                 (host, argv, input) ->
                         argv.get(1).equals("-s") ? new HostScripts().run(host, argv, input) : bash(fleet, host, argv));
         fleet.programWhenInstalled("kubectl", new KubectlProgram());
-        fleet.program(
-                "sh",
-                (host, argv, input) -> HomeProgram.runs(argv)
-                        ? HomeProgram.run(host, argv)
-                        : argv.indexOf("etcd-pod") == 3
-                                ? KubeadmEtcd.etcdctl(host, argv, input)
-                                : argv.indexOf("etcd-log") == 3
-                                        ? Snapshots.log(host, argv.get(4))
-                                        : etcdHealth(fleet, host, argv, input));
+        fleet.program("sh", (host, argv, input) -> sh(fleet, host, argv, input));
         fleet.program("ip", (host, argv, input) -> ip(fleet, host, argv));
+    }
+
+    /** Knows kha's texts by the name that follows them. */
+    private static CommandAnswer sh(SimulatedFleet fleet, SimulatedHost host, List<String> argv, byte[] input) {
+        if (HomeProgram.runs(argv)) {
+            return HomeProgram.run(host, argv);
+        }
+        return switch (argv.size() > 3 ? argv.get(3) : "") {
+            case "etcd-pod" -> KubeadmEtcd.etcdctl(host, argv, input);
+            case "etcd-log" -> Snapshots.log(host, argv.get(4));
+            case "etcd-v2" -> EtcdReleases.v2(host, argv.get(4));
+            case "etcd-ask" -> EtcdReleases.ask(host, argv.subList(4, argv.size()));
+            default -> etcdHealth(fleet, host, argv, input);
+        };
     }
 
     private static List<String> afterVariables(List<String> argv) {

@@ -1,5 +1,6 @@
 package io.kha.testing;
 
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,6 +23,12 @@ final class EtcdCluster {
     long liveBytes = EtcdSpace.EMPTY;
 
     long historyBytes;
+
+    /** Whether a member has served the API v2. */
+    boolean v2Keys;
+
+    /** Until when a member that starts would replay v2 requests of etcd 3.5 or older. */
+    Instant v2RequestsUntil = Instant.MIN;
 
     private long leader;
     private int term = 1;

@@ -10,7 +10,9 @@ final class EtcdDaemon implements Daemon {
 
     @Override
     public void started(SimulatedHost host, Launch launch) {
-        clusters.running(); // a process that starts writes its data at once
+        clusters.running().stream() // a process that starts writes its data at once
+                .filter(member -> member.host() == host)
+                .forEach(member -> EtcdReleases.started(host, launch, member.cluster()));
     }
 
     @Override

@@ -140,7 +140,7 @@ final class EtcdctlProgram implements Program {
                         : 0;
                 var status = list.addObject().put("Endpoint", url).putObject("Status");
                 header(status, r);
-                status.put("version", "3.5.24")
+                status.put("version", EtcdReleases.of(r.host()))
                         .put("dbSize", r.member().bytes)
                         .put("leader", leader)
                         .put("raftIndex", 100)

@@ -78,7 +78,8 @@ final class HostScripts implements Program {
                     "rewrite-secrets" -> objects(host); // these only need the API
             case "reboot-if-needed" -> reboot(host);
             case "reset" -> ResetScript.run(host, arguments);
-            case "etcd-quota" -> new ChangeScripts(host).manifest(input, "etcd");
+            case "etcd-flags" -> new ChangeScripts(host).manifest(input, "etcd");
+            case "pull-etcd" -> EtcdReleases.pull(host, arguments);
             case "etcd-space" -> {
                 return EtcdSpace.makeRoom(host, arguments);
             }

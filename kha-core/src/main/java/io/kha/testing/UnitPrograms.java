@@ -35,15 +35,14 @@ final class UnitPrograms {
 
     /** The versions that the member's program and another one carry in their files. Without one, a program is 3.5.36. */
     static CommandAnswer etcdVersions(SimulatedHost host, String next) {
-        UnaryOperator<String> version = path -> Pattern.compile("(?<![\\d.])3\\.\\d+\\.\\d+")
-                .matcher(host.text(path))
-                .results()
-                .map(MatchResult::group)
-                .findFirst()
-                .orElse("3.5.36");
+        UnaryOperator<String> version = path -> EtcdReleases.in(host.text(path)).orElse("3.5.36");
+        var old = (host.unit("kha-etcd.service").isActive() ? "running " : "stopped ")
+                + version.apply("/usr/local/bin/etcd") + "\n";
+        if (next.isEmpty()) {
+            return Program.ok(old);
+        }
         return host.file(next).exists()
-                ? Program.ok((host.unit("kha-etcd.service").isActive() ? "running " : "stopped ")
-                        + version.apply("/usr/local/bin/etcd") + "\nnew " + version.apply(next) + "\n")
+                ? Program.ok(old + "new " + version.apply(next) + "\n")
                 : Program.failed(127, next + ": No such file or directory");
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Backup;
+import io.kha.Etcd;
 import io.kha.Kha;
 import java.nio.file.Path;
 import java.util.Map;
@@ -26,7 +27,13 @@ class RestoredAlarmTest {
             etcd().alarms.put(1L, "NOSPACE");
             kha.backup(lab.cluster, backup);
             etcd().alarms.clear();
-            kha.apply(kha.restore(lab.cluster, backup)).orThrow();
+            var tight = lab.cluster.with(c -> c.etcd(Etcd.external().extraArgs(Map.of("quota-backend-bytes", "100"))));
+            var said = kha.restore(tight, backup).problems().toString();
+            assertTrue(said.contains("fills the definition's quota"), said);
+            var plan = kha.restore(lab.cluster, backup);
+            said = plan.problems().toString();
+            assertTrue(said.contains("etcd had the alarm NOSPACE") && !said.contains("fills"), said);
+            kha.apply(plan).orThrow();
             assertEquals(Map.of(), etcd().alarms);
 
             var outcome = kha.apply(kha.restore(lab.cluster, backup), event -> {

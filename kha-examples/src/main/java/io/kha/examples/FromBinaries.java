@@ -28,7 +28,7 @@ final class FromBinaries {
                 .network(Cni.flannel("10.244.0.0/16"))
                 .programs(Programs.archive(Path.of("kubernetes-server-linux-amd64.tar.gz"))
                         .cni(Path.of("cni-plugins.tgz")))
-                .etcd(Etcd.external().programs(Path.of("etcd-v3.6.5-linux-amd64")))
+                .etcd(Etcd.external().programs(Path.of("etcd-v3.6.14-linux-amd64")))
                 .binaries(Binaries.units()));
         // end::binaries[]
         return cluster;

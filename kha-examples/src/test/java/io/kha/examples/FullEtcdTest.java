@@ -3,6 +3,7 @@ package io.kha.examples;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Etcd;
 import java.nio.file.Path;
@@ -77,7 +78,10 @@ class FullEtcdTest extends OnTheLab {
         var named = Pattern.compile("quota-backend-bytes=(\\d+)").matcher(said);
         assertTrue(named.find(), said);
 
-        become(withQuota(named.group(1)));
+        var backup = Backup.at(file("full.backup"));
+        kha.backup(small, backup);
+        var larger = withQuota(named.group(1));
+        become(larger);
         write("create", "after").orFail("a write after the apply");
         persistently("get", "secret", "changing", "kept-0-0");
         assertTrue(persistently("-n", "kube-system", "get", "cm", "kubeadm-config", "-o", "yaml")
@@ -86,6 +90,12 @@ class FullEtcdTest extends OnTheLab {
                 "master-1",
                 "kubectl --kubeconfig /etc/kubernetes/admin.conf -n kube-system get cm kubeadm-config"
                         + " -o 'jsonpath={.data.ClusterConfiguration}' >stored.yaml && kubeadm config images list --config stored.yaml");
+
+        var restore = kha.restore(larger, backup);
+        assertTrue(restore.problems().toString().contains("etcd had the alarm NOSPACE"), restore::diff);
+        kha.apply(restore).orThrow();
+        write("create", "after").orFail("a write after the restore, which has taken the first of this name back");
+        persistently("get", "secret", "changing", "kept-0-0");
     }
 
     /** With pods to end, the reset calls kubeadm, which would empty the folder behind the link. */

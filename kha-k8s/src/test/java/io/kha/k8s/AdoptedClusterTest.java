@@ -245,7 +245,7 @@ class AdoptedClusterTest {
         says(
                 kha.plan(stacked.with(c -> c.etcd(Etcd.stacked().dataDir("/srv/etcd"))))
                         .errors(),
-                "data-dir, election-timeout");
+                "changes the data-dir of a stacked etcd");
         says(
                 assertThrows(
                         InvalidClusterException.class,

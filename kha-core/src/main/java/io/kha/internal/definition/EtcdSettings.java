@@ -41,7 +41,7 @@ final class EtcdSettings {
                     Etcd::image)
             .optional(
                     "programs",
-                    "etcd-v3.6.5-linux-amd64",
+                    "etcd-v3.6.14-linux-amd64",
                     "A folder with etcd and etcdctl on the machine that runs kha. Only for members that run as units.",
                     PATH,
                     Etcd::programs,

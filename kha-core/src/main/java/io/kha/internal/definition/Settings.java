@@ -89,7 +89,7 @@ final class Settings {
                     Cluster.Builder::leaving)
             .key(
                     "etcd",
-                    "{programs: etcd-v3.6.5-linux-amd64}",
+                    "{programs: etcd-v3.6.14-linux-amd64}",
                     "How and where etcd runs.",
                     new SectionCodec<>(EtcdSettings.ETCD),
                     Draft::etcd,

@@ -168,6 +168,11 @@ public record Release(Version version) {
         return since(22);
     }
 
+    /** The minor version of a stacked etcd. */
+    public String stackedEtcd() {
+        return since(37) ? "3.7" : since(34) ? "3.6" : "3.5";
+    }
+
     /** Whether {@code kubeadm upgrade node} has preflight checks that can be ignored. */
     public boolean nodeUpgradeHasPreflight() {
         return since(19);

@@ -10,9 +10,12 @@ import io.kha.internal.engine.Engine;
 import io.kha.internal.recipe.backup.BackupAllowed;
 import io.kha.internal.recipe.backup.BackupContents;
 import io.kha.internal.recipe.backup.BackupSnapshot;
+import io.kha.internal.recipe.backup.SavedEtcd;
 import io.kha.internal.recipe.backup.SnapshotFolder;
 import io.kha.internal.recipe.backup.SnapshotName;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.etcdmember.EtcdStatus;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.restore.RestoreFinished;
 import io.kha.internal.recipe.restore.RestoreProgress;
@@ -135,7 +138,8 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
     /** After a failure the pieces stay until the next backup or a reset. */
     private long take(Path part, Fleet fleet, Seen master, Host member, BackupSnapshot.Work work)
             throws IOException, InterruptedException {
-        var contents = BackupContents.of(master, fleet);
+        var status = fleet.seen(member).get(new EtcdMember(cluster, member, inventory).statusRead());
+        var contents = SavedEtcd.withState(BackupContents.of(master, fleet), EtcdStatus.of(status));
         var kept = BackupSnapshot.of(engine.source().random().nextLong(), master, cluster, work);
         carryOut(member, kept);
         long bytes = write(part, contents, member, kept.folder());

@@ -8,6 +8,7 @@ import io.kha.Problem;
 import io.kha.internal.engine.Job;
 import io.kha.internal.recipe.Outages;
 import io.kha.internal.recipe.PlanIdentity;
+import io.kha.internal.recipe.etcd.StackedEtcdFollows;
 import io.kha.internal.recipe.host.ClosedPorts;
 import io.kha.internal.recipe.identity.FoundingAllowed;
 import io.kha.internal.recipe.identity.Ownership;
@@ -134,6 +135,9 @@ public record ClusterJob(
             problems.addAll(RemovedHosts.warnings(fleet, steps));
             problems.addAll(PulledImages.warnings(fleet));
             problems.addAll(RemovedApis.warnings(fleet));
+            if (has(recipe, StackedEtcdFollows.ID)) {
+                problems.addAll(StackedEtcdFollows.warnings(fleet));
+            }
             problems.addAll(WorkersBehind.warnings(fleet));
             problems.addAll(Outages.warnings(recipe, fleet, steps, ops));
             problems.addAll(NodeAdopted.warnings(fleet, steps));

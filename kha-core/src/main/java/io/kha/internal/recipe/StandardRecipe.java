@@ -38,6 +38,7 @@ import io.kha.internal.recipe.etcd.EtcdConfigured;
 import io.kha.internal.recipe.etcd.EtcdDataChecked;
 import io.kha.internal.recipe.etcd.EtcdDataMarked;
 import io.kha.internal.recipe.etcd.EtcdDefragmented;
+import io.kha.internal.recipe.etcd.EtcdFlagsKnown;
 import io.kha.internal.recipe.etcd.EtcdFormed;
 import io.kha.internal.recipe.etcd.EtcdGuarded;
 import io.kha.internal.recipe.etcd.EtcdHealthy;
@@ -48,9 +49,10 @@ import io.kha.internal.recipe.etcd.EtcdQuorum;
 import io.kha.internal.recipe.etcd.EtcdRenewed;
 import io.kha.internal.recipe.etcd.EtcdUndivided;
 import io.kha.internal.recipe.etcd.LeavingMembersRemoved;
+import io.kha.internal.recipe.etcd.StackedEtcdFollows;
 import io.kha.internal.recipe.etcd.StackedEtcdHealthy;
 import io.kha.internal.recipe.etcd.StackedEtcdKept;
-import io.kha.internal.recipe.etcd.StackedQuotaStored;
+import io.kha.internal.recipe.etcd.StackedFlagsStored;
 import io.kha.internal.recipe.etcdmember.EtcdProgram;
 import io.kha.internal.recipe.etcdmember.NextEtcdSent;
 import io.kha.internal.recipe.host.Firewall;
@@ -113,7 +115,7 @@ import io.kha.internal.recipe.settings.EtcdServersListed;
 import io.kha.internal.recipe.settings.KubeletSet;
 import io.kha.internal.recipe.settings.SettingsNoted;
 import io.kha.internal.recipe.settings.SettingsRecovered;
-import io.kha.internal.recipe.settings.StackedQuotaSet;
+import io.kha.internal.recipe.settings.StackedFlagsSet;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.upgrade.ControlPlaneUpgraded;
 import io.kha.internal.recipe.upgrade.DockerProxyChanged;
@@ -158,7 +160,7 @@ public final class StandardRecipe {
 
     // spotless:off
     /** After these steps etcd is healthy and accepts writes. */
-    private static final String[] ETCD = {"etcd/healthy", "stacked/quota", "etcd/defragmented", "etcd/writable", "stacked/quota-stored"};
+    private static final String[] ETCD = {EtcdFlagsKnown.ID, "etcd/healthy", "stacked/flags", "etcd/defragmented", "etcd/writable", "stacked/flags-stored"};
     /** The steps that change settings or certificates. */
     private static final String[] SETTINGS = {NodeBack.ID, "kubeadm/renewed", "settings/control-plane", "settings/endpoint", "settings/kubelet", "encryption/keys", "encryption/first"};
     /** After these steps the control plane is as defined, and hosts can join it. */
@@ -190,6 +192,7 @@ public final class StandardRecipe {
                 on(MASTERS, new FoundingAllowed()),
                 on(MEMBERS, new EtcdDataChecked(false)),
                 on(HOSTS, new HostClaim(false)).after("host/facts", "adopt/node"),
+                on(STACKED_MASTERS, new StackedEtcdFollows()),
                 on(MEMBERS, new EtcdQuorum())),
             SnapshotBefore.placements(new SnapshotOccasion.BeforeUpgrade(), "host/claim"),
             // The identity comes after the snapshot, whose plan could not know a new one.
@@ -244,6 +247,7 @@ public final class StandardRecipe {
             List.of(
                 on(EXTERNAL_MEMBERS, new NextEtcdSent()),
                 on(EXTERNAL_MEMBERS, new EtcdProgram()),
+                on(EtcdFlagsKnown::hosts, new EtcdFlagsKnown()),
                 on(MEMBERS, new EtcdGuarded()),
                 oneAtATime(EXTERNAL_MEMBERS, new EtcdMovedToUnit()),
                 on(EXTERNAL_MEMBERS, new EtcdFormed()),
@@ -252,12 +256,12 @@ public final class StandardRecipe {
                 on(EXTERNAL_MEMBERS, new EtcdMembersKnown()).after("etcd/formed"),
                 on(EXTERNAL_MEMBERS, new EtcdConfigured()).after("etcd/formed").rolling("etcd/healthy"),
                 on(EXTERNAL_MEMBERS, new EtcdHealthy()).after("etcd/formed")),
-            // An etcd that has reached its quota accepts writes again.
-            inTurn(List.of("etcd/healthy"), List.of(
-                oneAtATime(STACKED_MASTERS, new StackedQuotaSet()),
+            // A stacked etcd gets its flags, and an etcd that has reached its quota accepts writes again.
+            inTurn(List.of(EtcdFlagsKnown.ID, "etcd/healthy"), List.of(
+                oneAtATime(STACKED_MASTERS, new StackedFlagsSet()),
                 oneAtATime(MEMBERS, new EtcdDefragmented()),
                 on(MEMBERS, new EtcdAlarmLifted()),
-                on(Where.stacked(theApi), new StackedQuotaStored()))),
+                on(Where.stacked(theApi), new StackedFlagsStored()))),
             List.of(
                 on(Where.unlessStacked(MASTERS), new EtcdUndivided()).after(ETCD),
                 on(EXTERNAL_MEMBERS, new EtcdDataMarked("etcd/identity"))),

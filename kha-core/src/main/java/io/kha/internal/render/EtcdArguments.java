@@ -55,14 +55,21 @@ public record EtcdArguments(List<String> lasting, String members, String state, 
             flags.put("peer-trusted-ca-file", PkiFiles.ETCD_CA + PkiFiles.CERTIFICATE);
             flags.put("peer-client-cert-auth", "true");
         }
-        if (Flanneld.readsV2(cluster)) {
-            flags.put("enable-v2", "true");
-        }
-        flags.putAll(new TreeMap<>(etcd.extraArgs()));
+        flags.putAll(further(cluster));
         var members = initial.stream()
                 .map(m -> m.name() + "=" + url(cluster, m.address(), etcd.peerPort()))
                 .collect(Collectors.joining(","));
         return new EtcdArguments(list(flags), members, existing ? "existing" : "new", "kha-" + cluster.name());
+    }
+
+    /** The flags that not every etcd takes: the definition's own, and the one for an old flanneld. */
+    public static Map<String, String> further(Cluster cluster) {
+        var flags = new LinkedHashMap<String, String>();
+        if (Flanneld.readsV2(cluster)) {
+            flags.put("enable-v2", "true");
+        }
+        flags.putAll(new TreeMap<>(cluster.etcd().extraArgs()));
+        return flags;
     }
 
     /**

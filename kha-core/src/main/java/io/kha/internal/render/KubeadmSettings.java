@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -149,14 +150,16 @@ public final class KubeadmSettings {
         return shares.allocated() ? "Kubernetes" : "kha";
     }
 
-    /** A ClusterConfiguration in which kubeadm's etcd has a flag; empty if it has that value already, or has no such etcd. */
-    public static Optional<String> withEtcdFlag(String text, String name, String value) {
+    /** A ClusterConfiguration in which kubeadm's etcd has some flags and lacks others; empty if that is so already, or it has no such etcd. */
+    public static Optional<String> withEtcdFlags(String text, Map<String, String> wanted, Set<String> dropped) {
         var document = byKind(text).get("ClusterConfiguration");
         if (document == null || !(document.at("/etcd/local") instanceof ObjectNode local)) {
             return Optional.empty();
         }
         var flags = arguments(local.path("extraArgs"));
-        if (value.equals(flags.put(name, value))) {
+        flags.keySet().removeAll(dropped);
+        flags.putAll(wanted);
+        if (flags.equals(arguments(local.path("extraArgs")))) {
             return Optional.empty();
         }
         if (document.path("apiVersion").asText().matches(".*/v1beta[123]")) {

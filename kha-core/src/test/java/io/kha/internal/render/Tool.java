@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Programs of this machine that judge what was rendered. A test that needs one which is not there is skipped and says so. */
-final class Tool {
+public final class Tool {
     private final Path program;
     private final Map<String, String> environment;
 
@@ -32,7 +32,7 @@ final class Tool {
     }
 
     /** One of the machine's own programs. */
-    static Tool of(String name) {
+    public static Tool of(String name) {
         return Stream.of("/usr/sbin", "/usr/bin", "/sbin", "/bin")
                 .map(folder -> Path.of(folder, name))
                 .filter(Files::isExecutable)
@@ -95,7 +95,7 @@ final class Tool {
         }
     }
 
-    String accepts(String... arguments) {
+    public String accepts(String... arguments) {
         var ran = run(arguments);
         assertEquals(0, ran.exit(), ran.output());
         return ran.output();

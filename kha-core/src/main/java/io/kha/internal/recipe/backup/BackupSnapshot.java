@@ -76,6 +76,7 @@ public record BackupSnapshot(SnapshotFolder folder, String prefix, Work work) im
         }
         if (scope.cluster().etcdMembers().contains(scope.host())) {
             reads.add(EtcdMember.of(scope).healthRead());
+            reads.add(EtcdMember.of(scope).statusRead());
             reads.add(EtcdData.member(scope.cluster()));
         }
         return reads;

@@ -142,11 +142,8 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements Safeguard {
             return occasion.withoutQuorum(fleet);
         }
         var source = EtcdMember.of(sources.get(0), fleet);
-        long needed = (2
-                                * EtcdStatus.of(fleet.seen(source.host()).get(source.statusRead()))
-                                        .size()
-                        >> 20)
-                + SPARE_MIB;
+        var status = EtcdStatus.of(fleet.seen(source.host()).get(source.statusRead()));
+        long needed = ((2 * status.size()) >> 20) + SPARE_MIB;
         var keeper = able.stream()
                 .filter(master -> free(fleet.seen(master)) >= needed)
                 .findFirst();
@@ -162,7 +159,8 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements Safeguard {
                             + "; kha.copy(cluster, snapshot, backup) saves one before you delete its folder");
         }
         return keeper.get().equals(seen.host())
-                ? Decision.change("the " + occasion.kind() + " is about to begin", keep(operation.get(), seen, fleet))
+                ? Decision.change(
+                        "the " + occasion.kind() + " is about to begin", keep(operation.get(), status, seen, fleet))
                 : Decision.satisfied();
     }
 
@@ -203,10 +201,11 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements Safeguard {
                 .toList();
     }
 
-    private List<Op> keep(String operation, Seen seen, Fleet fleet) {
+    private List<Op> keep(String operation, EtcdStatus status, Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var keys = keys(seen, cluster);
-        var about = BackupContents.withoutKeys(seen, fleet).about();
+        var about = SavedEtcd.withVersion(BackupContents.withoutKeys(seen, fleet), status)
+                .about();
         keys.forEach(about.putArray("keys")::add);
         var ops = new ArrayList<Op>();
         var etcdctl = new ArrayList<>(etcdctl(seen, fleet, ops));

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.components;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Rotation;
@@ -89,27 +90,64 @@ public record StaticPods(Cluster cluster) implements Components {
                 : List.of();
     }
 
-    /** Has a script restart a program with a flag in its manifest. The rest of the manifest stays as it is written. */
+    /** {@link #withFlags} for one new value. */
     public static HostScript withFlag(HostScript script, Seen seen, String program, String flag, String value) {
+        return withFlags(script, seen, program, Map.of(flag, Optional.of(value)));
+    }
+
+    /**
+     * Has a script restart a program with other flags in its manifest. The rest of the manifest stays as it is written.
+     *
+     * @param flags the new values; an empty one removes its flag
+     */
+    public static HostScript withFlags(
+            HostScript script, Seen seen, String program, Map<String, Optional<String>> flags) {
         var file = Apiservers.manifest(program);
-        var text = withFlag(seen.text(file.path()), program, flag, value)
-                .orElseThrow(() -> new UnknownRead(
-                        seen.host(),
-                        file,
-                        UnknownRead.Why.UNANSWERED,
-                        "the command is no list with one word a line: add --" + flag + "=" + value + " by hand"));
+        var text = unlabelled(seen.text(file.path()));
+        for (var flag : flags.entrySet()) {
+            var name = flag.getKey();
+            var before = text;
+            text = flag.getValue()
+                    .map(value -> withFlag(before, program, name, value))
+                    .orElseGet(() -> withoutFlag(before, name))
+                    .orElseThrow(() -> new UnknownRead(
+                            seen.host(),
+                            file,
+                            UnknownRead.Why.UNANSWERED,
+                            "the command is no list with one word a line: "
+                                    + flag.getValue()
+                                            .map(value -> "add --" + name + "=" + value)
+                                            .orElse("remove --" + name)
+                                    + " by hand"));
+        }
         return script.defining("manifest_" + program, List.of("printf", "%s", text));
     }
 
     /** Without the label of an earlier restart, so that the text is the same when a script is run again. */
+    private static String unlabelled(String manifest) {
+        return manifest.replaceAll("(?m)^ *io\\.kha/restarted:.*\n", "");
+    }
+
+    /** A flag's entry in the command. YAML folds a long one into further lines, which are indented more. */
+    private static Matcher entry(String manifest, String flag) {
+        return Pattern.compile("(?m)^(( *)- )[\"']?--" + Pattern.quote(flag) + "=.*(\n\\2 +[^ #\n].*)*\n?")
+                .matcher(manifest);
+    }
+
+    static Optional<String> withoutFlag(String manifest, String flag) {
+        return Optional.of(entry(manifest, flag).replaceAll("")).filter(text -> !text.equals(manifest));
+    }
+
     static Optional<String> withFlag(String manifest, String program, String flag, String value) {
-        var text = manifest.replaceAll("(?m)^ *io\\.kha/restarted:.*\n", "");
-        var line = "$1" + Matcher.quoteReplacement("--" + flag + "=" + value);
-        var old = Pattern.compile("(?m)^( *- )[\"']?--" + flag + "=.*").matcher(text);
+        var text = unlabelled(manifest);
+        var word = "--" + flag + "=" + value;
+        var plain = word.matches("[!-~]*") && !word.endsWith(":");
+        var line = "$1" + Matcher.quoteReplacement(plain ? word : new TextNode(word).toString());
+        var old = entry(text, flag);
         var command = Pattern.compile("(?m)^( *- )[\"']?(\\S*/)?" + program + "[\"']?$")
                 .matcher(text);
         return old.find()
-                ? Optional.of(old.replaceAll(line))
+                ? Optional.of(old.replaceAll(line + "\n"))
                 : command.find() ? Optional.of(command.replaceFirst("$0\n" + line)) : Optional.empty();
     }
 

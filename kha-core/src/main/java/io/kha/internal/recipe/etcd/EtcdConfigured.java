@@ -45,6 +45,7 @@ public final class EtcdConfigured extends NamedStep implements Disruptive {
         member.requireMemberList(seen);
         return member.strangers(seen)
                 .or(() -> member.addressChange(seen))
+                .or(() -> FullEtcd.quotaRefusal(seen, fleet))
                 .orElseGet(() -> Decision.change(REASON, member.restart(seen)));
     }
 

@@ -62,12 +62,34 @@ public final class FullEtcd {
 
     /** The quota in bytes that the member runs with after the earlier steps. */
     static long quota(Seen seen, Cluster cluster) {
-        var flag = Optional.ofNullable(cluster.etcd().extraArgs().get(QUOTA))
+        return bytes(Optional.ofNullable(cluster.etcd().extraArgs().get(QUOTA))
                 .orElseGet(() -> cluster.etcd().isStacked()
                         ? StaticPod.of(seen, "etcd").flags().getOrDefault(QUOTA, "0")
-                        : "0");
+                        : "0"));
+    }
+
+    /** The definition's quota in bytes. */
+    public static long definedQuota(Cluster cluster) {
+        return bytes(cluster.etcd().extraArgs().getOrDefault(QUOTA, "0"));
+    }
+
+    private static long bytes(String flag) {
         var bytes = isQuota(flag) ? Long.parseLong(flag) : 0;
         return bytes == 0 ? DEFAULT_QUOTA : bytes < 0 ? Long.MAX_VALUE : bytes; // as etcd reads the flag
+    }
+
+    /** Refuses to restart a member that takes writes with a quota under which it would take none, as an outdated definition would. */
+    public static Optional<Decision> quotaRefusal(Seen seen, Fleet fleet) {
+        var status = status(seen.host(), fleet);
+        var quota = definedQuota(fleet.cluster());
+        return status.size() < quota || !status.full().isEmpty()
+                ? Optional.empty()
+                : Optional.of(Decision.refused(
+                        seen.host().name(),
+                        "etcd's database has " + (status.size() >> 20)
+                                + " MiB, so it would accept no writes with the definition's quota of " + (quota >> 20)
+                                + " MiB",
+                        "keep the larger " + QUOTA + " in etcd's extraArgs"));
     }
 
     public static boolean isQuota(String flag) {

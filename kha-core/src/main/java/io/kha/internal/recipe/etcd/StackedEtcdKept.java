@@ -1,35 +1,37 @@
 package io.kha.internal.recipe.etcd;
 
-import io.kha.internal.adoption.Documents;
 import io.kha.internal.adoption.StaticPod;
-import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
+import io.kha.internal.recipe.etcdmember.StackedFlags;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Apiservers;
-import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;
-import java.util.Objects;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Refuses to turn a stacked etcd into an external one or back, and to give a stacked one other settings than its quota. */
+/** Refuses to turn a stacked etcd into an external one or back, and to move the data or the probes of a stacked one. */
 public final class StackedEtcdKept extends NamedStep implements MaintenanceStep {
+    private static final Pattern PROBED =
+            Pattern.compile("http://(127\\.0\\.0\\.1|localhost|0\\.0\\.0\\.0|\\[::1?]):2381(,.*)?");
+
     public StackedEtcdKept() {
         super("stacked/kind", "etcd stays as it was made");
     }
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return List.of(StackedEtcd.MANIFEST, Apiservers.MANIFEST, Read.text(Names.INIT_DOCUMENT), Ownership.CLAIM);
+        return Lists.with(StackedFlags.READS, Apiservers.MANIFEST, Ownership.CLAIM);
     }
 
     @Override
@@ -60,23 +62,26 @@ public final class StackedEtcdKept extends NamedStep implements MaintenanceStep 
                             + ", and put the manifest back with this hostPath");
         }
         var has = pod.flags();
-        var wanted = new TreeMap<>(etcd.extraArgs());
-        wanted.put("data-dir", etcd.dataDir());
-        var changed = new TreeSet<>(wanted.keySet());
-        Documents.all(seen.text(Names.INIT_DOCUMENT))
-                .forEach(noted -> changed.addAll(KubeadmSettings.arguments(noted.at("/etcd/local/extraArgs"))
-                        .keySet()));
-        if (wanted.containsKey(FullEtcd.QUOTA)) {
-            changed.remove(FullEtcd.QUOTA); // StackedQuotaSet changes it
+        if (!has.isEmpty() && !etcd.dataDir().equals(has.get("data-dir"))) {
+            return byHand(seen, "the definition changes the data-dir of a stacked etcd");
         }
-        changed.removeIf(flag -> Objects.equals(has.get(flag), wanted.get(flag)));
-        return has.isEmpty() || changed.isEmpty()
+        var metrics = StackedFlags.changes(seen, fleet).getOrDefault(StackedFlags.METRICS, Optional.empty());
+        return metrics.isEmpty()
+                        || Stream.of(metrics.get(), has.getOrDefault(StackedFlags.METRICS, "http://localhost:2381"))
+                                .allMatch(PROBED.asMatchPredicate())
                 ? Decision.satisfied()
-                : Decision.refused(
-                        seen.host().name(),
-                        "the definition changes flags of a stacked etcd: " + String.join(", ", changed),
-                        "keep etcd's settings; or change them by hand first, in the ConfigMap kubeadm-config and on one master after the other in "
-                                + StackedEtcd.MANIFEST.path());
+                : byHand(
+                        seen,
+                        "the definition changes the first of a stacked etcd's " + StackedFlags.METRICS
+                                + ", which the kubelet probes; kha changes it only among http://0.0.0.0:2381 and the loopback address");
+    }
+
+    private static Decision byHand(Seen seen, String what) {
+        return Decision.refused(
+                seen.host().name(),
+                what,
+                "keep etcd's settings; or change them by hand first, in the ConfigMap kubeadm-config and on one master after the other in "
+                        + StackedEtcd.MANIFEST.path());
     }
 
     private static String plain(String folder) {

@@ -70,7 +70,14 @@ public record EtcdContainer(Cluster cluster, Host host, Inventory inventory) {
     /** Refuses an image whose etcd cannot use the existing data. */
     Optional<Decision> imageRefusal(Seen seen) {
         var was = label(seen, IMAGE);
-        return was.isEmpty() ? Optional.empty() : EtcdImage.refusal(host, was, image(seen));
+        var is = image(seen);
+        if (was.isEmpty() || was.equals(is)) {
+            return Optional.empty();
+        }
+        // Docker calls a container running while it restarts again and again.
+        var down = !seen.get(READ).running() || !new EtcdMember(cluster, host, inventory).mayServe(seen);
+        return EtcdImage.refusal(host, was, is, down).or(() -> EtcdImage.version(was)
+                .flatMap(old -> EtcdImage.version(is).flatMap(next -> EtcdV2.refusal(seen, cluster, old, next))));
     }
 
     /** Whether the container was made with another list of members. Containers of earlier releases do not record the list. */

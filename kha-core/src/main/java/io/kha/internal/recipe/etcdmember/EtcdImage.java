@@ -8,8 +8,9 @@ import io.kha.transport.Read;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.semver4j.Semver;
 
 /**
  * Decides whether a new etcd image can use a member's data: the minor version must be the same or the next (etcd.io, "Upgrading etcd
@@ -29,7 +30,7 @@ public final class EtcdImage {
      * The minimum patch release before an upgrade to the next minor version. With older ones, removed members could come back, or the
      * new version did not start (etcd.io, "Upgrade etcd from v3.5 to v3.6", which first asked for 3.5.26, and "from v3.6 to v3.7").
      */
-    static final Map<String, Integer> MINIMUM_PATCHES = Map.of("3.5", 32, "3.6", 11);
+    private static final Map<String, Integer> MINIMUM_PATCHES = Map.of("3.5", 32, "3.6", 11);
 
     /** The same limits for messages. */
     static final String PATCH_RULES = "3.6 follows 3.5.32 or later, 3.7 follows 3.6.11 or later";
@@ -62,47 +63,54 @@ public final class EtcdImage {
         return one.replaceFirst("\\.\\d+$", "").equals(other.replaceFirst("\\.\\d+$", ""));
     }
 
-    /** Refuses to replace an image by one that cannot use its data. */
-    static Optional<Decision> refusal(Host host, String was, String is) {
+    /** The release that has to come between this one and the next minor version; empty if none has to. */
+    public static Optional<String> needed(Semver old) {
+        var minor = old.getMajor() + "." + old.getMinor();
+        return Optional.ofNullable(MINIMUM_PATCHES.get(minor))
+                .filter(patch -> old.getPatch() < patch)
+                .map(patch -> minor + "." + patch);
+    }
+
+    /**
+     * Refuses to replace an image by one that cannot use its data.
+     *
+     * @param down whether the member does not serve; then one step back is the way out, as for programs
+     */
+    static Optional<Decision> refusal(Host host, String was, String is, boolean down) {
         if (was.equals(is)) {
             return Optional.empty();
         }
-        var then = minor(was);
-        var now = minor(is);
-        if (then.isPresent()
-                && now.isPresent()
-                && now.get().group(1).equals(then.get().group(1))
-                && follows(then.get().group(2), now.get().group(2))) {
-            return then.get().group(2).equals(now.get().group(2))
-                    ? Optional.empty()
-                    : patchRefusal(host, then.get(), was, is);
+        var then = version(was);
+        var now = version(is);
+        var has = "etcd runs with the image " + was + ", but the definition asks for " + is;
+        if (then.isEmpty() || now.isEmpty() || !follows(then.get(), now.get(), down)) {
+            return Optional.of(Decision.refused(
+                    host.name(),
+                    has
+                            + "; the new tag must show the same or the next minor version, because others cannot use the data",
+                    "keep the current image, or use one whose tag has the same or the next minor version: " + EXAMPLE));
         }
-        return Optional.of(Decision.refused(
-                host.name(),
-                "etcd runs with the image " + was + ", but the definition asks for " + is
-                        + "; the new tag must show the same or the next minor version, because others cannot use the data",
-                "keep the current image, or use one whose tag has the same or the next minor version: " + EXAMPLE));
-    }
-
-    private static Optional<Decision> patchRefusal(Host host, MatchResult then, String was, String is) {
-        var minor = then.group(1) + "." + then.group(2);
-        var patch = MINIMUM_PATCHES.getOrDefault(minor, 0);
-        return patch == 0 || then.group(3) != null && Integer.parseInt(then.group(3)) >= patch
-                ? Optional.empty()
-                : Optional.of(Decision.refused(
+        return needed(then.get())
+                .filter(any -> now.get().getMinor() > then.get().getMinor())
+                .map(needed -> Decision.refused(
                         host.name(),
-                        "etcd runs with the image " + was + ", but the definition asks for " + is
-                                + ", which needs data of " + minor + "." + patch + " or later",
-                        "first apply an image whose tag says " + minor + "." + patch + " or later, then this one"));
+                        has + ", which needs data of " + needed + " or later",
+                        "first apply an image whose tag says " + needed + " or later, then this one"));
     }
 
-    private static boolean follows(String then, String now) {
-        var step = Integer.parseInt(now) - Integer.parseInt(then);
-        return step == 0 || step == 1;
+    /** One step back is the way out if an etcd does not start. etcd itself refuses once all members have had the newer version. */
+    static boolean follows(Semver old, Semver next, boolean down) {
+        int step = next.getMinor() - old.getMinor();
+        return next.getMajor() == old.getMajor() && step <= 1 && step >= (down ? -1 : 0);
     }
 
-    private static Optional<MatchResult> minor(String image) {
-        var tag = TAG.matcher(image);
-        return tag.matches() ? Optional.of(tag.toMatchResult()) : Optional.empty();
+    /** The version in an image's tag, with the patch release 0 if the tag has none. */
+    static Optional<Semver> version(String image) {
+        return Optional.of(TAG.matcher(image))
+                .filter(Matcher::matches)
+                .map(tag -> Semver.create(
+                        Integer.parseInt(tag.group(1)),
+                        Integer.parseInt(tag.group(2)),
+                        tag.group(3) == null ? 0 : Integer.parseInt(tag.group(3))));
     }
 }

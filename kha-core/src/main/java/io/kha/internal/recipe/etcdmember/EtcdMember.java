@@ -321,7 +321,6 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
             ops.add(new Op.RunContainer(asContainer().spec(seen, arguments, digest(seen, arguments))));
             return ops;
         }
-        ops.addAll(EtcdProgram.flagCheck(program("etcd"), cluster));
         files(seen).forEach((path, text) -> ops.addAll(NeededOps.text(seen, path, text)));
         if (withEnvironment) {
             ops.add(NeededOps.written(EtcdUnit.ENVIRONMENT, "0644", Content.of(environment())));

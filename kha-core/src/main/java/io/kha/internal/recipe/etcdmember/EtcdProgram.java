@@ -5,7 +5,6 @@ import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.state.Pending;
-import io.kha.internal.render.Flanneld;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Decision;
@@ -16,12 +15,9 @@ import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.semver4j.Semver;
@@ -92,7 +88,7 @@ public final class EtcdProgram extends NamedStep {
     }
 
     /** The version that is installed, or that apt would install; empty if unknown. A sent etcd is asked only before an upgrade. */
-    private static String version(Seen seen, Fleet fleet) {
+    static String version(Seen seen, Fleet fleet) {
         if (sent(fleet.inventory(), "etcd")) {
             var member = EtcdMember.of(seen.host(), fleet);
             return member.configured(seen) && Pending.upgrade(fleet)
@@ -134,7 +130,11 @@ public final class EtcdProgram extends NamedStep {
         }
         var now = PlannedFleet.unchanged(fleet).seen(seen.host());
         boolean placed = NeededOps.file(now, NextEtcdSent.PATH, "0755", next).isEmpty();
-        return EtcdVersions.refusal(seen, fleet, NextEtcdSent.PATH, placed).orElse(decision);
+        return EtcdVersions.refusal(seen, fleet, NextEtcdSent.PATH, placed)
+                // Once it is in place, a reboot would start it with these flags.
+                .or(() -> EtcdQuestion.ofProgram(fleet.cluster(), List.of(NextEtcdSent.PATH))
+                        .refusal(seen))
+                .orElse(decision);
     }
 
     @Override
@@ -207,14 +207,5 @@ public final class EtcdProgram extends NamedStep {
             ops.add(distribution.install(packages));
         }
         return Decision.of(reason, ops);
-    }
-
-    /** Fails before a member of a cluster from binaries gets flags that its etcd does not take. As variables, etcd would ignore them. */
-    static List<Op> flagCheck(String path, Cluster cluster) {
-        var flags = new ArrayList<>(Flanneld.readsV2(cluster) ? List.of("--enable-v2=true") : List.<String>of());
-        new TreeMap<>(cluster.etcd().extraArgs()).entrySet().forEach(flag -> flags.add("--" + flag));
-        return flags.isEmpty() || cluster.binaries().isEmpty()
-                ? List.of()
-                : List.of(NeededOps.command(NeededOps.flagQuestion(path, flags), Duration.ofMinutes(1), Map.of()));
     }
 }

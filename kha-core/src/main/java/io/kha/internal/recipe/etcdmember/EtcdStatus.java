@@ -5,9 +5,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.transport.CommandAnswer;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.semver4j.Semver;
 
 /**
  * A member's status, from {@code etcdctl endpoint status -w json}.
@@ -16,6 +18,7 @@ import java.util.regex.Pattern;
  * @param member the member's ID
  * @param leader the leader's ID; empty if there is none or it is unknown
  * @param version of etcd, such as {@code 3.5.30}
+ * @param storage the version of the data, which follows the oldest member during an upgrade; before 3.6, that of the member
  * @param size of the database in bytes; 0 if unknown
  * @param revision the newest revision of the data; empty if unknown
  * @param full IDs of members whose database has reached its quota
@@ -26,12 +29,15 @@ public record EtcdStatus(
         String member,
         String leader,
         String version,
+        String storage,
         long size,
         String revision,
         Set<String> full,
         Set<String> corrupt) {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Pattern ALARM = Pattern.compile("memberID:(\\d+) alarm:(\\w+)");
+
+    /** From 3.7 on, the number of blanks differs from build to build. */
+    private static final Pattern ALARM = Pattern.compile("memberID:\\s*(\\d+)\\s+alarm:\\s*(\\w+)");
 
     public EtcdStatus {
         full = Set.copyOf(full);
@@ -51,10 +57,16 @@ public record EtcdStatus(
                 status.at("/header/member_id").asText(),
                 leader.equals("0") ? "" : leader,
                 status.path("version").asText(),
+                status.path("storageVersion").asText(status.path("version").asText()),
                 status.path("dbSize").asLong(),
                 status.at("/header/revision").asText(),
                 alarmed(status, "NOSPACE"),
                 alarmed(status, "CORRUPT"));
+    }
+
+    /** The version; empty if the member has not answered. */
+    public Optional<Semver> release() {
+        return Optional.ofNullable(Semver.parse(version));
     }
 
     private static Set<String> alarmed(JsonNode status, String kind) {

@@ -1,17 +1,24 @@
 package io.kha.internal.recipe.etcdmember;
 
+import io.kha.KhaException;
+import io.kha.internal.util.GoModules;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
+import io.kha.transport.CommandAnswer;
+import io.kha.transport.Content;
 import io.kha.transport.Read;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.semver4j.Semver;
 
-/** Decides whether an etcd program can use a member's data, as {@link EtcdImage} does for images. Both programs tell their versions. */
+/** Decides whether an etcd program can use a member's data, as {@link EtcdImage} does for images. Both programs tell their versions on the host. The plan need not wait for that if the new program's file names its release. */
 public final class EtcdVersions {
     /** A running member is asked through its process: the program on the disk may be a later one already. */
     private static final String ASK = """
@@ -24,43 +31,83 @@ public final class EtcdVersions {
             else
               version container docker run --rm --network none --entrypoint etcd "$(docker inspect --format '{{.Image}}' kha-etcd)"
             fi
-            version new "$1"
+            [ -z "$1" ] || version new "$1"
             """;
 
-    private static final Pattern ANSWER =
-            Pattern.compile("(running|stopped|container) (\\d+\\.\\d+\\.\\d+).*\nnew (\\d+\\.\\d+\\.\\d+).*\n");
+    private static final Pattern OLD = Pattern.compile("(?m)^(running|stopped|container) (\\d+\\.\\d+\\.\\d+)");
+    private static final Pattern NEW = Pattern.compile("(?m)^new (\\d+\\.\\d+\\.\\d+)");
 
     private EtcdVersions() {}
+
+    /** The etcd that the host's member is to run; empty if only the program on the host can tell. */
+    public static Optional<Semver> wanted(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        if (cluster.etcd().isStacked()) {
+            return Optional.of(StackedEtcd.version(cluster));
+        }
+        if (cluster.etcd().containers(cluster.runtime())) {
+            return EtcdImage.version(new EtcdContainer(cluster, seen.host(), fleet.inventory()).image(seen));
+        }
+        var sent = fleet.inventory().programs().get("etcd");
+        return sent == null
+                ? Optional.ofNullable(
+                        Semver.coerce(EtcdProgram.version(seen, fleet).replaceAll("[^0-9.].*", "")))
+                : builtAs(sent);
+    }
+
+    /** From 3.5 on, each release of etcd is built with the module of its API in the same version. */
+    private static Optional<Semver> builtAs(Content.Local program) {
+        try (var in = Files.newInputStream(program.path())) {
+            return GoModules.release(in, "go.etcd.io/etcd/api/v3").map(Semver::new);
+        } catch (IOException e) {
+            throw new KhaException(program.path() + " cannot be read any more (" + e + "): put the file back", e);
+        }
+    }
 
     /**
      * Refuses a program that cannot use the data, or is too old for the cluster.
      *
      * @param placed whether the program is on the host now, and not only after an earlier step of the plan
-     * @throws UnknownRead if it is not
+     * @throws UnknownRead if it is not, and its file shows no reason to refuse
      */
     public static Optional<Decision> refusal(Seen seen, Fleet fleet, String program, boolean placed) {
-        var read = new Read.Command(List.of("bash", "-c", ASK, "etcd-versions", program), Duration.ofMinutes(1));
         if (!placed) {
-            throw new UnknownRead(seen.host(), read, UnknownRead.Why.UNSETTLED);
+            return Optional.of(wanted(seen, fleet)
+                    .flatMap(next -> first(OLD, seen.get(read(""))).flatMap(old -> refusal(seen, fleet, old, next)))
+                    .orElseThrow(() -> new UnknownRead(seen.host(), read(program), UnknownRead.Why.UNSETTLED)));
         }
-        var host = seen.host().name();
-        var answer = ANSWER.matcher(seen.get(read).out());
-        if (!answer.matches()) {
+        var answer = seen.get(read(program));
+        var old = first(OLD, answer);
+        var next = first(NEW, answer);
+        if (old.isEmpty() || next.isEmpty()) {
             return Optional.of(Decision.refused(
-                    host,
+                    seen.host().name(),
                     "the member's etcd or " + program + " does not tell its version: "
-                            + seen.get(read).err().strip(),
+                            + answer.err().strip(),
                     "make sure that both programs run on this host"));
         }
-        var old = new Semver(answer.group(2));
-        var next = new Semver(answer.group(3));
+        return refusal(seen, fleet, old.get(), new Semver(next.get().group(1)));
+    }
+
+    private static Read.Command read(String program) {
+        return new Read.Command(List.of("bash", "-c", ASK, "etcd-versions", program), Duration.ofMinutes(1));
+    }
+
+    private static Optional<MatchResult> first(Pattern line, CommandAnswer answer) {
+        return line.matcher(answer.out()).results().findFirst();
+    }
+
+    private static Optional<Decision> refusal(Seen seen, Fleet fleet, MatchResult member, Semver next) {
+        var host = seen.host().name();
+        var old = new Semver(member.group(2));
         return OldestEtcd.of(fleet.cluster().kubernetes())
                 .filter(next::isLowerThan)
                 .map(oldest -> Decision.refused(
                         host, "etcd " + next + " is too old for this Kubernetes", "give etcd " + oldest + " or later"))
-                .or(() -> remedy(old, next, answer.group(1).equals("stopped"))
-                        .map(remedy -> Decision.refused(
-                                host, "etcd " + next + " cannot use the data of etcd " + old, remedy)));
+                .or(() -> remedy(old, next, member.group(1).equals("stopped"))
+                        .map(remedy ->
+                                Decision.refused(host, "etcd " + next + " cannot use the data of etcd " + old, remedy)))
+                .or(() -> EtcdV2.refusal(seen, fleet.cluster(), old, next));
     }
 
     /** Whether a step could not decide only because the program is not on the host yet. */
@@ -71,16 +118,12 @@ public final class EtcdVersions {
     }
 
     private static Optional<String> remedy(Semver old, Semver next, boolean stopped) {
-        var minor = old.getMajor() + "." + old.getMinor();
-        int step = next.getMinor() - old.getMinor();
-        // One step back is the way out if an etcd does not start. etcd itself refuses once all members have had the
-        // newer version.
-        if (next.getMajor() != old.getMajor() || step > 1 || step < (stopped ? -1 : 0)) {
-            return Optional.of("give etcd " + minor + " or " + old.getMajor() + "." + (old.getMinor() + 1));
+        if (!EtcdImage.follows(old, next, stopped)) {
+            return Optional.of("give etcd " + old.getMajor() + "." + old.getMinor() + " or " + old.getMajor() + "."
+                    + (old.getMinor() + 1));
         }
-        int patch = EtcdImage.MINIMUM_PATCHES.getOrDefault(minor, 0);
-        return step == 1 && old.getPatch() < patch
-                ? Optional.of("apply etcd " + minor + "." + patch + " first")
-                : Optional.empty();
+        return EtcdImage.needed(old)
+                .filter(any -> next.getMinor() > old.getMinor())
+                .map(needed -> "apply etcd " + needed + " first");
     }
 }

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.etcdmember;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.model.Release;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.render.Templates;
@@ -10,6 +11,7 @@ import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.stream.Stream;
+import org.semver4j.Semver;
 
 /** What differs where kubeadm runs etcd. */
 public final class StackedEtcd {
@@ -30,6 +32,11 @@ public final class StackedEtcd {
         return cluster.etcd().isStacked() && EtcdMember.isLive(host, fleet)
                 ? List.of(etcdctl.awaitHealthy(cluster.masters()), etcdctl.change("remove", host, cluster.masters()))
                 : List.of();
+    }
+
+    /** The minor version of the members. Only kubeadm knows the patch release. */
+    public static Semver version(Cluster cluster) {
+        return new Semver(Release.of(cluster).stackedEtcd() + ".0");
     }
 
     /** The preflight checks that fail on what an interrupted run of kubeadm has left of a member. */

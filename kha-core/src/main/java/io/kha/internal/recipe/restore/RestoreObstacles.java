@@ -2,6 +2,8 @@ package io.kha.internal.recipe.restore;
 
 import io.kha.Version;
 import io.kha.internal.recipe.backup.BackupContents;
+import io.kha.internal.recipe.backup.SavedEtcd;
+import io.kha.internal.recipe.etcdmember.EtcdVersions;
 import io.kha.internal.recipe.host.HostFacts;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.pki.CaFiles;
@@ -85,6 +87,16 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
                     "the definition differs from the backup's cluster: " + String.join(", ", differences),
                     "define what the backup has");
         }
+        fleet.answering(cluster.etcdMembers()).stream()
+                .flatMap(member -> EtcdVersions.wanted(fleet.seen(member), fleet).stream())
+                .sorted()
+                .limit(1)
+                .forEach(etcd -> new SavedEtcd(restore.contents())
+                        .needs(etcd)
+                        .ifPresent(needed -> reasons.add(
+                                "the backup has data of etcd " + needed + ", which etcd 3." + etcd.getMinor()
+                                        + " cannot use",
+                                "define an external etcd " + needed + " or later")));
         for (var ca : CaFiles.values()) {
             var own = restore.contents().keys().get(ca.certificate());
             if (own != null

@@ -1,7 +1,10 @@
 package io.kha.internal.recipe.restore;
 
+import io.kha.Cluster;
 import io.kha.Problem;
+import io.kha.internal.recipe.backup.SavedEtcd;
 import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.etcd.FullEtcd;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.time.Instant;
@@ -64,6 +67,7 @@ public final class RestoreWarnings {
                     "an earlier restore has not ended, and this plan begins anew: the backup or the members differ, or a member has lost its part",
                     "if the API has served since, make a backup first; kha.undoRestore(cluster) goes back to the data from before that restore");
         }
+        restore.backup().ifPresent(backup -> ofEtcd(backup, fleet.cluster(), warn));
         for (var folder : List.of(Names.BEFORE_RESTORE, Names.UNDONE_RESTORE)) {
             var hosts = progress.members().stream()
                     .filter(seen -> progress.has(seen, folder)
@@ -84,6 +88,23 @@ public final class RestoreWarnings {
             }
         }
         return all;
+    }
+
+    private static void ofEtcd(Restore.Unpacked backup, Cluster cluster, BiConsumer<String, String> warn) {
+        new SavedEtcd(backup.contents())
+                .alarm()
+                .ifPresent(alarm -> warn.accept(
+                        "etcd had the alarm " + alarm + " when the backup was made; the restore removes the alarm",
+                        alarm.equals("CORRUPT")
+                                ? "the members' data differed then, so take an earlier backup if you have one"
+                                : "etcd took no writes then, so check that the quota leaves room for more data"));
+        if (backup.bytes() >= FullEtcd.definedQuota(cluster)) {
+            warn.accept(
+                    "the backup's database has " + (backup.bytes() >> 20)
+                            + " MiB and fills the definition's quota, so the restored etcd would accept no writes",
+                    "set " + FullEtcd.QUOTA + "=" + 2 * backup.bytes()
+                            + " in etcd's extraArgs; for a stacked etcd that still runs, apply that before the restore");
+        }
     }
 
     /** The folder into which a member's present data moves; empty if it does not. */

@@ -2,7 +2,9 @@ package io.kha.internal.recipe.components;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kha.internal.adoption.Documents;
 import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class StaticPodsTest {
@@ -39,6 +41,29 @@ class StaticPodsTest {
         var once = with(MANIFEST, "quota", "1");
         var restarted = once.replace("component: etcd\n", "component: etcd\n    io.kha/restarted: \"17\"\n");
         assertEquals(once, with(restarted, "quota", "1"));
+    }
+
+    @Test
+    void anyValueCanBeSetAndRemoved() {
+        var random = new Random(1);
+        for (int i = 0; i < 300; i++) {
+            var value = new StringBuilder();
+            random.ints(random.nextInt(8), 0, 14).forEach(at -> value.append("a: #\"'\\$[,{-\n&".charAt(at)));
+            var text = with(with(MANIFEST, "a.b", "old"), "a.b", value.toString());
+            assertEquals(
+                    "--a.b=" + value,
+                    Documents.all(text)
+                            .get(0)
+                            .at("/spec/containers/0/command/1")
+                            .asText());
+            assertEquals(Optional.of(MANIFEST), StaticPods.withoutFlag(text, "a.b"));
+        }
+    }
+
+    @Test
+    void aFoldedFlagGoesWhole() {
+        var folded = MANIFEST.replace("- etcd\n", "- etcd\n    - --a=long\n      words\n");
+        assertEquals(Optional.of(MANIFEST), StaticPods.withoutFlag(folded, "a"));
     }
 
     @Test

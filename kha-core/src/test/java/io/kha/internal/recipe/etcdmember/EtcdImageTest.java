@@ -22,7 +22,14 @@ class EtcdImageTest {
         "quay.io/coreos/etcd:latest, quay.io/coreos/etcd:v3.5.33, false"
     })
     void theNextMinorVersionFollowsSomePatchesOnly(String was, String is, boolean may) {
-        var refusal = EtcdImage.refusal(Host.of("m1", "10.0.0.1"), was, is);
+        var refusal = EtcdImage.refusal(Host.of("m1", "10.0.0.1"), was, is, false);
+        assertEquals(may, refusal.isEmpty(), refusal::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"etcd:v3.6.14, etcd:v3.5.33, true", "etcd:v3.7.1, etcd:v3.5.33, false"})
+    void aMemberThatIsDownMayGoOneStepBack(String was, String is, boolean may) {
+        var refusal = EtcdImage.refusal(Host.of("m1", "10.0.0.1"), was, is, true);
         assertEquals(may, refusal.isEmpty(), refusal::toString);
     }
 }

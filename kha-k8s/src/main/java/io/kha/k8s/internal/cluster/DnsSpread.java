@@ -16,10 +16,12 @@ import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * {@code dns/spread}: where all pods of the cluster's DNS are on one node, though others could take some, its Deployment is rolled. kubeadm
@@ -60,19 +62,28 @@ final class DnsSpread extends ApiStep {
         var pods = new Pods(Doc.list(seen, PODS)).staying();
         var nodes = DnsNodes.of(seen);
         var paused = deployment.get().text("spec", "paused").equals("true");
-        if (pods.onlyNode().isEmpty() || nodes.size() < 2 || paused) {
+        var known = Doc.list(seen, NodesReady.NODES);
+        var lost = onLostNodes(pods, known);
+        if ((pods.onlyNode().isEmpty() && !lost) || nodes.size() < 2 || paused) {
             return Decision.satisfied();
         }
         var set = digest(nodes);
         var label =
                 set + "-" + digest(pods.all().stream().map(Doc::name).sorted().toList());
         var before = deployment.get().text("spec", "template", "metadata", "labels", LABEL);
-        if (before.equals(label) || (before.startsWith(set) && together(pods))) {
+        if (before.equals(label)
+                || (before.startsWith(set)
+                        && !lost
+                        && together(pods)
+                        && !beforeNode(pods, known.stream().filter(node -> nodes.contains(node.name()))))) {
             return Decision.satisfied();
         }
         var replicas = (int) deployment.get().number("spec", "replicas");
         return Decision.change(
-                "all " + pods.all().size() + " pods are on " + pods.onlyNode().get(),
+                lost
+                        ? "a pod is on a node that no longer exists"
+                        : "all " + pods.all().size() + " pods are on "
+                                + pods.onlyNode().orElseThrow(),
                 roll(Content.of(new Gson().toJson(template(deployment.get(), label)))),
                 await("the restarted DNS is Ready", PODS + "," + LABEL + "%3D" + label, replicas),
                 await(REST, PODS, replicas));
@@ -107,12 +118,27 @@ final class DnsSpread extends ApiStep {
                 .substring(0, 8);
     }
 
+    /** After a restore such pods look Ready. Kubernetes replaces them a minute later, wherever it likes. */
+    private static boolean onLostNodes(Pods pods, List<Doc> nodes) {
+        var names = nodes.stream().map(Doc::name).toList();
+        return pods.all().stream()
+                .map(pod -> pod.text("spec", "nodeName"))
+                .anyMatch(name -> !name.isEmpty() && !names.contains(name));
+    }
+
+    /** Whether a node has joined under its old name since the pods got their places, as in a restore onto bare hosts. */
+    private static boolean beforeNode(Pods pods, Stream<Doc> nodes) {
+        return nodes.anyMatch(
+                node -> pods.all().stream().allMatch(pod -> made(pod).isBefore(made(node))));
+    }
+
+    private static Instant made(Doc object) {
+        return Doc.instant(object.text("metadata", "creationTimestamp"));
+    }
+
     /** Whether pods were made by one rollout, rather than one of them in another's place since. */
     private static boolean together(Pods pods) {
-        var made = pods.all().stream()
-                .map(pod -> Doc.instant(pod.text("metadata", "creationTimestamp")))
-                .sorted()
-                .toList();
+        var made = pods.all().stream().map(DnsSpread::made).sorted().toList();
         return !made.get(0).plus(ROLLOUT).isBefore(made.get(made.size() - 1));
     }
 

@@ -227,6 +227,24 @@ class StepsTest {
     }
 
     @Test
+    void dnsIsRestartedAfterARestoreOntoBareHosts() {
+        var two = ApiDocs.nodes("m1", "m2");
+        var given = dns("m1", "former").there(NodesReady.NODES, two);
+        var change = assertInstanceOf(Decision.Change.class, given.decide(new DnsSpread()));
+        assertEquals("a pod is on a node that no longer exists", change.reason());
+
+        var label = Doc.parse(((Content.Text) ((Op.Api) change.ops().get(0)).body()).text())
+                .text("spec", "template", "metadata", "labels", DnsSpread.LABEL);
+        given.there(DnsSpread.DEPLOYMENT, coredns(label))
+                .there(DnsSpread.PODS, pods("2026-11-30T07:00:00Z", "2026-11-30T07:00:01Z"));
+        for (var joined : List.of("06", "08")) {
+            var made = "\"creationTimestamp\":\"2026-11-30T" + joined + ":00:00Z\",";
+            given.there(NodesReady.NODES, two.replace("\"name\":\"m2\"", made + "\"name\":\"m2\""));
+            assertEquals(joined.equals("08"), given.decide(new DnsSpread()) instanceof Decision.Change, joined);
+        }
+    }
+
+    @Test
     void dnsIsLeftAloneWhereARestartWouldNotSpreadIt() {
         var two = ApiDocs.nodes("m1", "m2");
         for (var given : List.of(

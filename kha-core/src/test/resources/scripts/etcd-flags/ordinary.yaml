@@ -1,6 +1,5 @@
 use: control-plane
 restarting: m1
-arguments: ['4294967296']
 defining:
   manifest_etcd: [printf, '%s', "component: etcd\n- --data-dir=/etc/kubernetes/data\n- --quota-backend-bytes=4294967296\n"]
 files:

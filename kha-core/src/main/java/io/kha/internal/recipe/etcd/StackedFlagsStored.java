@@ -3,6 +3,7 @@ package io.kha.internal.recipe.etcd;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.kha.internal.adoption.Documents;
+import io.kha.internal.recipe.etcdmember.StackedFlags;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
@@ -19,13 +20,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Writes the quota of a stacked etcd into the ConfigMap from which kubeadm makes the manifests at a join or an upgrade. */
-public final class StackedQuotaStored extends NamedStep implements MaintenanceStep {
+/** Writes the flags of a stacked etcd into the ConfigMap from which kubeadm makes the manifests at a join or an upgrade. */
+public final class StackedFlagsStored extends NamedStep implements MaintenanceStep {
     private static final String KEY = "ClusterConfiguration";
     private static final Read.Api CONFIG = new Read.Api("/api/v1/namespaces/kube-system/configmaps/kubeadm-config");
 
-    public StackedQuotaStored() {
-        super("stacked/quota-stored", "kubeadm-config has etcd's quota");
+    public StackedFlagsStored() {
+        super("stacked/flags-stored", "kubeadm-config has etcd's flags");
     }
 
     @Override
@@ -35,14 +36,16 @@ public final class StackedQuotaStored extends NamedStep implements MaintenanceSt
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        var wanted = fleet.cluster().etcd().extraArgs().get(FullEtcd.QUOTA);
-        if (wanted == null
+        var wanted = fleet.cluster().etcd().extraArgs();
+        var dropped = StackedFlags.dropped(fleet);
+        if ((wanted.isEmpty() && dropped.isEmpty())
                 || !fleet.answers(Fleet.API)
                 || FullEtcd.members(fleet).isEmpty()) {
             return Decision.satisfied();
         }
         var stored = Documents.object(seen, CONFIG);
-        var changed = KubeadmSettings.withEtcdFlag(stored.path("data").path(KEY).asText(), FullEtcd.QUOTA, wanted);
+        var changed =
+                KubeadmSettings.withEtcdFlags(stored.path("data").path(KEY).asText(), wanted, dropped);
         if (changed.isEmpty()) {
             return Decision.satisfied();
         }
@@ -50,9 +53,9 @@ public final class StackedQuotaStored extends NamedStep implements MaintenanceSt
         JsonNode after = stored.deepCopy();
         Stream.of(patch, after).forEach(object -> object.withObject("/data").put(KEY, changed.get()));
         return Decision.change(
-                "the ConfigMap has another quota",
+                "the ConfigMap has other flags of etcd",
                 new Op.Api(
-                        "set " + FullEtcd.QUOTA + " in the ConfigMap kubeadm-config",
+                        "set etcd's flags in the ConfigMap kubeadm-config",
                         "PATCH",
                         CONFIG.path(),
                         "application/merge-patch+json",

@@ -2,7 +2,6 @@ package io.kha.internal.recipe.settings;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.internal.adoption.StaticPod;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
@@ -13,9 +12,10 @@ import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.recipe.etcd.FullEtcd;
 import io.kha.internal.recipe.etcdmember.EtcdHealth;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
-import io.kha.internal.recipe.etcdmember.StackedEtcd;
+import io.kha.internal.recipe.etcdmember.StackedFlags;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -23,17 +23,16 @@ import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Restarts kubeadm's etcd with the definition's quota, one member at a time. It needs no API, which a full etcd has made useless. */
-public final class StackedQuotaSet extends NamedStep implements MaintenanceStep, Disruptive {
-    private static final Unfinished UNFINISHED = new Unfinished("etcd-quota");
+/** Restarts kubeadm's etcd with the definition's flags, one member at a time. It needs no API, which a full etcd has made useless. */
+public final class StackedFlagsSet extends NamedStep implements MaintenanceStep, Disruptive {
+    private static final Unfinished UNFINISHED = new Unfinished("etcd-flags");
 
-    public StackedQuotaSet() {
-        super("stacked/quota", "the member of etcd has its quota");
+    public StackedFlagsSet() {
+        super("stacked/flags", "the member of etcd has its flags");
     }
 
     @Override
@@ -43,23 +42,24 @@ public final class StackedQuotaSet extends NamedStep implements MaintenanceStep,
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return List.of(StackedEtcd.MANIFEST, new Read.Unit(Names.KUBELET), UNFINISHED.read());
+        return Lists.with(StackedFlags.READS, new Read.Unit(Names.KUBELET), UNFINISHED.read());
     }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        var wanted = cluster.etcd().extraArgs().get(FullEtcd.QUOTA);
-        if (wanted == null || !FullEtcd.hasStaticPod(seen)) {
+        if (!FullEtcd.hasStaticPod(seen)) {
             return Decision.satisfied();
         }
-        var has = StaticPod.of(seen, "etcd").flags().get(FullEtcd.QUOTA);
+        var changes = StackedFlags.changes(seen, fleet);
         var reason = UNFINISHED.or(
-                seen, wanted.equals(has) ? Optional.empty() : Optional.of("the member runs with another quota"));
+                seen,
+                Optional.of("the member runs with other flags: " + String.join(", ", changes.keySet()))
+                        .filter(any -> !changes.isEmpty()));
         if (reason.isEmpty()) {
             return Decision.satisfied();
         }
-        if (!FullEtcd.isQuota(wanted)) {
+        if (!FullEtcd.isQuota(cluster.etcd().extraArgs().getOrDefault(FullEtcd.QUOTA, "0"))) {
             return Decision.refused(
                     "etcd",
                     "the flag " + FullEtcd.QUOTA + " is not a number",
@@ -71,11 +71,12 @@ public final class StackedQuotaSet extends NamedStep implements MaintenanceStep,
                 EtcdHealth.of(EtcdMember.of(seen.host(), fleet).local("endpoint", "health", "--cluster")),
                 Duration.ofMinutes(3),
                 Duration.ofSeconds(1));
-        var script = HostScript.of("etcd-quota", wanted).restarting(seen.host(), cluster);
-        var restart = StaticPods.withFlag(script, seen, "etcd", FullEtcd.QUOTA, wanted)
-                .detached(Duration.ofMinutes(10), ApiLists.LEASES);
-        var ops = new ArrayList<>(UNFINISHED.around(List.of(restart, healthy)));
-        ops.add(0, healthy);
-        return Decision.change(reason.get(), ops);
+        var script = HostScript.of("etcd-flags").restarting(seen.host(), cluster);
+        var restart =
+                StaticPods.withFlags(script, seen, "etcd", changes).detached(Duration.ofMinutes(10), ApiLists.LEASES);
+        var ops = Lists.concat(
+                List.of(healthy), StackedFlags.note(seen, fleet), UNFINISHED.around(List.of(restart, healthy)));
+        return (changes.containsKey(FullEtcd.QUOTA) ? FullEtcd.quotaRefusal(seen, fleet) : Optional.<Decision>empty())
+                .orElse(Decision.change(reason.get(), ops));
     }
 }

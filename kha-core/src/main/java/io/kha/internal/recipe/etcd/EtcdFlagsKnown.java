@@ -1,0 +1,150 @@
+package io.kha.internal.recipe.etcd;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.Version;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.etcdmember.EtcdProgram;
+import io.kha.internal.recipe.etcdmember.EtcdQuestion;
+import io.kha.internal.recipe.etcdmember.EtcdVersions;
+import io.kha.internal.recipe.etcdmember.StackedFlags;
+import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.render.EtcdArguments;
+import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.util.Lists;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Asks etcd about the definition's flags before a member gets them, or gets another etcd. The plan tells if that etcd is on the host, or if
+ * its version is known to lack a flag. Otherwise the apply does, before the first member restarts and the first node is drained.
+ */
+public final class EtcdFlagsKnown extends NamedStep {
+    public static final String ID = "etcd/flags";
+
+    public EtcdFlagsKnown() {
+        super(ID, "etcd takes its flags");
+    }
+
+    public static List<Host> hosts(Cluster cluster) {
+        return EtcdArguments.further(cluster).isEmpty() ? List.of() : cluster.etcdMembers();
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return scope.cluster().etcd().isStacked()
+                ? Lists.concat(Pending.versionReads(), StackedFlags.READS, FullEtcd.reads(scope))
+                : new EtcdProgram().reads(scope);
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        if (cluster.etcd().isStacked()) {
+            return stacked(seen, fleet);
+        }
+        if (EtcdMember.of(seen.host(), fleet).configured(seen)) {
+            return Decision.satisfied();
+        }
+        return removed(seen, fleet)
+                .orElseGet(
+                        () -> cluster.etcd().containers(cluster.runtime()) ? image(seen, fleet) : program(seen, fleet));
+    }
+
+    private static Decision program(Seen seen, Fleet fleet) {
+        var path = EtcdProgram.path("etcd", fleet.inventory().programs().containsKey("etcd"));
+        var question = EtcdQuestion.ofProgram(fleet.cluster(), List.of(path));
+        var now = PlannedFleet.unchanged(fleet);
+        if (EtcdProgram.installsEtcd(now.seen(seen.host()), now)) {
+            throw new UnknownRead(seen.host(), question.read(), UnknownRead.Why.UNSETTLED);
+        }
+        return question.refusal(seen).orElseGet(Decision::satisfied);
+    }
+
+    private static Decision image(Seen seen, Fleet fleet) {
+        var question = EtcdQuestion.ofImage(seen, fleet);
+        return question.lacksImage(seen)
+                ? Decision.change("etcd's image is not on the host yet", question.pull())
+                : question.refusal(seen).orElseGet(Decision::satisfied);
+    }
+
+    /** All masters have the same image, so the one that is made or upgraded first asks it. */
+    private static Decision stacked(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var existing = ControlPlane.existing(fleet);
+        var otherImage = existing.or(() -> ControlPlane.firstMaster(fleet)).equals(Optional.of(seen.host()))
+                && (existing.isEmpty()
+                        || Pending.manifestVersion(seen, cluster)
+                                .filter(old -> Version.parse(old).minor()
+                                        != cluster.kubernetes().minor())
+                                .isPresent());
+        var otherFlags = FullEtcd.hasStaticPod(seen)
+                && StackedFlags.changes(seen, fleet).keySet().stream()
+                        .anyMatch(cluster.etcd().extraArgs()::containsKey);
+        return (otherImage || otherFlags ? removed(seen, fleet) : Optional.<Decision>empty())
+                .or(() -> otherFlags ? running(seen, fleet) : Optional.empty())
+                // While the kubelet uses Docker, containerd pulls nothing for it.
+                .orElseGet(() -> otherImage && !Pending.moveToContainerd(seen, cluster)
+                        ? image(seen, fleet)
+                        : Decision.satisfied());
+    }
+
+    private static Optional<Decision> running(Seen seen, Fleet fleet) {
+        return EtcdQuestion.ofStaticPod(fleet.cluster())
+                .refusal(seen)
+                .map(refusal -> refusal instanceof Decision.Refused r && Pending.upgrade(fleet)
+                        ? Decision.refused(
+                                r.where(),
+                                r.what(),
+                                "the running etcd gets the flags before the upgrade, so add a flag of the new etcd in a later apply")
+                        : refusal);
+    }
+
+    /** Refuses flags that etcd is known to have dropped, or that collide with kubeadm's. */
+    private static Optional<Decision> removed(Seen seen, Fleet fleet) {
+        var flags = EtcdArguments.further(fleet.cluster());
+        var stacked = fleet.cluster().etcd().isStacked();
+        if (flags.keySet().stream().noneMatch(flag -> isGone(flag, 7, flags, stacked))) {
+            return Optional.empty(); // spares the search for the version in the program's file
+        }
+        return EtcdVersions.wanted(seen, fleet).flatMap(version -> {
+            var gone = flags.keySet().stream()
+                    .filter(flag -> isGone(flag, version.getMinor(), flags, stacked))
+                    .toList();
+            return gone.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(Decision.refused(
+                            "etcd",
+                            (stacked ? "kubeadm's etcd 3." : "etcd 3.") + version.getMinor()
+                                    + " does not start with these flags: " + String.join(", ", gone),
+                            fleet.cluster().etcd().extraArgs().keySet().containsAll(gone)
+                                    ? "remove them from etcd's extraArgs; after the upgrade, add the new forms that `etcd --help` lists"
+                                    : "a flanneld before 0.18 needs enable-v2: give etcd 3.5, or a later flanneld"));
+        });
+    }
+
+    private static boolean isGone(String flag, int minor, Map<String, String> flags, boolean stacked) {
+        return switch (flag) {
+            case "enable-v2", "experimental-enable-v2v3" -> minor >= 6;
+            // With 3.6 kubeadm sets the new forms of these two, and etcd takes only one form.
+            case "experimental-watch-progress-notify-interval" -> minor >= (stacked ? 6 : 7);
+            case "experimental-initial-corrupt-check" ->
+                minor >= (stacked && !flags.containsKey("feature-gates") ? 6 : 7);
+            default -> minor >= 7 && flag.startsWith("experimental-");
+        };
+    }
+
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        return unknown.why() == UnknownRead.Why.UNSETTLED ? Decision.satisfied() : super.bound(seen, fleet, unknown);
+    }
+}

@@ -1,0 +1,76 @@
+package io.kha.internal.recipe.etcd;
+
+import io.kha.Cluster;
+import io.kha.Problem;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.etcdmember.EtcdImage;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.etcdmember.EtcdV2;
+import io.kha.internal.recipe.etcdmember.StackedEtcd;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
+import io.kha.internal.util.Lists;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.Optional;
+import org.semver4j.Semver;
+
+/** Refuses an upgrade of Kubernetes whose etcd would not start with a stacked member's data. kubeadm would notice after the member is down. */
+public final class StackedEtcdFollows extends NamedStep implements MaintenanceStep {
+    public static final String ID = "stacked/next-etcd";
+
+    public StackedEtcdFollows() {
+        super(ID, "kubeadm's next etcd can use the member's data");
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return Lists.with(Pending.versionReads(), EtcdMember.of(scope).statusRead());
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        return replaced(seen, fleet)
+                .flatMap(old -> EtcdV2.refusal(seen, fleet.cluster(), old, StackedEtcd.version(fleet.cluster())))
+                .orElseGet(Decision::satisfied);
+    }
+
+    /** The version of a member that the upgrade takes to another minor version. */
+    private static Optional<Semver> replaced(Seen seen, Fleet fleet) {
+        return Pending.manifestVersion(seen, fleet.cluster())
+                .flatMap(any -> FullEtcd.status(seen.host(), fleet).release())
+                .filter(old ->
+                        old.getMinor() < StackedEtcd.version(fleet.cluster()).getMinor());
+    }
+
+    /** No refusal: kubeadm chooses the patch release, and its last for 1.33 is older than etcd's guide asks. */
+    public static List<Problem> warnings(Fleet fleet) {
+        var cluster = fleet.cluster();
+        return fleet.answering(Where.stacked(Cluster::masters).apply(cluster)).stream()
+                .flatMap(master -> replaced(fleet.seen(master), fleet).stream())
+                .sorted()
+                .flatMap(old -> EtcdImage.needed(old).stream().map(needed -> warning(old, needed)))
+                .limit(1)
+                .toList();
+    }
+
+    private static Problem warning(Semver old, String needed) {
+        var what = "kubeadm upgrades etcd " + old + " to 3." + (old.getMinor() + 1) + ", but etcd's guide asks for "
+                + needed + " or later first";
+        return old.getMinor() == 5
+                ? Problem.warning(
+                        "etcd",
+                        what
+                                + ". If this etcd was ever restored by etcdctl 3.4 or older, its former members come back, and no master can join",
+                        "in that case make a backup and restore it with kha before the upgrade, which removes those members")
+                : Problem.warning(
+                        "etcd",
+                        what,
+                        "first upgrade to the last patch release of the running Kubernetes if that has a newer etcd, and make a backup");
+    }
+}

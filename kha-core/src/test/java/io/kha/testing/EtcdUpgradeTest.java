@@ -1,0 +1,271 @@
+package io.kha.testing;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Backup;
+import io.kha.Cluster;
+import io.kha.ContainerRuntime;
+import io.kha.Etcd;
+import io.kha.Outcome;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An etcd that would not start is refused before a member gets it. */
+class EtcdUpgradeTest {
+    private static final String MANIFEST = "/etc/kubernetes/manifests/etcd.yaml";
+
+    private Lab lab = new Lab(new Lab().cluster.with(c -> c.masters("10.0.0.1").workers(List.of())));
+
+    @TempDir
+    Path folder;
+
+    private void define(Consumer<Cluster.Builder> change) {
+        lab = new Lab(lab.cluster.with(change), lab.fleet);
+    }
+
+    private void build(Consumer<Cluster.Builder> change) {
+        lab = Lab.built(lab.cluster.with(change));
+    }
+
+    /** Defines a release whose file names its version, as etcd's own builds do. */
+    private void send(String version, Map<String, String> flags) throws IOException {
+        for (var name : List.of("etcd", "etcdctl")) {
+            java.nio.file.Files.writeString(
+                    folder.resolve(name), "#!/bin/sh\ndep\tgo.etcd.io/etcd/api/v3\tv" + version + "\n");
+        }
+        define(c -> c.etcd(Etcd.external().programs(folder).extraArgs(flags)));
+    }
+
+    private void apply(String version, Map<String, String> flags) throws IOException {
+        send(version, flags);
+        lab.apply().orThrow();
+    }
+
+    private void inContainers(String version, Map<String, String> flags) {
+        define(c ->
+                c.etcd(Etcd.external().image("quay.io/coreos/etcd:v" + version).extraArgs(flags)));
+    }
+
+    private static void says(String words, Object said) {
+        assertTrue(said.toString().contains(words), said::toString);
+    }
+
+    private void isRefused(String words) {
+        says(words, lab.plan().errors());
+    }
+
+    @Test
+    void thePlanKnowsBothVersions() throws IOException {
+        apply("3.5.30", Map.of());
+        send("3.6.14", Map.of());
+        isRefused("apply etcd 3.5.32 first");
+        send("3.7.1", Map.of());
+        isRefused("etcd 3.7.1 cannot use the data of etcd 3.5.30");
+        send("3.5.9", Map.of());
+        isRefused("etcd 3.5.9 is too old");
+    }
+
+    @Test
+    void etcd37WaitsForASnapshotOf36() throws IOException {
+        build(c -> {});
+        apply("3.6.14", Map.of());
+        send("3.7.1", Map.of());
+        isRefused("the member's log still has entries of etcd 3.5");
+        apply("3.6.14", Map.of("snapshot-count", "1"));
+        apply("3.7.1", Map.of());
+        lab.isDone();
+    }
+
+    @Test
+    void soDoesAContainer() {
+        build(c -> c.kubernetes("1.23.17").runtime(ContainerRuntime.docker()));
+        inContainers("3.6.14", Map.of());
+        lab.apply().orThrow();
+        inContainers("3.7.1", Map.of());
+        isRefused("the member's log still has entries of etcd 3.5");
+        lab.fleet.advance(Duration.ofHours(4));
+        assertEquals(List.of(), lab.plan().errors());
+    }
+
+    @Test
+    void dataOfTheApiV2GoesByARestore() throws IOException {
+        apply("3.5.33", Map.of("enable-v2", "true"));
+        apply("3.5.33", Map.of());
+        send("3.6.14", Map.of());
+        isRefused("the member has data of etcd's API v2");
+
+        send("3.5.33", Map.of());
+        var backup = Backup.at(folder.resolve("backup"));
+        try (var kha = lab.kha()) {
+            kha.backup(lab.cluster, backup);
+            kha.apply(kha.restore(lab.cluster, backup)).orThrow();
+        }
+        apply("3.6.14", Map.of());
+    }
+
+    @Test
+    void aStackedEtcdThatGoesTo36IsWarnedOf() {
+        build(c -> c.kubernetes("1.33.4").etcd(Etcd.stacked()));
+        define(c -> c.kubernetes("1.33.5"));
+        assertTrue(lab.plan().problems().stream().noneMatch(p -> p.what().contains("etcd's guide")));
+        define(c -> c.kubernetes("1.34.3"));
+        var plan = lab.plan();
+        assertEquals(List.of(), plan.errors());
+        says("kubeadm upgrades etcd 3.5.24 to 3.6, but etcd's guide asks for 3.5.32", plan.problems());
+    }
+
+    @Test
+    void aStackedEtcd37WaitsForASnapshotToo() {
+        build(c -> c.etcd(Etcd.stacked()));
+        lab.fleet.world().etcd.running().get(0).cluster().v2RequestsUntil = Instant.MAX;
+        define(c -> c.kubernetes("1.37.1"));
+        isRefused("the member's log still has entries of etcd 3.5");
+    }
+
+    /** Applies a plan that has no error, and fails before anything restarts. */
+    private void failsFirst(String words) {
+        assertEquals(List.of(), lab.plan().errors());
+        lab.fleet.forget();
+        says(words, assertInstanceOf(Outcome.Failed.class, lab.apply()).failure());
+        var log = lab.fleet.log().toString();
+        assertFalse(log.matches("(?s).*(restart kha-etcd|run the container|kubeadm upgrade|cordon).*"), log);
+        assertEquals(1, lab.fleet.world().etcd.running().size());
+        isRefused(words);
+    }
+
+    @Test
+    void theRunningProgramIsAskedByThePlan() {
+        build(c -> {});
+        define(c -> c.etcd(Etcd.external().extraArgs(Map.of("feature-gates", "InitialCorruptCheck=true"))));
+        isRefused("flag provided but not defined: -feature-gates");
+    }
+
+    @Test
+    void aNewProgramIsAskedBeforeItReplacesTheOld() throws IOException {
+        apply("3.5.33", Map.of("proxy", "off"));
+        send("3.6.14", Map.of("proxy", "off", "enable-v2", "false"));
+        isRefused("etcd 3.6 does not start with these flags: enable-v2");
+        send("3.6.14", Map.of("proxy", "off"));
+        failsFirst("flag provided but not defined: -proxy");
+        says("3.5.33", lab.fleet.host("ip-10-0-0-1").text("/usr/local/bin/etcd"));
+    }
+
+    @Test
+    void aNewImageIsAskedBeforeTheContainerGoes() {
+        build(c -> c.kubernetes("1.23.17").runtime(ContainerRuntime.docker()));
+        inContainers("3.6.14", Map.of("proxy", "off"));
+        failsFirst("flag provided but not defined: -proxy");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNewClusterAsksBeforeItsFirstMember(boolean stacked) {
+        define(c -> c.etcd(
+                stacked
+                        ? Etcd.stacked().extraArgs(Map.of("proxy", "off"))
+                        : Etcd.external().extraArgs(Map.of("feature-gates", "a=true"))));
+        says("flag provided but not defined", lab.apply());
+        assertFalse(lab.fleet.host("ip-10-0-0-1").file("/var/lib/etcd/member").exists());
+    }
+
+    @Test
+    void aStackedEtcdDropsItsOldFlagsAndIsUpgraded() {
+        var old = Map.of("experimental-initial-corrupt-check", "false", "proxy", "off", "snapshot-count", "500");
+        build(c -> c.kubernetes("1.33.4").etcd(Etcd.stacked().extraArgs(old)));
+        define(c -> c.kubernetes("1.34.3"));
+        isRefused("kubeadm's etcd 3.6 does not start with these flags: experimental-initial-corrupt-check");
+        define(c -> c.etcd(Etcd.stacked().extraArgs(Map.of("feature-gates", "InitialCorruptCheck=false"))));
+        isRefused("add a flag of the new etcd in a later apply");
+
+        define(c -> c.etcd(Etcd.stacked()));
+        lab.apply().orThrow();
+        lab.isDone();
+        assertFalse(manifest().contains("--proxy"), this::manifest);
+        says("--snapshot-count=10000", manifest());
+        assertFalse(stored().matches("(?s).*(proxy=|snapshot-count|corrupt-check).*"), this::stored);
+    }
+
+    @Test
+    void kubeadmsNewImageIsAskedBeforeTheUpgrade() {
+        build(c -> c.kubernetes("1.33.4").etcd(Etcd.stacked()));
+        define(c -> c.kubernetes("1.34.3").etcd(Etcd.stacked().extraArgs(Map.of("proxy", "off"))));
+        failsFirst("flag provided but not defined: -proxy");
+    }
+
+    @Test
+    void aStackedEtcdGetsAFlagAndLosesIt() {
+        lab = new Lab();
+        build(c -> c.etcd(Etcd.stacked()));
+        define(c -> c.etcd(Etcd.stacked().extraArgs(Map.of("listen-metrics-urls", "http://0.0.0.0:9100"))));
+        isRefused("which the kubelet probes");
+        define(c -> c.etcd(Etcd.stacked()
+                .extraArgs(Map.of("listen-metrics-urls", "http://0.0.0.0:2381", "experimental-memory-mlock", "true"))));
+        lab.apply().orThrow();
+        lab.isDone();
+        for (var master : lab.cluster.masters()) {
+            says(
+                    "--listen-metrics-urls=http://0.0.0.0:2381",
+                    lab.fleet.host(master.name()).text(MANIFEST));
+        }
+        says("http://0.0.0.0:2381", stored());
+
+        define(c -> c.kubernetes("1.37.1"));
+        isRefused("kubeadm's etcd 3.7 does not start with these flags: experimental-memory-mlock");
+        define(c -> c.kubernetes("1.36.2").etcd(Etcd.stacked()));
+        lab.apply().orThrow();
+        lab.isDone();
+        says("--listen-metrics-urls=http://127.0.0.1:2381", manifest());
+        assertFalse((manifest() + stored()).contains("mlock"));
+    }
+
+    private String manifest() {
+        return lab.fleet.host("ip-10-0-0-1").text(MANIFEST);
+    }
+
+    private String stored() {
+        return lab.fleet
+                .ask("GET", "/api/v1/namespaces/kube-system/configmaps/kubeadm-config", "", "")
+                .body();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aQuotaBelowTheDatabaseIsRefused(boolean stacked) {
+        var etcd = stacked ? Etcd.stacked() : Etcd.external();
+        build(c -> c.etcd(etcd.extraArgs(Map.of("quota-backend-bytes", "8589934592"))));
+        lab.fleet.world().etcd.running().get(0).member().bytes = 3L << 30;
+        define(c -> c.etcd(etcd));
+        isRefused("3072 MiB, so it would accept no writes with the definition's quota of 2048 MiB");
+    }
+
+    @Test
+    void aBackupOf37IsNotRestoredByAnOlderEtcd() throws IOException {
+        apply("3.7.1", Map.of());
+        var backup = Backup.at(folder.resolve("backup"));
+        try (var kha = lab.kha()) {
+            kha.backup(lab.cluster, backup);
+        }
+        lab = new Lab(lab.cluster);
+        try (var kha = lab.kha()) {
+            assertEquals(List.of(), kha.restore(lab.cluster, backup).errors());
+            send("3.6.14", Map.of());
+            for (var etcd : List.of(lab.cluster.etcd(), Etcd.stacked())) {
+                says(
+                        "the backup has data of etcd 3.7, which etcd 3.6 cannot use",
+                        kha.restore(lab.cluster.with(c -> c.etcd(etcd)), backup).errors());
+            }
+        }
+    }
+}
