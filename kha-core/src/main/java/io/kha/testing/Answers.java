@@ -1,5 +1,6 @@
 package io.kha.testing;
 
+import io.kha.internal.logs.LastErrors;
 import io.kha.internal.pki.CertificateText;
 import io.kha.internal.recipe.base.HostFiles;
 import io.kha.transport.ContainerState;
@@ -41,6 +42,8 @@ final class Answers {
             return parts.runs.state(r.id());
         } else if (read.equals(HostFiles.READ)) {
             return Program.ok(HostFiles.answer(parts.files.listed()));
+        } else if (LastErrors.is(read)) {
+            return Program.ok(""); // a simulated host has no logs
         } else if (read instanceof Read.Command c) {
             return fleet.runProgram(host, c.argv(), new byte[0]);
         }

@@ -160,6 +160,9 @@ final class ClusterPrograms {
         if (argv.indexOf("diagnose") == 3) {
             return DiagnoseScript.run(host, argv.subList(4, argv.size()));
         }
+        if (argv.indexOf("stays-up") == 3) {
+            return host.unit("kubelet.service").isActive() ? Program.ok("") : Program.failed(3, "activating\n");
+        }
         if (argv.indexOf("reset-scope") == 3) {
             return ResetScript.survey(host, argv.get(4));
         }

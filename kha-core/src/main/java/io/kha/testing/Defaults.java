@@ -132,7 +132,7 @@ final class Defaults {
         }
         var told = host.text("/etc/containerd/config.toml")
                 .lines()
-                .filter(line -> line.matches("\\s*(disabled_plugins|bin_dirs?)\\s*=.*"))
+                .filter(line -> line.matches("\\s*(disabled_plugins|bin_dirs?|sandbox(_image)?)\\s*=.*"))
                 .map(line -> line + "\n")
                 .collect(Collectors.joining());
         return Program.ok("version = 2\n" + told + "      SystemdCgroup = "

@@ -1,5 +1,7 @@
 package io.kha.transport;
 
+import java.util.Map;
+
 /** Receives the progress of a batch. All methods are called on the thread that executes the batch. */
 public interface Watch {
     /** Ignores everything. */
@@ -36,6 +38,16 @@ public interface Watch {
      * wait on a host cannot be stopped this way.
      */
     default String needless() {
+        return "";
+    }
+
+    /**
+     * Returns why the running operation cannot succeed any more; empty to keep waiting. Called every few seconds while a wait or a detached
+     * program is under way, and may block. After a reason the operation has failed and the batch ends; a detached program goes on.
+     *
+     * @param lacking in a wait on the Kubernetes API, the names of the pods or nodes that lack the condition, each with its node
+     */
+    default String hopeless(Map<String, String> lacking) throws InterruptedException {
         return "";
     }
 }

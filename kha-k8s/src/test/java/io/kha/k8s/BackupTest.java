@@ -17,6 +17,7 @@ import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Kubeadm;
 import io.kha.Plan;
+import io.kha.Problem;
 import io.kha.Programs;
 import io.kha.Secret;
 import io.kha.testing.SimulatedFleet;
@@ -26,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -149,6 +151,22 @@ class BackupTest {
         fleet.hosts().get(0).delete(KEYS);
         kha.apply(kha.restore(cluster, backup)).orThrow();
         assertEquals("the Secrets' keys", fleet.hosts().get(0).text(KEYS));
+    }
+
+    @Test
+    void aRestoreIsRefusedWhileAMasterLacksAFileThatAFlagNames() {
+        var backup = backedUp();
+        var flags = Map.of("encryption-provider-config", KEYS, "oidc-ca-file", "/etc/kubernetes/pki/oidc-ca.crt");
+        cluster = cluster.with(c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, flags)));
+        bareHosts();
+        assertEquals(
+                Collections.nCopies(
+                        3,
+                        "kube-apiserver's flag oidc-ca-file names /etc/kubernetes/pki/oidc-ca.crt, but the host has no such file"),
+                kha.restore(cluster, backup).errors().stream()
+                        .map(Problem::what)
+                        .toList(),
+                "the backup brings the keys");
     }
 
     @Test

@@ -131,13 +131,21 @@ class BinariesTest {
         assertTrue(plan.diff().contains("+    --profiling=false"), plan::diff);
     }
 
+    /** Applies a definition whose file the masters lose after the plan, which would refuse it otherwise. */
+    private Outcome losing(String file, Cluster naming) {
+        naming.masters().forEach(master -> fleet.host(master.name()).write(file, ""));
+        var plan = kha.plan(naming);
+        naming.masters().forEach(master -> fleet.host(master.name()).delete(file));
+        return kha.apply(plan);
+    }
+
     @Test
     void aBadSettingStaysOnOneMasterAndCanBeTakenBack() {
         builtHosts();
         fleet.forget();
         var bad = withFlag(Kubeadm.Component.SCHEDULER, "config", "/etc/missing.yaml");
         for (int run = 0; run < 2; run++) {
-            assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(bad)));
+            assertInstanceOf(Outcome.Failed.class, losing("/etc/missing.yaml", bad));
         }
         assertEquals(List.of("1 kube-scheduler"), restarts());
         assertTrue(kha.verify(bad).findings().toString().contains("kube-scheduler is activating"));
@@ -148,7 +156,7 @@ class BinariesTest {
     void aFirstStartWithABadSettingIsMended() {
         assertInstanceOf(
                 Outcome.Failed.class,
-                kha.apply(kha.plan(withFlag(Kubeadm.Component.CONTROLLER_MANAGER, "root-ca-file", "/missing.crt"))));
+                losing("/missing.crt", withFlag(Kubeadm.Component.CONTROLLER_MANAGER, "root-ca-file", "/missing.crt")));
         assertFalse(become(cluster).diff().contains("control-plane-set"));
     }
 

@@ -32,7 +32,7 @@ class StaleDefinitionTest extends WithSnapshots {
                         layout.equals("units") ? List.of(new Kubeadm.Volume("/srv/keys", "/keys", true)) : List.of())));
         define(layout);
         start(SimulatedFleet.of(hosts));
-        host(0).write(KEYS, "the Secrets' keys");
+        cluster.masters().forEach(master -> fleet.host(master.name()).write(KEYS, "the Secrets' keys"));
         apply(kha.plan(cluster));
         var stale = cluster.with(c -> c.kubernetes("1.35.1")
                 .workers(hosts.get(3))

@@ -1,9 +1,11 @@
 package io.kha.internal.engine;
 
+import io.kha.Cluster;
 import io.kha.Event;
 import io.kha.Failure;
 import io.kha.internal.model.ReadName;
 import io.kha.step.Decision;
+import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
@@ -29,6 +31,24 @@ final class FirstFailure {
         return failure;
     }
 
+    /** The same, for the end of a run. If the API does not answer, the masters' logs may tell why. */
+    @Nullable
+    Failure explained(Cluster cluster, Facts facts, Survey survey) throws InterruptedException {
+        var first = failure;
+        var cause = first != null && first.remedy().startsWith(Remedies.reach(Fleet.API))
+                ? SilentApi.cause(cluster, facts, survey)
+                : "";
+        return first == null || cause.isEmpty()
+                ? first
+                : new Failure(
+                        first.host(),
+                        first.step(),
+                        first.operation(),
+                        first.exit(),
+                        first.said() + "\n" + clean(cause),
+                        Remedies.of(cause));
+    }
+
     /** Whether there is no failure. Thread-safe. */
     boolean none() {
         return failure == null;
@@ -49,12 +69,14 @@ final class FirstFailure {
     }
 
     /** Notes that an operation has failed. */
-    void operation(Graph.Node node, Op op, OpResult result) {
-        var said = result.err().isBlank() ? result.out() : result.err();
+    void operation(Graph.Node node, Op op, OpResult result, Cause cause) {
+        var own = result.err().isBlank() ? result.out() : result.err();
+        var logged = cause.text();
+        var said = logged.isEmpty() || own.isBlank() ? own + logged : own.stripTrailing() + "\n" + logged;
         var fenced = result.exit() == OpResult.FENCED;
         var remedy = fenced
                 ? "wait until the run that has taken over this host has ended, then plan again"
-                : Remedies.of(op, result);
+                : Remedies.of(op, result, cause);
         of(node.host().name(), node.step().id(), op.describe(), fenced ? -1 : result.exit(), said, remedy);
     }
 

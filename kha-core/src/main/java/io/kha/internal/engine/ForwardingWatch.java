@@ -3,6 +3,7 @@ package io.kha.internal.engine;
 import io.kha.transport.OpResult;
 import io.kha.transport.Read;
 import io.kha.transport.Watch;
+import java.util.Map;
 
 /** Passes everything on to another watch. Subclasses change what they need. */
 class ForwardingWatch implements Watch {
@@ -40,5 +41,10 @@ class ForwardingWatch implements Watch {
     @Override
     public String needless() {
         return watch.needless();
+    }
+
+    @Override
+    public String hopeless(Map<String, String> lacking) throws InterruptedException {
+        return watch.hopeless(lacking);
     }
 }

@@ -1,10 +1,12 @@
 package io.kha.internal.engine;
 
+import io.kha.Cluster;
 import io.kha.Failure;
 import io.kha.Host;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Problem;
+import io.kha.internal.logs.Suspects;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Recipe;
@@ -49,6 +51,9 @@ public interface Job {
 
     /** Whether an error must not be avoided by leaving out workers. */
     boolean needsAllWorkers(Problem error);
+
+    /** The programs that an operation waits for. */
+    Suspects suspects(Op op, Cluster cluster);
 
     /** What is read of the masters to tell which cluster they have. */
     List<Read<?>> identityReads();

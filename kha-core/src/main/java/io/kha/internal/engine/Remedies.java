@@ -5,10 +5,19 @@ import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
+import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** What an operator does next when an operation fails. */
 public final class Remedies {
     private static final String AGAIN = ", then apply again; finished steps are not repeated";
+    private static final String SHOWN = "fix the cause shown above";
+    private static final String UNKNOWN =
+            "kha found no cause: look for it in the host's logs, which kha.diagnose(cluster, file) collects";
+
+    /** What kubeadm says when it has waited in vain, which names no cause. */
+    private static final Pattern GAVE_UP =
+            Pattern.compile("is not healthy after|timed out waiting for|did not change after");
 
     private Remedies() {}
 
@@ -28,26 +37,48 @@ public final class Remedies {
                 : "make " + host + " reachable";
     }
 
-    static String of(Op op, OpResult result) {
-        var said = result.err() + result.out();
-        if (said.contains("No space left on device") || said.contains("Disk quota exceeded")) {
-            return "free space on the host" + AGAIN;
+    static String of(Op op, OpResult result, Cause cause) {
+        var first = first(op, result, cause);
+        return cause.running().isEmpty()
+                ? first + AGAIN
+                : first
+                        + ". The command goes on for some minutes, and takes its change back if the cause stays: wait until"
+                        + " `systemctl is-active " + cause.running() + "` says inactive on the host" + AGAIN;
+    }
+
+    /** What to do about a cause from a log. */
+    static String of(String cause) {
+        return beside(cause) + AGAIN;
+    }
+
+    private static String beside(String cause) {
+        var words = cause.toLowerCase(Locale.ROOT);
+        if (words.contains("no space left on device") || words.contains("disk quota exceeded")) {
+            return "free space on the host";
         }
-        if (said.contains("Read-only file system")) {
-            return "make the file system writable" + AGAIN;
+        return words.contains("read-only file system") ? "make the file system writable" : SHOWN;
+    }
+
+    private static String first(Op op, OpResult result, Cause cause) {
+        var said = result.err() + result.out();
+        if (cause.sure() || !beside(said).equals(SHOWN)) {
+            return beside(cause.sure() ? said + cause.text() : said);
         }
         if (op instanceof Op.Unit u) {
-            return "look at `journalctl -u " + u.name() + "` on the host" + AGAIN;
+            return "look at `journalctl -u " + u.name() + "` on the host";
         }
         if (op instanceof Op.Install) {
-            return PackageRemedies.of(said) + AGAIN;
+            return PackageRemedies.of(said);
         }
         if (op instanceof Op.Await) {
-            return "read the last answer above and check the service that gave it" + AGAIN;
+            return "read the last answer above and check the service that gave it";
+        }
+        if (op instanceof Op.AwaitCondition) {
+            return "check the objects named above; `kubectl describe` tells more of each";
         }
         if (result.exit() == 137) {
-            return "find out why the program takes more than " + op.timeout().toSeconds() + " s" + AGAIN;
+            return "the command was stopped after " + op.timeout().toSeconds() + " s, and " + UNKNOWN;
         }
-        return "fix the cause shown above" + AGAIN;
+        return said.isBlank() || GAVE_UP.matcher(said).find() ? UNKNOWN : SHOWN;
     }
 }

@@ -109,7 +109,7 @@ final class Runner {
                     "the step waits for another step that is not finished on every host",
                     "make every host of the cluster reachable, then plan again");
         }
-        var failed = failure.get();
+        var failed = failure.explained(plan.cluster(), facts, survey);
         var remaining = schedule.remaining(plan, connections.executions() - before, changed);
         if (failed != null) {
             return new Outcome.Failed(failed, counter.changes(), remaining);
@@ -281,7 +281,8 @@ final class Runner {
         var epoch = epoch(host);
         var asked = facts.now();
         var outdated = facts.outdated(host);
-        var work = survey.execution(host, () -> batch.toBatch(epoch.run()), watch);
+        var work = new Lookout(plan.cluster(), job, connections, clock, failure::none)
+                .over(host, batch, epoch, watch, w -> survey.execution(host, () -> batch.toBatch(epoch.run()), w));
         connections.tasks().submit(host, work, (reply, trouble) -> {
             if (reply != null) {
                 if (outdated.getAsBoolean()) {
@@ -320,7 +321,7 @@ final class Runner {
             }
             if (!result.ok()) {
                 idle(host);
-                failure.operation(batch.owners.get(i), batch.ops.get(i), result);
+                failure.operation(batch.owners.get(i), batch.ops.get(i), result, batch.cause);
                 return;
             }
         }

@@ -1,11 +1,14 @@
 package io.kha.internal.engine;
 
 import io.kha.Host;
+import io.kha.internal.logs.LastErrors;
 import io.kha.internal.model.ReadName;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
+import io.kha.transport.CommandAnswer;
 import io.kha.transport.Op;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -46,12 +49,7 @@ final class SecondCheck {
                         again.add(node); // what was there for a moment and went away again can be waited for again
                         continue;
                     }
-                    idle.accept(host);
-                    failure.of(
-                            node,
-                            c.ops().get(0).describe(),
-                            "the step still finds something to change: " + c.reason(),
-                            "something on the host reverted the change: find what does that, then plan again");
+                    unchanged(host, node, c, batch.started(node));
                     return;
                 }
                 if (decision instanceof Decision.Refused r) {
@@ -76,5 +74,28 @@ final class SecondCheck {
         again.forEach(
                 node -> waitedAgain.merge(node, 1, Integer::sum)); // here: what is read in between repeats no wait
         passed.accept(again);
+    }
+
+    /** A program that the step has started may have ended at once. Then its log has the cause. */
+    private void unchanged(Host host, Graph.Node node, Decision.Change change, List<String> started) {
+        var read = LastErrors.read(Duration.ofMinutes(1), started);
+        Runnable fail = () -> {
+            var logged = facts.find(host, read) instanceof CommandAnswer answer ? answer.out() : "";
+            var errors = new LastErrors(host.name(), started, logged);
+            var said = "the step still finds something to change: " + change.reason();
+            idle.accept(host);
+            failure.of(
+                    node,
+                    change.ops().get(0).describe(),
+                    errors.hasCause() ? said + "\n" + errors.text() : said,
+                    errors.hasCause()
+                            ? Remedies.of(errors.text())
+                            : "something on the host reverted the change: find what does that, then plan again");
+        };
+        if (started.isEmpty()) {
+            fail.run();
+        } else {
+            survey.submit(host, List.of(read), fail);
+        }
     }
 }

@@ -32,8 +32,35 @@ final class StepBatch {
     /** The operation that started last. After a lost connection, its result is unknown. */
     private volatile int current;
 
+    /** What the logs say of the operation that has failed. */
+    volatile Cause cause = Cause.NONE;
+
     int current() {
         return current;
+    }
+
+    /** The programs that a step starts as units or containers, by their plain names. */
+    List<String> started(Graph.Node node) {
+        return started(Math.max(0, owners.indexOf(node)), owners.lastIndexOf(node) + 1);
+    }
+
+    /** The same for the step of the current operation, up to that operation. */
+    List<String> startedBefore() {
+        return started(owners.indexOf(owners.get(current)), current);
+    }
+
+    private List<String> started(int from, int to) {
+        var names = new LinkedHashSet<String>();
+        for (int i = from; i < to; i++) {
+            if (ops.get(i) instanceof Op.Unit unit && unit.action().name().contains("START")) {
+                names.add(unit.name());
+            } else if (ops.get(i) instanceof Op.RunContainer container) {
+                names.add(container.spec().name());
+            }
+        }
+        return names.stream()
+                .map(name -> name.replaceAll("^kha-|\\.service$", ""))
+                .toList();
     }
 
     void add(Graph.Node node, Op op) {

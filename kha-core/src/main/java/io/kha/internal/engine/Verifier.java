@@ -51,7 +51,7 @@ final class Verifier {
         var wanted = new LinkedHashMap<Host, Set<Read<?>>>();
         cluster.masters().forEach(m -> wanted.computeIfAbsent(m, h -> new LinkedHashSet<>())
                 .add(Survey.ADMIN));
-        var findings = new ArrayList<Finding>();
+        var findings = new OneCause();
         var asked = new ArrayList<Check>();
         for (var check : checks) {
             try {
@@ -71,17 +71,25 @@ final class Verifier {
             var silence = facts.silence(host);
             if (silence != null) {
                 silent.add(host.name());
-                findings.add(new Finding(
-                        Finding.Severity.ERROR, ANSWERS, host.name(), silence, remedy(host) + ", then verify again"));
+                findings.add(host.name(), silent(host, silence));
             }
         }
         for (var check : asked) {
-            findings.addAll(ask(check, fleet, silent));
+            ask(check, fleet, silent, findings);
         }
         var leaders = StatusText.line(status.status(fleet, facts).leaders());
         return new Report(
                 new CheckIds(checks.stream().map(Check::id).toList(), leaders),
-                findings.stream().map(facts.redactor()::clean).toList());
+                findings.findings().stream().map(facts.redactor()::clean).toList());
+    }
+
+    private Finding silent(Host host, String silence) throws InterruptedException {
+        var cause = host.equals(Fleet.API) ? SilentApi.cause(cluster, facts, survey) : "";
+        var what = cause.isEmpty()
+                ? silence
+                : silence + "; " + cause.strip().replace("\n  ", " ").replace("\n", "; ");
+        var remedy = cause.isEmpty() ? remedy(host) : "fix that cause";
+        return new Finding(Finding.Severity.ERROR, ANSWERS, host.name(), what, remedy + ", then verify again");
     }
 
     private String remedy(Host host) {
@@ -125,34 +133,41 @@ final class Verifier {
      *
      * @param silent the names of the hosts that do not answer, which the report has said already
      */
-    private List<Finding> ask(Check check, Fleet fleet, Set<String> silent) throws InterruptedException {
+    private void ask(Check check, Fleet fleet, Set<String> silent, OneCause findings) throws InterruptedException {
         for (int round = 0; round < ROUNDS; round++) {
             try {
-                return check.findings(fleet).stream()
-                        .map(finding -> silent.contains(finding.host()) ? consequence(finding) : finding)
-                        .toList();
+                check.findings(fleet)
+                        .forEach(finding ->
+                                findings.add(silent.contains(finding.host()) ? consequence(finding) : finding));
+                return;
             } catch (UnknownRead u) {
                 if (u.why() != UnknownRead.Why.UNASKED) {
-                    return List.of(new Finding(
-                            Finding.Severity.ERROR,
-                            check.id(),
-                            u.host().name(),
-                            "cannot read " + ReadName.of(u.read()) + (u.words().isEmpty() ? "" : ": " + u.words()),
-                            silent.contains(u.host().name())
-                                    ? "first solve the problem that " + ANSWERS + " reports, then verify again"
-                                    : Remedies.of(u) + ", then verify again"));
+                    var host = u.host().name();
+                    var what =
+                            "cannot read " + ReadName.of(u.read()) + (u.words().isEmpty() ? "" : ": " + u.words());
+                    findings.add(
+                            u.why() == UnknownRead.Why.UNREACHABLE ? host : host + " " + what,
+                            new Finding(
+                                    Finding.Severity.ERROR,
+                                    check.id(),
+                                    host,
+                                    what,
+                                    Remedies.of(u) + ", then verify again"));
+                    return;
                 }
                 try {
                     PlacementCheck.require(u.host(), u.read());
                 } catch (IllegalArgumentException e) {
-                    return List.of(broken(check, e));
+                    findings.add(broken(check, e));
+                    return;
                 }
                 survey.read(Map.of(u.host(), List.of(u.read())));
             } catch (RuntimeException e) {
-                return List.of(broken(check, e));
+                findings.add(broken(check, e));
+                return;
             }
         }
-        return List.of(new Finding(
+        findings.add(new Finding(
                 Finding.Severity.ERROR,
                 check.id(),
                 "",

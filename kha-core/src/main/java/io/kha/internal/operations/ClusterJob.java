@@ -1,19 +1,24 @@
 package io.kha.internal.operations;
 
+import io.kha.Cluster;
 import io.kha.Failure;
 import io.kha.Host;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.engine.Job;
+import io.kha.internal.logs.Suspects;
+import io.kha.internal.recipe.MissingFiles;
 import io.kha.internal.recipe.Outages;
 import io.kha.internal.recipe.PlanIdentity;
 import io.kha.internal.recipe.etcd.StackedEtcdFollows;
+import io.kha.internal.recipe.WaitedFor;
 import io.kha.internal.recipe.host.ClosedPorts;
 import io.kha.internal.recipe.identity.FoundingAllowed;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.kubeadm.NodeAdopted;
 import io.kha.internal.recipe.node.PulledImages;
+import io.kha.internal.recipe.node.SandboxImage;
 import io.kha.internal.recipe.node.SigningKeys;
 import io.kha.internal.recipe.node.WorkersBehind;
 import io.kha.internal.recipe.removal.RemovedHosts;
@@ -130,10 +135,16 @@ public record ClusterJob(
         if (has(recipe, "pki/service-accounts")) { // that step reads the note
             problems.addAll(RotationNote.problems(fleet, steps));
         }
+        if (has(recipe, "host/facts") && has(recipe, "settings/files")) { // the first reads the files
+            problems.addAll(MissingFiles.problems(fleet, steps, ops));
+        }
         // An error may say the same in other words.
         if (!refused && problems.stream().allMatch(p -> p.severity() == Problem.Severity.WARNING)) {
             problems.addAll(RemovedHosts.warnings(fleet, steps));
             problems.addAll(PulledImages.warnings(fleet));
+            if (has(recipe, "images/loaded")) {
+                problems.addAll(SandboxImage.warnings(fleet));
+            }
             problems.addAll(RemovedApis.warnings(fleet));
             if (has(recipe, StackedEtcdFollows.ID)) {
                 problems.addAll(StackedEtcdFollows.warnings(fleet));
@@ -154,6 +165,11 @@ public record ClusterJob(
     @Override
     public boolean needsAllWorkers(Problem error) {
         return error.where().equals(FoundingAllowed.WHERE); // a worker may be all that shows the earlier cluster
+    }
+
+    @Override
+    public Suspects suspects(Op op, Cluster cluster) {
+        return WaitedFor.by(op, cluster);
     }
 
     @Override

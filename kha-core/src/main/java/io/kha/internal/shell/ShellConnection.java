@@ -14,6 +14,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A connection to a host through its shell. Each batch is one script.
@@ -109,6 +110,10 @@ public final class ShellConnection implements Connection {
                 }
                 if (section != null) {
                     take(section);
+                    var hopeless = section.tag().equals("t") ? watch.hopeless(Map.of()) : "";
+                    if (!hopeless.isEmpty()) {
+                        return givenUp(hopeless);
+                    }
                 }
                 if (System.nanoTime() - deadline > 0) { // a host that says something now and then ends all the same
                     throw new TransportException(
@@ -118,6 +123,14 @@ public final class ShellConnection implements Connection {
                                     + " s; the running operation may have taken effect");
                 }
             }
+        }
+
+        /** The script ends with its next sign of life, which nobody reads any more. */
+        private Reply givenUp(String why) {
+            var result = new OpResult(1, "", "kha stopped waiting: " + why);
+            watch.end(results.size(), result);
+            results.add(result);
+            return new Reply(results, Map.of());
         }
 
         private Reply reply() {

@@ -393,7 +393,7 @@ class ApplyTest {
             assertTrue(failed(kha, kha.plan(bench.cluster))
                     .failure()
                     .remedy()
-                    .contains("takes more than " + Duration.ofMinutes(1).toSeconds() + " s"));
+                    .contains("was stopped after " + Duration.ofMinutes(1).toSeconds() + " s"));
         }
     }
 

@@ -11,6 +11,7 @@ import io.kha.step.Fleet;
 import io.kha.step.Recipe;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
@@ -117,6 +118,33 @@ class VerifierTest {
                             "own/pods m2: look there",
                             "own/pods m3: look there"),
                     remedies);
+        }
+    }
+
+    @Test
+    void oneCauseIsToldOnce() {
+        bench.fleet.crash(bench.fleet.host("m1"));
+        var checks = new ArrayList<Check>();
+        for (var name : List.of("a", "b")) {
+            checks.add(
+                    new Given("own/reads-" + name, Cluster::hosts, scope -> List.of(Read.text("/" + name)), fleet -> {
+                        fleet.seen(bench.cluster.host("m1")).text("/" + name);
+                        return List.of();
+                    }));
+            var refused = new Finding(
+                    Finding.Severity.ERROR, "own/asks-" + name, "", "GET /" + name + " answered 403", "log in");
+            checks.add(new Given(refused.check(), Cluster::hosts, scope -> List.of(), fleet -> List.of(refused)));
+        }
+        try (var kha = Kha.over(bench.fleet, o -> {
+            o.executor(Runnable::run).recipe(Recipe.of(List.of()));
+            checks.forEach(o::check);
+        })) {
+            assertEquals(
+                    List.of("host/answers: own/reads-a, own/reads-b", "own/asks-a: own/asks-b"),
+                    kha.verify(bench.cluster).findings().stream()
+                            .filter(f -> f.toString().contains("own/"))
+                            .map(f -> f.check() + f.what().replaceFirst(".*; so these checks could not be made", ""))
+                            .toList());
         }
     }
 }

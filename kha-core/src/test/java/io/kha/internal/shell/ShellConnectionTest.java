@@ -438,4 +438,25 @@ class ShellConnectionTest {
             waker.join();
         }
     }
+
+    @Test
+    void a_hopeless_wait_ends_the_batch_and_the_connection_stays() throws Exception {
+        var wait = new Op.Await("never", List.of("false"), Duration.ofMinutes(5), Duration.ofMillis(10));
+        var watch = new Watch() {
+            @Override
+            public String hopeless(Map<String, String> lacking) {
+                return "it is in vain";
+            }
+        };
+        try (var c = connect(List.of());
+                var lease = c.lease("test", false)) {
+            var ops = List.of(exec("true"), wait, exec("touch", path("later")));
+            var results =
+                    c.execute(new Batch(ops, List.of(), lease.epoch()), watch).results();
+            assertEquals(
+                    List.of(new OpResult(0, "", ""), new OpResult(1, "", "kha stopped waiting: it is in vain")),
+                    results);
+            done(c, lease, List.of(exec("test", "!", "-e", path("later"))));
+        }
+    }
 }

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,19 @@ import org.jspecify.annotations.Nullable;
 public record HostScript(String name, List<String> arguments, String functions) {
     public static HostScript of(String name, String... arguments) {
         return new HostScript(name, List.of(arguments), "");
+    }
+
+    /** The name of the script that an operation runs; empty for any other program. */
+    public static Optional<String> name(Op.Exec op) {
+        var argv = op.argv();
+        return argv.size() > 2 && argv.subList(0, 2).equals(List.of("bash", "-s"))
+                ? Optional.of(argv.get(2))
+                : Optional.empty();
+    }
+
+    /** Whether an operation runs a script that was made {@link #restarting}. */
+    public static boolean restarts(Op.Exec op) {
+        return op.input() instanceof Content.Text script && script.text().contains(ScriptText.of("restarts"));
     }
 
     public HostScript with(Collection<String> more) {

@@ -49,6 +49,7 @@ public final class HostFacts extends NamedStep {
             reads.add(KernelModules.RELEASE);
         }
         ClosedPorts.read(scope.host(), scope.cluster()).ifPresent(reads::add); // for the plan's warnings
+        reads.addAll(FlagFiles.reads(scope.host(), scope.cluster())); // the same
         return reads;
     }
 

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Host;
 import io.kha.internal.recipe.base.NamedCheck;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -12,7 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Reports a wrong clock and a full disk. Both arise on running hosts, and every plan refuses them. */
+/** Reports a wrong clock, a full disk, and a missing file that a flag names. All arise on running hosts, and every plan refuses them. */
 public final class HostFitCheck extends NamedCheck {
     public HostFitCheck() {
         super("host/fit");
@@ -25,16 +26,21 @@ public final class HostFitCheck extends NamedCheck {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return List.of(HostFacts.CLOCK, HostFacts.SPACE);
+        return Lists.concat(List.of(HostFacts.CLOCK, HostFacts.SPACE), FlagFiles.reads(scope.host(), scope.cluster()));
     }
 
     @Override
     public List<Finding> findings(Fleet fleet) {
-        return fleet.answering(fleet.cluster().hosts()).stream()
+        var hosts = fleet.answering(fleet.cluster().hosts());
+        var files = hosts.stream()
+                .flatMap(host -> FlagFiles.missing(fleet.seen(host), fleet.cluster(), path -> false).stream())
+                .map(problem -> error(problem.where(), problem.what(), problem.remedy()));
+        var unfit = hosts.stream()
                 .map(fleet::seen)
                 .flatMap(seen -> Stream.concat(HostFacts.clock(seen).stream(), HostFacts.space(seen).stream()))
                 .map(Decision.Refused.class::cast)
-                .map(refusal -> error(refusal.where(), refusal.what() + ", so plans refuse the host", refusal.remedy()))
-                .toList();
+                .map(refusal ->
+                        error(refusal.where(), refusal.what() + ", so plans refuse the host", refusal.remedy()));
+        return Stream.concat(unfit, files).toList();
     }
 }

@@ -84,7 +84,7 @@ public final class ImagesLoaded extends NamedStep {
     }
 
     /** The full name of an image, as containerd writes it. Docker omits the registry {@code docker.io} and its {@code library}. */
-    private static String full(String name) {
+    static String full(String name) {
         var first = name.contains("/") ? name.substring(0, name.indexOf('/')) : "";
         if (first.isEmpty()) {
             return "docker.io/library/" + name;

@@ -8,7 +8,6 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.host.Swap;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -63,9 +62,6 @@ public final class KubeletCheck extends NamedCheck {
                 seen.host().name(),
                 "the kubelet has the cgroup driver " + own + ", but " + cluster.runtime() + " has " + runtime + ", so "
                         + (docker ? "the kubelet does not start" : "pods fail to start or lose their limits"),
-                docker
-                        ? "apply a plan, which gives the kubelet Docker's driver"
-                        : "set SystemdCgroup = " + own.equals("systemd") + " in " + ContainerdConfig.PATH
-                                + ", and run `systemctl restart containerd kubelet`");
+                docker ? "apply a plan, which gives the kubelet Docker's driver" : KubeletDriver.remedy(own, cluster));
     }
 }

@@ -5,6 +5,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.runtime.RuntimeCheck;
 import io.kha.internal.recipe.runtime.RuntimeReady;
+import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.step.NamedStep;
@@ -24,6 +25,9 @@ import java.util.regex.Pattern;
 /**
  * Gives the kubelet of a node the cgroup driver that Docker has. After a change in Docker's settings the kubelet would not start. Docker
  * itself stays as it is, because a restart would stop the host's containers.
+ *
+ * <p>With containerd a kubelet of another driver starts, but new pods do not, or not for long. So the step refuses a definition that would
+ * bring that about, and an upgrade, which replaces the pods.
  */
 public final class KubeletDriver extends NamedStep {
     /** The files with the kubelet's driver. The first that names one counts: kubeadm adds a flag up to 1.20, besides the setting. */
@@ -39,10 +43,7 @@ public final class KubeletDriver extends NamedStep {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        if (scope.cluster().runtime().engine() != Engine.DOCKER) {
-            return List.of();
-        }
-        return Lists.concat(Roles.reads(), reads(scope.cluster()));
+        return Lists.concat(Pending.versionReads(), Pending.DOCUMENTS, reads(scope.cluster()));
     }
 
     /** The reads for {@link #other}. */
@@ -56,20 +57,60 @@ public final class KubeletDriver extends NamedStep {
 
     /** The kubelet's own driver, if it differs from the runtime's; empty if one of them is unknown. */
     static Optional<String> other(Seen seen, Cluster cluster) {
+        return own(seen).filter(own -> differs(own, seen, cluster));
+    }
+
+    private static Optional<String> own(Seen seen) {
         return FILES.stream()
                 .flatMap(file -> DRIVER.matcher(seen.text(file.path())).results())
                 .map(found -> found.group(1))
-                .findFirst()
-                .filter(own -> !RuntimeReady.kubeletAsksRuntime(seen, cluster)
-                        && RuntimeReady.reportsDriver(seen, cluster)
-                        && !own.equals(RuntimeReady.cgroupDriver(seen, cluster)));
+                .findFirst();
+    }
+
+    private static boolean differs(String driver, Seen seen, Cluster cluster) {
+        return !RuntimeReady.kubeletAsksRuntime(seen, cluster)
+                && RuntimeReady.reportsDriver(seen, cluster)
+                && !driver.equals(RuntimeReady.cgroupDriver(seen, cluster));
+    }
+
+    /** How the runtime gets a driver. */
+    static String remedy(String driver, Cluster cluster) {
+        return cluster.runtime().engine() == Engine.DOCKER
+                ? "set \"exec-opts\": [\"native.cgroupdriver=" + driver
+                        + "\"] in /etc/docker/daemon.json and restart Docker"
+                : "set SystemdCgroup = " + driver.equals("systemd") + " in " + ContainerdConfig.PATH
+                        + ", and run `systemctl restart containerd kubelet`";
+    }
+
+    private static Optional<Decision> refusal(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var docker = cluster.runtime().engine() == Engine.DOCKER;
+        var defined = RuntimeReady.definedDriver(cluster);
+        var anew = defined.isPresent()
+                && (docker || !Roles.isNode(seen) || !own(seen).equals(defined));
+        var upgraded = !docker && Roles.isNode(seen) && Pending.upgrade(fleet);
+        if (!(anew || upgraded) || Pending.moveToContainerd(seen, cluster)) {
+            return Optional.empty();
+        }
+        return defined.or(() -> own(seen))
+                .filter(driver -> differs(driver, seen, cluster))
+                .map(driver -> Decision.refused(
+                        seen.host().name(),
+                        (defined.isPresent() ? "the definition gives the kubelet" : "the kubelet has")
+                                + " the cgroup driver " + driver + ", but " + (docker ? "Docker" : "containerd")
+                                + " has "
+                                + RuntimeReady.cgroupDriver(seen, cluster) + ", so "
+                                + (docker ? "the kubelet would not start" : "new pods would fail"),
+                        remedy(driver, cluster)
+                                + (defined.isPresent() ? "; or remove the driver from the definition" : "")));
     }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        if (cluster.runtime().engine() != Engine.DOCKER || !Roles.isNode(seen)) {
-            return Decision.satisfied();
+        var refusal = refusal(seen, fleet);
+        if (refusal.isPresent() || cluster.runtime().engine() != Engine.DOCKER || !Roles.isNode(seen)) {
+            return refusal.orElseGet(Decision::satisfied);
         }
         var own = other(seen, cluster);
         if (own.isEmpty()) {
@@ -78,13 +119,6 @@ public final class KubeletDriver extends NamedStep {
         var docker = RuntimeReady.cgroupDriver(seen, cluster);
         var what = "the kubelet has the cgroup driver " + own.get() + ", but Docker has " + docker
                 + ", so the kubelet does not start";
-        if (cluster.kubeadm().kubelet().containsKey("cgroupDriver")) {
-            return Decision.refused(
-                    seen.host().name(),
-                    what,
-                    "set \"exec-opts\": [\"native.cgroupdriver=" + own.get()
-                            + "\"] in /etc/docker/daemon.json and restart Docker; or remove cgroupDriver from the definition");
-        }
         var ops = new ArrayList<Op>();
         for (var file : FILES) {
             var found = DRIVER.matcher(seen.text(file.path()));

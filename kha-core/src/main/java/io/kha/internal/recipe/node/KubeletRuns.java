@@ -11,11 +11,22 @@ import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Starts the kubelet on nodes. On a new host kubeadm starts it, because there is no configuration before. */
 public final class KubeletRuns extends NamedStep {
+    /** A kubelet with a wrong setting is active for a moment too. Unlike a script's wait for the node, this one ends with the cause. */
+    public static final Op.Await STAYS_UP = new Op.Await(
+            "the kubelet keeps running",
+            List.of(
+                    "bash",
+                    "-c",
+                    "for turn in 1 2 3 4; do sleep 1; systemctl is-active kubelet || exit; done",
+                    "stays-up"),
+            Duration.ofMinutes(5),
+            Duration.ofSeconds(1));
 
     public KubeletRuns() {
         super("kubelet/runs", "the kubelet of a node runs");

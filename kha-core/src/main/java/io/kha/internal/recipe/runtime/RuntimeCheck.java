@@ -31,6 +31,7 @@ public final class RuntimeCheck {
     private static final Pattern CRI =
             Pattern.compile("[\"'](io\\.containerd\\.(grpc\\.v1\\.)?)?cri(\\.v1\\.\\w+)?[\"']");
     private static final Pattern VERSION_3_OR_LATER = Pattern.compile("(?m)^version\\s*=\\s*([3-9]|\\d{2})");
+    private static final Pattern SANDBOX = Pattern.compile("(?m)^\\s*sandbox(?:_image)?\\s*=\\s*[\"']([^\"'\\s]+)");
     private static final Pattern API = Pattern.compile("1\\.(\\d{1,4})");
 
     private RuntimeCheck() {}
@@ -134,6 +135,11 @@ public final class RuntimeCheck {
         return isVersion2(seen) && what.matcher(file).find()
                 ? file
                 : seen.get(CONTAINERD).out();
+    }
+
+    /** The image with which containerd starts the sandbox of every pod; empty if containerd is not installed. */
+    public static Optional<String> sandboxImage(Seen seen) {
+        return SANDBOX.matcher(configured(seen, SANDBOX)).results().findFirst().map(found -> found.group(1));
     }
 
     /** Whether the program docker has its own package, as in Debian from 13 on. */

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.runtime;
 
 import io.kha.Cluster;
+import io.kha.Kubeadm;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.HostFiles;
@@ -99,7 +100,7 @@ public final class RuntimeReady extends NamedStep {
         var cluster = fleet.cluster();
         var master = ControlPlane.existing(fleet)
                 .filter(m -> !m.equals(seen.host())
-                        && !cluster.kubeadm().kubelet().containsKey("cgroupDriver")
+                        && definedDriver(cluster).isEmpty()
                         && !kubeletAsksRuntime(seen, cluster)
                         && reportsDriver(fleet.seen(m), cluster)
                         && reportsDriver(seen, cluster)); // without an answer the host is checked again before it joins
@@ -118,23 +119,41 @@ public final class RuntimeReady extends NamedStep {
     public static boolean kubeletAsksRuntime(Seen seen, Cluster cluster) {
         return cluster.runtime().engine() == Engine.CONTAINERD
                 && (KubeadmDocuments.runtimeTellsDriver(cluster)
-                        || cluster.kubernetes().atLeast(1, 31) && RuntimeCheck.isVersion2(seen));
+                        || cluster.kubernetes().atLeast(1, 31)
+                                && RuntimeCheck.isVersion2(seen)
+                                && !askingIsOff(cluster));
+    }
+
+    private static boolean askingIsOff(Cluster cluster) {
+        var gates = cluster.kubeadm().kubelet().get("featureGates") + " "
+                + cluster.kubeadm().extraArgs(Kubeadm.Component.KUBELET).get("feature-gates");
+        return gates.contains("KubeletCgroupDriverFromCRI=false");
+    }
+
+    /** The cgroup driver that the definition gives the kubelet, by a flag or else by a field. */
+    public static Optional<String> definedDriver(Cluster cluster) {
+        return Optional.ofNullable(
+                        cluster.kubeadm().extraArgs(Kubeadm.Component.KUBELET).get("cgroup-driver"))
+                .or(() -> Optional.ofNullable(cluster.kubeadm().kubelet().get("cgroupDriver"))
+                        .map(String::valueOf));
     }
 
     /**
      * Whether containerd has no configuration file and no kubelet uses it yet. This also happens when the file that kha wrote was lost.
      */
-    static boolean hasNoConfiguration(Seen seen, Cluster cluster) {
+    public static boolean hasNoConfiguration(Seen seen, Cluster cluster) {
         return cluster.runtime().engine() == Engine.CONTAINERD
                 && !seen.get(Read.text(ContainerdConfig.PATH)).exists()
                 && !seen.get(Roles.KUBELET).exists();
     }
 
-    /** Whether a new runtime gets the cgroup driver systemd: the cluster's driver counts, else Kubernetes' recommendation. */
+    /** Whether a new runtime gets the cgroup driver systemd: the definition's driver counts, else the cluster's, else Kubernetes' recommendation. */
     private static boolean usesSystemdDriver(Fleet fleet) {
-        return ControlPlane.existing(fleet)
-                .filter(m -> reportsDriver(fleet.seen(m), fleet.cluster()))
-                .map(m -> cgroupDriver(fleet.seen(m), fleet.cluster()).equals("systemd"))
+        return definedDriver(fleet.cluster())
+                .or(() -> ControlPlane.existing(fleet)
+                        .filter(m -> reportsDriver(fleet.seen(m), fleet.cluster()))
+                        .map(m -> cgroupDriver(fleet.seen(m), fleet.cluster())))
+                .map("systemd"::equals)
                 .orElse(true);
     }
 

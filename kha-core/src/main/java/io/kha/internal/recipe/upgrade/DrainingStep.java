@@ -12,6 +12,7 @@ import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.binaries.ProgramsPlaced;
 import io.kha.internal.recipe.components.Components;
+import io.kha.internal.recipe.node.KubeletRuns;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.workloads.Workloads;
@@ -72,6 +73,9 @@ public abstract class DrainingStep extends NamedStep implements BatchedStep, Des
         var ops = new ArrayList<>(work(seen, fleet));
         if (Roles.isNode(seen)) {
             ops.add(0, drain(host, cluster));
+            if (cluster.binaries().isEmpty()) {
+                ops.add(KubeletRuns.STAYS_UP);
+            }
             ops.add(HostScript.of(
                             "uncordon",
                             host.name(),

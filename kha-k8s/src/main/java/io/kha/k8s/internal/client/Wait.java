@@ -2,7 +2,6 @@ package io.kha.k8s.internal.client;
 
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.json.Pods;
-import io.kha.k8s.internal.json.Warnings;
 import io.kha.step.ClusterApi;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
@@ -24,36 +23,40 @@ public final class Wait {
         this.reach = reach;
     }
 
+    /**
+     * What a wait has seen.
+     *
+     * @param lines the state of each object that lacks the condition
+     * @param items all objects
+     */
+    private record Look(List<String> lines, List<Doc> items) {
+        Look(String line) {
+            this(List.of(line), List.of());
+        }
+    }
+
     public OpResult carryOut(Op.AwaitCondition op, Watch watch) throws InterruptedException {
         var end = System.nanoTime() + op.deadline().toNanos();
         while (true) {
-            var lacking = look(op);
-            if (lacking.isEmpty()) {
+            var look = look(op);
+            if (look.lines().isEmpty()) {
                 return new OpResult(0, "", "");
             }
+            var hopeless = watch.hopeless(Unready.nodes(op, look.lines(), look.items()));
             var left = end - System.nanoTime();
-            if (left <= 0) {
-                return new OpResult(137, "", Change.end(String.join("\n", explained(op, lacking))));
+            if (left <= 0 || !hopeless.isEmpty()) {
+                var why = String.join("\n", new Unready(reach).explained(op, look.lines(), look.items()));
+                return hopeless.isEmpty() ? new OpResult(137, "", Change.end(why)) : stopped(why, hopeless);
             }
             var needless = pause(Math.min(left, op.interval().toNanos()), watch);
             if (!needless.isEmpty()) {
-                return new OpResult(
-                        1, "", Change.end(String.join("\n", lacking) + "\nkha stopped waiting: " + needless));
+                return stopped(String.join("\n", look.lines()), needless);
             }
         }
     }
 
-    /** With the last warning on each object. An API that does not answer has been told of already. */
-    private List<String> explained(Op.AwaitCondition op, List<String> lacking) throws InterruptedException {
-        try {
-            var answer = reach.ask(Request.get(Warnings.path(op.path())));
-            var warnings = Warnings.of(Doc.parse(answer.body()).at("items").items());
-            return lacking.stream()
-                    .map(line -> line + warnings.of(line.replaceAll(": .*|^[^/ ]*/", "")))
-                    .toList();
-        } catch (TransportException e) {
-            return lacking;
-        }
+    private static OpResult stopped(String state, String why) {
+        return new OpResult(1, "", Change.end(state + "\nkha stopped waiting: " + why));
     }
 
     /** Lets some time pass, unless or until there is no need to; says why. */
@@ -67,23 +70,27 @@ public final class Wait {
         return needless;
     }
 
-    /** The state of each object that lacks the condition. */
-    private List<String> look(Op.AwaitCondition op) throws InterruptedException {
+    private Look look(Op.AwaitCondition op) throws InterruptedException {
         try {
             if (!op.path().startsWith("/")) {
                 var answer = reach.askThere(Request.get(op.path()));
-                return answer.status() == 0 ? List.of(op.path() + ": " + answer.body()) : List.of();
+                return answer.status() == 0
+                        ? new Look(op.path() + ": " + answer.body())
+                        : new Look(List.of(), List.of());
             }
             var answer = PagedReads.get(reach, op.path());
             if (!answer.found()) {
-                return List.of("GET " + op.path() + " answered " + answer.status() + " "
+                return new Look("GET " + op.path() + " answered " + answer.status() + " "
                         + Doc.parse(answer.body()).text("message"));
             }
             return ClusterApi.lacking(op, answer.body())
-                    .orElseGet(() ->
-                            lacking(op, Doc.parse(answer.body()).at("items").items()));
+                    .map(lines -> new Look(lines, List.of()))
+                    .orElseGet(() -> {
+                        var items = Doc.parse(answer.body()).at("items").items();
+                        return new Look(lacking(op, items), items);
+                    });
         } catch (TransportException e) {
-            return List.of(e.getMessage());
+            return new Look(String.valueOf(e.getMessage()));
         }
     }
 

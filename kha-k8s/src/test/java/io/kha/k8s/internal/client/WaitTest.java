@@ -9,6 +9,7 @@ import io.kha.transport.ApiAnswer;
 import io.kha.transport.Op;
 import io.kha.transport.Watch;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +25,7 @@ class WaitTest {
                 EVENT.formatted("Failed", "no image", "lastTimestamp", "2026-11-21T10:00:02Z", "dns-1", "w1"),
                 EVENT.formatted("Failed", "older", "lastTimestamp", "2026-11-21T10:00:00Z", "dns-1", "w1"));
         assertEquals(
-                "dns-1: not Ready (False) (Failed: no image)\ndns-2: not Ready (False)",
+                "dns-1: not Ready (False); CrashLoopBackOff on w1 (Failed: no image)\ndns-2: not Ready (False); CrashLoopBackOff on w1",
                 waited(
                         Pods.PATH,
                         Map.of(
@@ -50,7 +51,43 @@ class WaitTest {
 
     @Test
     void noMoreWhereEventsAreNotTold() throws Exception {
-        assertEquals("dns-1: not Ready (False)", waited(Pods.PATH, Map.of(Pods.PATH, ApiDocs.list(pod("dns-1")))));
+        assertEquals(
+                "dns-1: not Ready (False); CrashLoopBackOff on w1",
+                waited(Pods.PATH, Map.of(Pods.PATH, ApiDocs.list(pod("dns-1")))));
+    }
+
+    @Test
+    void theWatchLearnsWhereThePodsAre_andCanEndTheWait() throws Exception {
+        var answers = Map.of(Pods.PATH, ApiDocs.list(pod("dns-1"), ApiDocs.pod("dns-2", "w2", "kube-dns", true)));
+        var watch = new Watch() {
+            @Override
+            public String hopeless(Map<String, String> lacking) {
+                return lacking.toString();
+            }
+        };
+        var op = Wait.ready("all are Ready", Pods.PATH, List.of("etcd-m1"), 3);
+        assertEquals(
+                "etcd-m1: does not exist\ndns-1: not Ready (False); CrashLoopBackOff on w1\nthere are 2 of 3\n"
+                        + "kha stopped waiting: {dns-1=w1, etcd-m1=}",
+                new Wait(new Answering(answers)).carryOut(op, watch).err());
+    }
+
+    @Test
+    void thePodsOfAWorkloadThatIsNotRolledOut() throws Exception {
+        var path = "/apis/apps/v1/deployments";
+        var answers = Map.of(
+                path,
+                "{\"kind\":\"DeploymentList\",\"items\":[{\"metadata\":{\"namespace\":\"shop\",\"name\":\"web\"}}]}",
+                "/api/v1/namespaces/shop/pods",
+                ApiDocs.list(
+                        pod("other"),
+                        pod("web-5f-x")
+                                .replace("\"labels\"", "\"ownerReferences\":[{\"name\":\"web-5f\"}],\"labels\"")));
+        var op = new Op.AwaitCondition(
+                "rolled out", path, List.of(), 0, "io.kha/RolledOut", Duration.ZERO, Duration.ZERO);
+        assertEquals(
+                "shop/web: updatedReplicas is 0 of 1\n  pod web-5f-x: CrashLoopBackOff on w1",
+                new Wait(new Answering(answers)).carryOut(op, Watch.NONE).err());
     }
 
     private static String pod(String name) {

@@ -1,0 +1,192 @@
+package io.kha.internal.engine;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.logs.Relapses;
+import io.kha.internal.util.Lists;
+import io.kha.transport.Op;
+import io.kha.transport.OpResult;
+import io.kha.transport.Reply;
+import io.kha.transport.TransportException;
+import io.kha.transport.Watch;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Reads the logs of the programs that a batch waits for. Ends a wait when one of them fails for good, and finds the cause of a failed
+ * operation. Works on the thread of the batch.
+ */
+final class Lookout {
+    /** Most waits are over before the first look, and cost nothing. */
+    private static final Duration FIRST = Duration.ofSeconds(12);
+
+    /** A detached command gives a sign of life every ten seconds, and none is to be missed. */
+    private static final Duration EVERY = Duration.ofSeconds(8);
+
+    /** An earlier operation may have started the program. */
+    private static final Duration BEFORE = Duration.ofSeconds(30);
+
+    /** A wait on the API may be for all nodes, and one cause is enough. */
+    private static final int NODES = 3;
+
+    private final Cluster cluster;
+    private final Job job;
+    private final Connections connections;
+    private final Supplier<Instant> clock;
+    private final BooleanSupplier going;
+
+    /** @param going whether the run has not failed yet */
+    Lookout(Cluster cluster, Job job, Connections connections, Supplier<Instant> clock, BooleanSupplier going) {
+        this.cluster = cluster;
+        this.job = job;
+        this.connections = connections;
+        this.clock = clock;
+        this.going = going;
+    }
+
+    /** Returns the work of a batch, which leaves in the batch what the logs say of a failure. */
+    Tasks.Work<Reply> over(
+            Host host,
+            StepBatch batch,
+            Tasks.Work<Long> epoch,
+            Watch watch,
+            Function<Watch, Tasks.Work<Reply>> execution) {
+        var looking = new Looking(host, batch, epoch, watch);
+        var work = execution.apply(looking);
+        return () -> {
+            try {
+                var reply = work.run();
+                if (going.getAsBoolean() && !reply.results().stream().allMatch(OpResult::ok)) {
+                    batch.cause = looking.cause();
+                }
+                return reply;
+            } finally {
+                looking.forget();
+            }
+        };
+    }
+
+    private final class Looking extends ForwardingWatch {
+        private final Host host;
+        private final StepBatch batch;
+        private final Tasks.Work<Long> epoch;
+        private final Map<Host, HostLogs> logs = new LinkedHashMap<>();
+        private Map<String, String> objects = Map.of();
+        private Instant began = clock.get();
+        private Instant next = began;
+        private Cause found = Cause.NONE;
+
+        Looking(Host host, StepBatch batch, Tasks.Work<Long> epoch, Watch watch) {
+            super(watch);
+            this.host = host;
+            this.batch = batch;
+            this.epoch = epoch;
+        }
+
+        @Override
+        public void begin(int index) {
+            super.begin(index);
+            forget();
+            objects = Map.of();
+            began = clock.get();
+            next = began.plus(FIRST);
+            found = Cause.NONE;
+        }
+
+        void forget() {
+            logs.values().forEach(HostLogs::close);
+            logs.clear();
+        }
+
+        private Op op() {
+            return batch.ops.get(batch.current());
+        }
+
+        @Override
+        public String hopeless(Map<String, String> lacking) throws InterruptedException {
+            objects = lacking;
+            if (!found.equals(Cause.NONE) || clock.get().isBefore(next)) {
+                return "";
+            }
+            if (op() instanceof Op.Await && !going.getAsBoolean()) {
+                return "the run has failed";
+            }
+            var lasting = new StringBuilder();
+            for (var place : places().entrySet()) {
+                lasting.append(logs(place.getKey()).failingForGood(place.getValue()));
+            }
+            next = clock.get().plus(EVERY);
+            return lasting.isEmpty() ? "" : giveUp(lasting.toString());
+        }
+
+        /** A command that is asked to end is waited for, because it may have something to take back. */
+        private String giveUp(String lasting) throws InterruptedException {
+            var run = op() instanceof Op.Exec exec ? exec.run() : null;
+            var stopped = run != null && job.suspects(op(), cluster).stoppable() && stop(run);
+            found = new Cause(lasting, true, run == null || stopped ? "" : HostLogs.unit(run));
+            return stopped ? "" : "a program fails for good";
+        }
+
+        private boolean stop(String run) throws InterruptedException {
+            try {
+                return logs(host).stop(run, epoch.run());
+            } catch (TransportException e) {
+                return false; // the failure says that the command goes on
+            }
+        }
+
+        Cause cause() throws InterruptedException {
+            if (!found.equals(Cause.NONE)) {
+                return found;
+            }
+            var cause = Cause.NONE;
+            for (var place : places().entrySet()) {
+                cause = cause.and(logs(place.getKey()).since(began.minus(BEFORE), place.getValue()));
+            }
+            return cause;
+        }
+
+        private HostLogs logs(Host of) {
+            return logs.computeIfAbsent(of, h -> {
+                var relapses = new Relapses(h.name(), op() instanceof Op.AwaitCondition);
+                return new HostLogs(h, connections, clock, began, relapses);
+            });
+        }
+
+        /** The programs that the operation waits for, by their host. */
+        private Map<Host, List<String>> places() {
+            var suspects = job.suspects(op(), cluster);
+            var places = new LinkedHashMap<Host, List<String>>();
+            if (!(op() instanceof Op.AwaitCondition)) {
+                var programs = new LinkedHashSet<>(suspects.programs());
+                if (op() instanceof Op.Await) {
+                    programs.addAll(batch.startedBefore());
+                }
+                return programs.isEmpty() ? places : Map.of(host, List.copyOf(programs));
+            }
+            for (var node : cluster.hosts()) {
+                var there = objects.keySet().stream()
+                        .filter(name -> isOn(name, node))
+                        .toList();
+                if (places.size() < NODES && !there.isEmpty() && connections.connected(node)) {
+                    var pods = there.stream().filter(name -> !name.equals(node.name()));
+                    places.put(node, Lists.concat(pods.toList(), suspects.programs()));
+                }
+            }
+            return places;
+        }
+
+        /** A static pod that the API does not have yet is named after its node. */
+        private boolean isOn(String object, Host node) {
+            var on = objects.getOrDefault(object, "");
+            return on.isEmpty() ? object.endsWith("-" + node.name()) : on.equals(node.name());
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package io.kha.internal.recipe;
+
+import io.kha.PlannedStep;
+import io.kha.Problem;
+import io.kha.internal.recipe.host.FlagFiles;
+import io.kha.step.Fleet;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Refuses a plan after which a host lacks a file that a flag names. Only the whole plan tells: any step may bring the file. */
+public final class MissingFiles {
+    private MissingFiles() {}
+
+    public static List<Problem> problems(Fleet fleet, List<PlannedStep> steps, Function<PlannedStep, List<Op>> ops) {
+        var problems = new ArrayList<Problem>();
+        for (var host : fleet.answering(fleet.cluster().hosts())) {
+            Supplier<Stream<PlannedStep>> own =
+                    () -> steps.stream().filter(step -> step.host().equals(host.name()));
+            List<Problem> missing;
+            try {
+                missing = FlagFiles.missing(fleet.seen(host), fleet.cluster(), path -> own.get()
+                        .flatMap(step -> ops.apply(step).stream())
+                        .anyMatch(op -> writes(op, path)));
+            } catch (UnknownRead u) {
+                missing = List.of(Problem.warning(
+                        host.name(), String.valueOf(u.getMessage()), "check that the files which flags name exist"));
+            }
+            var mayCome = !missing.isEmpty() && own.get().anyMatch(step -> isUsersProgram(step, ops.apply(step)));
+            missing.forEach(problem -> problems.add(
+                    mayCome ? Problem.warning(problem.where(), problem.what(), problem.remedy()) : problem));
+        }
+        return problems;
+    }
+
+    private static boolean writes(Op op, String path) {
+        if (op instanceof Op.WriteFile file) {
+            return file.path().equals(path);
+        }
+        return op instanceof Op.Exec exec
+                && exec.makes().keySet().stream()
+                        .anyMatch(read ->
+                                read instanceof Read.File made && made.path().equals(path));
+    }
+
+    /** Whether a user's own step runs a program or installs a package, which may make any file. */
+    private static boolean isUsersProgram(PlannedStep step, List<Op> ops) {
+        return ops.stream().anyMatch(op -> op instanceof Op.Exec || op instanceof Op.Install)
+                && !step.id().matches("(restore|snapshot)/.*")
+                && StandardRecipe.placements(null).stream()
+                        .noneMatch(placement -> placement.step().id().equals(step.id()));
+    }
+}

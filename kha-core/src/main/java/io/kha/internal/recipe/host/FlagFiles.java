@@ -1,0 +1,131 @@
+package io.kha.internal.recipe.host;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.Kubeadm.Component;
+import io.kha.Kubeadm.Volume;
+import io.kha.Problem;
+import io.kha.internal.model.Release;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the files that the definition's flags name and that a program would not find. It ends at once without them. */
+public final class FlagFiles {
+    /** The flags whose value is a file to read. The program creates the files of the exceptions, or does without them. */
+    private static final Pattern READ = Pattern.compile(
+            "(?!(log-file|lock-file|bootstrap-kubeconfig)$).*(file|config|-conf|-certificate|-key|-authority)");
+
+    /** The files that kubeadm and the kubelet make, and devices. */
+    private static final Pattern MADE = Pattern.compile("/dev/.*|/var/lib/kubelet/(pki/.*|config\\.yaml)"
+            + "|/etc/kubernetes/((admin|kubelet|controller-manager|scheduler)\\.conf|pki/(ca|sa|front-proxy-(ca|client)"
+            + "|apiserver(-(kubelet|etcd)-client)?|etcd/(ca|server|peer|healthcheck-client))\\.(crt|key|pub))");
+
+    /** The folders that kubeadm mounts into the apiserver and the controller-manager, where a host has them. */
+    private static final List<String> MOUNTED = List.of(
+            "/etc/kubernetes/pki",
+            "/etc/ssl/certs",
+            "/etc/pki",
+            "/etc/ca-certificates",
+            "/usr/share/ca-certificates",
+            "/usr/local/share/ca-certificates");
+
+    /** @param onHost where the host has the file; empty if the program's pod sees no such place of the host */
+    private record Named(Component component, String flag, String path, Optional<String> onHost) {
+        String program() {
+            var name = component.name().toLowerCase(Locale.ROOT).replace('_', '-');
+            return component == Component.KUBELET ? name : "kube-" + name;
+        }
+
+        String words() {
+            return program() + "'s flag " + flag + " names " + path;
+        }
+    }
+
+    private FlagFiles() {}
+
+    /** None for a definition without such flags. */
+    static List<Read<?>> reads(Host host, Cluster cluster) {
+        return named(host, cluster).stream()
+                .<Read<?>>map(
+                        file -> file.onHost().map(Read::file).orElseGet(() -> Apiservers.manifest(file.program())))
+                .toList();
+    }
+
+    /** An error for each such file, except those that are {@code coming}. */
+    public static List<Problem> missing(Seen seen, Cluster cluster, Predicate<String> coming) {
+        var problems = new ArrayList<Problem>();
+        for (var file : named(seen.host(), cluster)) {
+            var path = file.onHost().orElse(null);
+            if (path == null && !runsWith(file, seen)) {
+                problems.add(Problem.error(
+                        seen.host().name(),
+                        file.words() + ", but its pod does not see that file of the host",
+                        "mount the file into the pod with .kubeadm(k -> k.extraVolumes(..))"));
+            } else if (path != null && !seen.get(Read.file(path)).exists() && !coming.test(path)) {
+                problems.add(Problem.error(
+                        seen.host().name(),
+                        file.words() + ", but the host has no " + (path.equals(file.path()) ? "such file" : path),
+                        "put the file on the host, or remove the flag from the definition"));
+            }
+        }
+        return problems;
+    }
+
+    /** Whether the pod has the flag already. Then it has a volume that the definition does not know, or the image has the file. */
+    private static boolean runsWith(Named file, Seen seen) {
+        return seen.text(Apiservers.manifest(file.program()).path()).contains("--" + file.flag() + "=" + file.path());
+    }
+
+    private static List<Named> named(Host host, Cluster cluster) {
+        var all = new ArrayList<Named>();
+        for (var component : Component.values()) {
+            cluster.kubeadm().extraArgs(component).forEach((flag, value) -> {
+                var hosts = component == Component.KUBELET ? Where.nodes(cluster) : cluster.masters();
+                if (READ.matcher(flag).matches() && hosts.contains(host)) {
+                    paths(flag, value)
+                            .filter(path -> path.matches("/\\P{Cntrl}+")
+                                    && !MADE.matcher(path).matches())
+                            .forEach(path ->
+                                    all.add(new Named(component, flag, path, onHost(path, component, cluster))));
+                }
+            });
+        }
+        return all;
+    }
+
+    private static Stream<String> paths(String flag, String value) {
+        return flag.equals("tls-sni-cert-key") // CERTIFICATE,KEY:NAMES
+                ? Stream.of(value.replaceFirst(":.*", "").split(",", -1))
+                : Stream.of(value);
+    }
+
+    private static Optional<String> onHost(String path, Component component, Cluster cluster) {
+        if (component == Component.KUBELET
+                || cluster.binaries().isPresent()
+                || !Release.of(cluster).isMaintained()) { // kubeadm mounted other folders then
+            return Optional.of(path);
+        }
+        var own = MOUNTED.stream()
+                .filter(folder -> component != Component.SCHEDULER)
+                .map(folder -> new Volume(folder, folder, true));
+        return Stream.concat(cluster.kubeadm().extraVolumes(component).stream(), own)
+                .filter(volume -> (path + "/").startsWith(bare(volume.mountPath()) + "/"))
+                .max(Comparator.comparingInt(volume -> bare(volume.mountPath()).length()))
+                .map(volume -> bare(volume.hostPath())
+                        + path.substring(bare(volume.mountPath()).length()));
+    }
+
+    private static String bare(String folder) {
+        return folder.replaceFirst("/+$", "");
+    }
+}

@@ -1,0 +1,262 @@
+package io.kha.internal.engine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Cluster;
+import io.kha.Failure;
+import io.kha.Finding;
+import io.kha.Host;
+import io.kha.Kha;
+import io.kha.Outcome;
+import io.kha.Secret;
+import io.kha.internal.logs.LastErrors;
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.step.Check;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Recipe;
+import io.kha.step.Scope;
+import io.kha.transport.Batch;
+import io.kha.transport.CommandAnswer;
+import io.kha.transport.Connection;
+import io.kha.transport.Content;
+import io.kha.transport.Lease;
+import io.kha.transport.Op;
+import io.kha.transport.OpResult;
+import io.kha.transport.Read;
+import io.kha.transport.Reply;
+import io.kha.transport.Transport;
+import io.kha.transport.Tunnel;
+import io.kha.transport.Watch;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** A host on which no wait and no command succeeds, and whose logs may say why. */
+class LookoutTest implements Transport {
+    private static final String AGAIN = ", then apply again; finished steps are not repeated";
+    private static final Op INIT =
+            new Op.Exec(List.of("kubeadm", "init"), null, "kubeadm-init", Duration.ofMinutes(10), Map.of());
+
+    private final Bench bench = new Bench();
+    private final List<String> stopped = new ArrayList<>();
+    private Map<String, String> logs = Map.of();
+    private Duration waited = Duration.ZERO;
+    private int open;
+
+    private static Map<String, String> ends(String program, String words) {
+        return Map.of(program, program + " unit " + words + "\n" + program + " unit x.service: Failed with result\n");
+    }
+
+    private static Op await(String what) {
+        return new Op.Await(what, List.of("false"), Duration.ofMinutes(3), Duration.ofSeconds(1));
+    }
+
+    private Failure failure(Op... ops) {
+        var step = Bench.step("own/step", List.of(), (seen, fleet) -> Decision.change("to do", List.of(ops)));
+        try (var kha =
+                Kha.over(this, o -> o.executor(Runnable::run).recipe(Recipe.of(List.of(Bench.on("m1", step)))))) {
+            return ((Outcome.Failed) kha.apply(kha.plan(bench.cluster))).failure();
+        } finally {
+            assertEquals(0, open, "connections are closed");
+        }
+    }
+
+    @Test
+    void aWaitEndsSoonWhenItsProgramFailsForGood() {
+        logs = ends("etcd", "write wal: no space left on device");
+        var failure = failure(await("etcd has a quorum"));
+        assertEquals(
+                "kha stopped waiting: a program fails for good\netcd on m1 ends again and again:\n"
+                        + "  write wal: no space left on device",
+                failure.said().strip());
+        assertEquals("free space on the host" + AGAIN, failure.remedy());
+        assertEquals(Duration.ofSeconds(35), waited);
+    }
+
+    @Test
+    void anotherProgramThatFailsEndsNoWait() {
+        logs = ends("kubelet", "Error: unknown flag");
+        assertFalse(failure(await("etcd has a quorum")).said().contains("unknown flag"));
+        assertEquals(Duration.ofMinutes(3), waited);
+    }
+
+    @Test
+    void aUsersWaitBringsTheErrorsOfTheUnitThatItsStepStarted_withoutSecrets() {
+        logs = ends("shop", "cannot log in with correct-horse-battery");
+        var failure = failure(
+                new Op.WriteFile("/etc/shop", "0600", "root:root", Content.of(Secret.of("correct-horse-battery"))),
+                new Op.Unit("shop.service", Op.Unit.Action.RESTART),
+                await("orders are taken"));
+        assertTrue(
+                failure.said().contains("shop on m1 ends again and again:\n  cannot log in with ******"),
+                failure::said);
+        assertEquals("fix the cause shown above" + AGAIN, failure.remedy());
+    }
+
+    @Test
+    void aFirstKubeadmIsStopped_soThatTheNextApplyDoesNotJoinIt() {
+        logs = ends("kubelet", "Error: unknown flag: --nope");
+        var failure = failure(INIT);
+        assertEquals(List.of("kha-kubeadm-init.service"), stopped);
+        assertEquals(
+                "Terminated\nkubelet on m1 ends again and again:\n  Error: unknown flag: --nope",
+                failure.said().strip());
+        assertEquals("fix the cause shown above" + AGAIN, failure.remedy());
+    }
+
+    @Test
+    void anUpgradeGoesOn_andTheRemedySaysSo() {
+        logs = ends("kubelet", "Error: unknown flag: --nope");
+        var failure = failure(HostScript.of("upgrade").detached(Duration.ofMinutes(25), Map.of()));
+        assertEquals(List.of(), stopped);
+        assertEquals(Duration.ofSeconds(35), waited);
+        assertTrue(failure.remedy().contains("`systemctl is-active kha-upgrade.service`"), failure::remedy);
+    }
+
+    @Test
+    void errorsThatEndNoWaitComeWithItsFailure_andAreNotCalledACause() {
+        logs = Map.of("containerd", "containerd unit level=error msg=slow\n");
+        var failure = failure(INIT);
+        assertEquals(
+                "the last errors of containerd on m1:\n  level=error msg=slow",
+                failure.said().strip());
+        assertEquals(
+                "the command was stopped after 600 s, and kha found no cause: look for it in the host's logs, which"
+                        + " kha.diagnose(cluster, file) collects" + AGAIN,
+                failure.remedy());
+    }
+
+    @Test
+    void aUnitThatEndsAtOnceIsNotTakenForARevertedChange() {
+        logs = ends("etcd", "write wal: no space left on device");
+        var failure = failure(new Op.Unit("kha-etcd.service", Op.Unit.Action.START_NO_WAIT));
+        assertEquals(
+                "the step still finds something to change: to do\netcd on m1 has ended with an error:\n"
+                        + "  write wal: no space left on device",
+                failure.said().strip());
+        assertEquals("free space on the host" + AGAIN, failure.remedy());
+    }
+
+    @Test
+    void anApiThatDoesNotAnswerIsExplainedByTheMastersLogs() {
+        logs = ends("kubelet", "Error: the certificate has expired");
+        bench.fleet.host("m1").write("/etc/kubernetes/admin.conf", "a kubeconfig");
+        var nodes = new Read.Api("/api/v1/nodes");
+        var check = new Asking("own/nodes", nodes);
+        try (var kha = Kha.over(
+                this,
+                o -> o.executor(Runnable::run).recipe(Recipe.of(List.of())).check(check))) {
+            var findings = kha.verify(bench.cluster).findings().toString();
+            assertTrue(
+                    findings.contains("kubelet on m1 has ended with an error: Error: the certificate has expired"),
+                    findings);
+        }
+    }
+
+    private record Asking(String id, Read<?> read) implements Check {
+        @Override
+        public Collection<Host> hosts(Cluster cluster) {
+            return List.of(Fleet.API);
+        }
+
+        @Override
+        public List<Read<?>> reads(Scope scope) {
+            return List.of(read);
+        }
+
+        @Override
+        public List<Finding> findings(Fleet fleet) {
+            return List.of();
+        }
+    }
+
+    @Override
+    public Clock clock() {
+        return bench.fleet.clock();
+    }
+
+    @Override
+    public Connection connect(Host host) throws InterruptedException {
+        open++;
+        return new Stuck(bench.fleet.connect(host));
+    }
+
+    private final class Stuck implements Connection {
+        private final Connection simulated;
+
+        Stuck(Connection simulated) {
+            this.simulated = simulated;
+        }
+
+        @Override
+        public Reply execute(Batch batch, Watch watch) throws InterruptedException {
+            if (batch.ops().isEmpty()) {
+                return batch.reads().stream().anyMatch(LastErrors::is)
+                        ? logged((Read.Command) batch.reads().get(0))
+                        : simulated.execute(batch, watch);
+            }
+            if (batch.ops().get(0) instanceof Op.Exec exec && exec.argv().containsAll(HostLogs.STOP)) {
+                stopped.add(exec.argv().get(HostLogs.STOP.size()));
+                return new Reply(List.of(new OpResult(0, "", "")), Map.of());
+            }
+            var results = new ArrayList<OpResult>();
+            for (var op : batch.ops()) {
+                watch.begin(results.size());
+                results.add(
+                        !(op instanceof Op.Await || op instanceof Op.Exec)
+                                ? new OpResult(0, "", "")
+                                : inVain(op, watch));
+            }
+            return new Reply(results, Map.of());
+        }
+
+        private Reply logged(Read.Command read) {
+            var out = String.join(
+                    "",
+                    read.argv().stream()
+                            .map(word -> logs.getOrDefault(word, ""))
+                            .toList());
+            return new Reply(List.of(), Map.of(read, new CommandAnswer(0, out, "")));
+        }
+
+        private OpResult inVain(Op op, Watch watch) throws InterruptedException {
+            while (waited.compareTo(op.timeout()) < 0) {
+                waited = waited.plusSeconds(5);
+                bench.fleet.advance(Duration.ofSeconds(5));
+                var why = watch.hopeless(Map.of());
+                if (!why.isEmpty() || !stopped.isEmpty()) {
+                    return new OpResult(1, "", why.isEmpty() ? "Terminated" : "kha stopped waiting: " + why);
+                }
+            }
+            return new OpResult(137, "", "");
+        }
+
+        @Override
+        public Lease lease(String holder, boolean breaking) throws InterruptedException {
+            return simulated.lease(holder, breaking);
+        }
+
+        @Override
+        public Lease leaseAgain(String holder) throws InterruptedException {
+            return simulated.leaseAgain(holder);
+        }
+
+        @Override
+        public Tunnel tunnel(String address, int port) throws InterruptedException {
+            return simulated.tunnel(address, port);
+        }
+
+        @Override
+        public void close() {
+            open--;
+            simulated.close();
+        }
+    }
+}

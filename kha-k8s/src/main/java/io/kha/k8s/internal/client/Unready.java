@@ -1,0 +1,114 @@
+package io.kha.k8s.internal.client;
+
+import io.kha.k8s.internal.json.Doc;
+import io.kha.k8s.internal.json.Pods;
+import io.kha.k8s.internal.json.Warnings;
+import io.kha.transport.Op;
+import io.kha.transport.TransportException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Where the objects are that a wait lacks, and why they are not ready. A wait has a line {@code NAME: STATE} for each. */
+final class Unready {
+    private static final Pattern OF_NODES = Pattern.compile("/api/v1/nodes(\\?.*)?");
+    private static final Pattern OF_PODS = Pattern.compile(".*/pods(\\?.*)?");
+    private static final Pattern OF_WORKLOADS = Pattern.compile(".*/(deployments|daemonsets|statefulsets)(\\?.*)?");
+
+    /** How many workloads get their pods named, and how many pods each. */
+    private static final int NAMED = 3;
+
+    private final Reach reach;
+
+    Unready(Reach reach) {
+        this.reach = reach;
+    }
+
+    /** The pods or nodes that the lines name, each with its node; with an empty text for a pod that has none. */
+    static Map<String, String> nodes(Op.AwaitCondition op, List<String> lines, List<Doc> items) {
+        var nodes = new TreeMap<String, String>();
+        var ofNodes = OF_NODES.matcher(op.path()).matches();
+        if (ofNodes || OF_PODS.matcher(op.path()).matches()) {
+            var byName = byName(items);
+            lines.stream()
+                    .map(Unready::name)
+                    .filter(name -> byName.containsKey(name) || op.names().contains(name))
+                    .forEach(name -> nodes.put(
+                            name,
+                            ofNodes
+                                    ? name
+                                    : byName.getOrDefault(name, Doc.NOTHING).text("spec", "nodeName")));
+        }
+        return nodes;
+    }
+
+    private static Map<String, Doc> byName(List<Doc> items) {
+        return items.stream().collect(Collectors.toMap(Doc::name, item -> item, (a, b) -> a));
+    }
+
+    private static String name(String line) {
+        return line.replaceAll("(?s): .*|^[^/ ]*/", "");
+    }
+
+    /** Adds the state of pods, the pods of workloads, and the last warning on each object. */
+    List<String> explained(Op.AwaitCondition op, List<String> lines, List<Doc> items) throws InterruptedException {
+        if (!op.path().startsWith("/")) {
+            return lines;
+        }
+        var warnings = Warnings.of(list(Warnings.path(op.path())));
+        var pods = byName(OF_PODS.matcher(op.path()).matches() ? items : List.of());
+        var explained = new ArrayList<String>();
+        for (int i = 0; i < lines.size(); i++) {
+            var line = lines.get(i);
+            var pod = pods.get(name(line));
+            explained.add(line + (pod == null ? "" : "; " + state(pod)) + warnings.of(name(line)));
+            if (i < NAMED && OF_WORKLOADS.matcher(op.path()).matches() && line.matches("[\\w.-]+/[\\w.-]+: .*")) {
+                explained.addAll(podsOf(line.substring(0, line.indexOf('/')), name(line)));
+            }
+        }
+        return explained;
+    }
+
+    /** The pods of a workload that are not ready. If none can be made, the warning is on its ReplicaSet. */
+    private List<String> podsOf(String namespace, String workload) throws InterruptedException {
+        var path = "/api/v1/namespaces/" + namespace + "/pods";
+        var events = list(Warnings.path(path));
+        var warnings = Warnings.of(events);
+        var own = Pattern.compile(Pattern.quote(workload) + "(-[a-z0-9]+)?");
+        var unready = new Pods(list(path))
+                .staying().all().stream()
+                        .filter(pod -> !Pods.ready(pod))
+                        .filter(pod -> pod.at("metadata", "ownerReferences").items().stream()
+                                .anyMatch(
+                                        owner -> own.matcher(owner.text("name")).matches()))
+                        .limit(NAMED)
+                        .map(pod -> "  pod " + pod.name() + ": " + state(pod) + warnings.of(pod.name()))
+                        .toList();
+        return !unready.isEmpty()
+                ? unready
+                : events.stream()
+                        .filter(event -> event.text("reason").equals("FailedCreate")
+                                && own.matcher(event.text("involvedObject", "name"))
+                                        .matches())
+                        .limit(1)
+                        .map(event -> "  no pod can be made: " + event.text("message"))
+                        .toList();
+    }
+
+    private static String state(Doc pod) {
+        var node = pod.text("spec", "nodeName");
+        return Pods.trouble(pod) + (node.isEmpty() ? ", on no node" : " on " + node);
+    }
+
+    /** Empty if the API does not give the list: the wait has told of that already. */
+    private List<Doc> list(String path) throws InterruptedException {
+        try {
+            return Doc.parse(PagedReads.get(reach, path).body()).at("items").items();
+        } catch (TransportException e) {
+            return List.of();
+        }
+    }
+}
