@@ -1,8 +1,11 @@
 use: control-plane
 restarting: m1
+using: [addons]
 arguments: [kube-apiserver, kube-scheduler]
-defining: {documents: [printf, '%s', 'kind: ClusterConfiguration']}
+defining: {documents: [printf, '%s', 'kind: "ClusterConfiguration"']}
 answers:
+  as_master -n kube-system get configmap kubeadm-config *: |
+    printf '%s\n' 'dns:' '  disabled: true' 'proxy:' '  disabled: true'
   kubeadm init phase control-plane * --config /run/kha-settings.yaml: |
     file=/etc/kubernetes/manifests/kube-$4.yaml
     sed -i '/restarted:/d; /--v=4/d; s/^    image:/    - --v=4\n&/' "$file"
@@ -12,9 +15,10 @@ calls:
   - kubeadm init phase control-plane apiserver *
   - as_master get --raw /readyz
   - kubeadm init phase control-plane scheduler *
+  - as_master * get configmap kubeadm-config *
   - kubeadm init phase upload-config kubeadm *
 after:
   /etc/kubernetes/manifests/kube-apiserver.yaml: {has: --v=4}
   /etc/kubernetes/manifests/kube-scheduler.yaml: {has: --v=4}
-  /run/kha-settings.yaml: {text: 'kind: ClusterConfiguration', mode: 600}
-  /state/kubeadm-config: 'kind: ClusterConfiguration'
+  /run/kha-settings.yaml: {mode: 600}
+  /state/kubeadm-config: "kind: \"ClusterConfiguration\"\ndns: {disabled: true}\nproxy: {disabled: true}"

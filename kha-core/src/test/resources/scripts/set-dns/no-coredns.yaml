@@ -1,4 +1,3 @@
 use: ordinary
-answers:
-  as_master -n kube-system get deployment coredns *:
-calls: [as_master * get deployment *]
+files: {/state/coredns: null}
+calls: [system get deployment/coredns *]

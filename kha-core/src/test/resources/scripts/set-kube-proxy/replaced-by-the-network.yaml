@@ -1,4 +1,3 @@
 use: ordinary
-answers:
-  as_master -n kube-system get daemonset kube-proxy *:
-calls: [as_master * get daemonset *]
+files: {/state/kube-proxy: null}
+calls: [system get daemonset/kube-proxy *]

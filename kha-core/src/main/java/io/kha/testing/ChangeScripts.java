@@ -1,5 +1,7 @@
 package io.kha.testing;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.recipe.base.Names;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -24,13 +26,40 @@ record ChangeScripts(SimulatedHost host) {
                 .ifPresent(text -> write(StaticPods.FOLDER + "/" + program + ".yaml", text));
     }
 
-    /** Stores a document of the script's in kubeadm's ConfigMap. */
-    void upload(byte[] script, String kind, String configMap, String key) {
-        var documents = printed(script, "documents").orElseThrow();
-        var document = Json.readAll(documents).stream()
+    private static ObjectNode document(String documents, String kind) {
+        return Json.readAll(documents).stream()
                 .filter(each -> each.path("kind").asText().equals(kind))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    void setControlPlane(byte[] script) {
+        new KubeadmAddons(host).upload(document(printed(script, "documents").orElseThrow(), "ClusterConfiguration"));
+    }
+
+    void setKubeProxy(byte[] script) {
+        setKubeProxy(printed(script, "documents").orElseThrow());
+    }
+
+    private void setKubeProxy(String documents) {
+        if (new KubeadmAddons(host).setImage("kube-proxy")) {
+            upload(document(documents, "KubeProxyConfiguration"), "kube-proxy", "config.conf");
+        }
+    }
+
+    void restoreAddons() {
+        var documents = host.text(Names.INIT_DOCUMENT);
+        new KubeadmAddons(host).upload(document(documents, "ClusterConfiguration"));
+        setKubeProxy(documents);
+        new KubeadmAddons(host).setImage("coredns");
+    }
+
+    /** Stores a document of the script's in kubeadm's ConfigMap. */
+    void upload(byte[] script, String kind, String configMap, String key) {
+        upload(document(printed(script, "documents").orElseThrow(), kind), configMap, key);
+    }
+
+    private void upload(ObjectNode document, String configMap, String key) {
         var objects = HostScripts.objects(host);
         var path = ApiPath.of("/api/v1/namespaces/kube-system/configmaps/" + configMap);
         var old = objects.get(path);

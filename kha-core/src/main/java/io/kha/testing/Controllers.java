@@ -189,7 +189,13 @@ final class Controllers {
 
     private void daemonSets(Map<String, ObjectNode> pods) {
         for (var set : objects.list("daemonsets", "")) {
-            var nodes = names(objects.list("nodes", ""));
+            var wanted = set.at("/spec/template/spec/nodeSelector").properties();
+            var nodes = names(objects.list("nodes", "").stream()
+                    .filter(node -> wanted.stream()
+                            .allMatch(label -> label.getKey().endsWith("kubernetes.io/os")
+                                    || label.getValue()
+                                            .equals(node.at("/metadata/labels").path(label.getKey()))))
+                    .toList());
             int ready = 0;
             for (var node : nodes) {
                 ready += alive(node) ? 1 : 0;

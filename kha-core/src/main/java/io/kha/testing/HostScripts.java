@@ -20,7 +20,9 @@ final class HostScripts implements Program {
                 Evictions.drain(host);
             }
             case "uncordon" -> cordon(host, false);
-            case "upgrade" -> new KubeadmUpgrade(host).upgrade(arguments.get(0));
+            case "upgrade" -> new KubeadmUpgrade(host).upgrade(arguments);
+            case "upgrade-addons" -> List.of("kube-proxy", "coredns").forEach(new KubeadmAddons(host)::setImage);
+            case "forget-cgroup-driver" -> new KubeadmUpgrade(host).forgetCgroupDriver();
             case "etcd-servers" -> {
                 new KubeadmUpgrade(host).etcdServers(arguments.get(0));
                 new ChangeScripts(host).manifest(input, "kube-apiserver");
@@ -57,20 +59,19 @@ final class HostScripts implements Program {
                     host.parts().units.restart("kubelet.service", false);
                 }
             }
-            case "set-control-plane" ->
-                new ChangeScripts(host).upload(input, "ClusterConfiguration", "kubeadm-config", "ClusterConfiguration");
+            case "set-control-plane" -> new ChangeScripts(host).setControlPlane(input);
+            case "restore-addons" -> new ChangeScripts(host).restoreAddons();
+            case "set-dns" -> new KubeadmAddons(host).setImage("coredns");
             case "set-kubelet" ->
                 new ChangeScripts(host).upload(input, "KubeletConfiguration", "kubelet-config", "kubelet");
-            case "set-kube-proxy" ->
-                new ChangeScripts(host).upload(input, "KubeProxyConfiguration", "kube-proxy", "config.conf");
+            case "set-kube-proxy" -> new ChangeScripts(host).setKubeProxy(input);
             case "set-names" -> KubeadmCertificates.renew(host, List.of("renew", "apiserver"));
             case "set-endpoint" -> new ChangeScripts(host).endpoint(arguments.get(0));
             case "rotate-control-plane" ->
                 new ChangeScripts(host).rotateControlPlane(!arguments.get(0).isEmpty(), input);
             case "rotate-etcd" -> new ChangeScripts(host).rotateEtcd(arguments.get(0));
             case "rotate-kubelet" -> new ChangeScripts(host).rotateKubelet();
-            case "set-dns",
-                    "pull-images",
+            case "pull-images",
                     "rotate-tokens",
                     "restart-pod",
                     "restore-config",
@@ -87,6 +88,7 @@ final class HostScripts implements Program {
                 return member(host, arguments.get(0), arguments.get(1), new String(input, StandardCharsets.UTF_8));
             }
             case "check-flags",
+                    "check-kubelet",
                     "check-fields",
                     "update" -> {} // simulated programs take all flags and fields, and have no updates
             default -> Defaults.unknown(argv);

@@ -56,6 +56,9 @@ final class Kernel {
     }
 
     void set(String key, String value) {
+        if (key.equals("kernel.hostname")) {
+            settings.put(key, value);
+        }
         if (!settings.containsKey(key)) {
             throw new OpFailure(1, "the kernel has no setting /proc/sys/" + key.replace('.', '/') + "\n");
         }

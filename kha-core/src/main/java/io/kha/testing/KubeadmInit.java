@@ -42,7 +42,7 @@ final class KubeadmInit implements Program {
         node.phase("mark-control-plane");
         node.markControlPlane(api);
         node.phase("addon");
-        addons(api, cluster, node.endpoint());
+        addons(api, cluster, node.endpoint(), config.skips("addon"));
         new Controllers(host.fleet(), api.etcd().objects).run(); // their pods are made while there is one node
         return Program.ok("Your Kubernetes control-plane has initialized successfully!\n");
     }
@@ -89,6 +89,9 @@ final class KubeadmInit implements Program {
     }
 
     private static void objects(SimulatedHost host, ApiServer api, ObjectNode cluster, KubeadmConfig config) {
+        if (config.skips("addon") && KubernetesPrograms.kubeadm(host) >= 31) {
+            List.of("/dns", "/proxy").forEach(part -> cluster.withObject(part).put("disabled", true));
+        }
         var kubeadm = Json.object();
         kubeadm.putObject("data").put("ClusterConfiguration", Json.yaml(cluster));
         var kubelet = Json.object();
@@ -96,11 +99,14 @@ final class KubeadmInit implements Program {
         for (var name : List.of("default", "kube-system", "kube-public", "kube-node-lease")) {
             keep(api, "/api/v1/namespaces/" + name, Json.object());
         }
-        keep(api, "/api/v1/namespaces/kube-system/configmaps/kubeadm-config", kubeadm);
+        if (!config.skips("upload-config/kubeadm")) {
+            keep(api, "/api/v1/namespaces/kube-system/configmaps/kubeadm-config", kubeadm);
+        }
         keep(api, "/api/v1/namespaces/kube-system/configmaps/kubelet-config", kubelet);
     }
 
-    private static void addons(ApiServer api, ObjectNode cluster, String endpoint) {
+    /** What kubeadm puts into the API, each with its {@code path}. */
+    static List<ObjectNode> objects(SimulatedHost host, ObjectNode cluster, String endpoint) {
         var version = cluster.path("kubernetesVersion").asText();
         var repository = KubeadmConfig.repository(cluster);
         boolean old = KubernetesPrograms.minor(version) < 21;
@@ -114,12 +120,19 @@ final class KubeadmInit implements Program {
                 "server",
                 "https://" + endpoint,
                 "authority",
-                Credentials.encoded(api.host().text(KubeadmNode.PKI + "ca.crt")),
+                Credentials.encoded(host.text(KubeadmNode.PKI + "ca.crt")),
                 "dns",
                 "10.96.0.10");
-        int minor = KubernetesPrograms.minor(version);
-        for (var object : Json.template("cluster.yaml", values)) {
+        return Json.template("cluster.yaml", values);
+    }
+
+    private static void addons(ApiServer api, ObjectNode cluster, String endpoint, boolean skipped) {
+        int minor = KubernetesPrograms.minor(cluster.path("kubernetesVersion").asText());
+        for (var object : objects(api.host(), cluster, endpoint)) {
             var path = object.remove("path").asText();
+            if ((skipped && path.contains("/kube-system/")) || (minor < 11 && path.endsWith("/configmaps/coredns"))) {
+                continue;
+            }
             if (path.endsWith("/coredns") && minor < 11) {
                 path = path.replace("/coredns", "/kube-dns");
                 object.withObject("/spec").remove("replicas");

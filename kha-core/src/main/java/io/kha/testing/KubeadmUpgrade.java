@@ -7,12 +7,16 @@ import java.util.function.Consumer;
 
 /** Changes of a control plane that exists: its manifests and the ConfigMap kubeadm-config. Called with the fleet's lock held. */
 record KubeadmUpgrade(SimulatedHost host) {
-    void upgrade(String version) {
+    private static final ApiPath KUBELETS = ApiPath.of("/api/v1/namespaces/kube-system/configmaps/kubelet-config");
+
+    void upgrade(List<String> arguments) {
+        var version = arguments.get(0);
         var has = "v" + KubernetesPrograms.version(host, "kubeadm");
         if (!has.equals(version)) {
             throw new OpFailure(1, "kubeadm is " + has + ", not " + version);
         }
         if (!host.file("/etc/kubernetes/admin.conf").exists()) {
+            writeKubeletFile();
             return;
         }
         for (var pod : StaticPods.CONTROL_PLANE) {
@@ -22,13 +26,28 @@ record KubeadmUpgrade(SimulatedHost host) {
         KubeadmCertificates.renew(host, List.of("renew", "all"));
         host.fleet().phase(host, "upgrade/upload-config");
         configure(cluster -> cluster.put("kubernetesVersion", version));
+        writeKubeletFile();
+        if (!arguments.contains("--skip-phases=addon")) {
+            new KubeadmAddons(host).rewrite(KubernetesPrograms.minor(version));
+        }
+    }
+
+    private void writeKubeletFile() {
+        var stored = HostScripts.objects(host).get(KUBELETS);
+        if (stored != null) {
+            host.write(Kubelet.CONFIG, stored.at("/data/kubelet").asText());
+            host.parts().files.flush();
+        }
+    }
+
+    void forgetCgroupDriver() {
         var objects = HostScripts.objects(host);
-        var path = ApiPath.of("/apis/apps/v1/namespaces/kube-system/daemonsets/kube-proxy");
-        var old = objects.get(path);
-        if (old != null) { // kubeadm writes it anew, without what others added
-            var proxy = old.deepCopy();
-            proxy.withObject("/spec/template/metadata").remove("annotations");
-            objects.put(path, proxy);
+        var old = objects.get(KUBELETS);
+        if (old != null) {
+            var map = old.deepCopy();
+            map.withObject("/data")
+                    .put("kubelet", old.at("/data/kubelet").asText().replaceAll("(?m)^cgroupDriver:.*\n", ""));
+            objects.put(KUBELETS, map);
         }
     }
 

@@ -52,8 +52,10 @@ final class Kubelet implements Daemon {
                 && !SWAP.matcher(config).find()
                 && !host.file(KubeletUnit.SWAP_OFF).isFile(); // which turns swap off before each start
         var driver = DRIVER.matcher(config);
-        boolean agrees =
-                !driver.find() || runtime(host).filter(driver.group(1)::equals).isPresent();
+        boolean takesDriver = KubernetesPrograms.minor(KubernetesPrograms.version(host, "kubelet")) < 38
+                || config.contains("LegacyCgroupDriverFallback");
+        boolean agrees = !driver.find()
+                || (takesDriver && runtime(host).filter(driver.group(1)::equals).isPresent());
         return !config.isEmpty() && way && !swap && agrees && runtime(host).isPresent()
                 ? State.ACTIVE
                 : State.ACTIVATING;

@@ -35,6 +35,14 @@ spec:
       containers:
         - name: coredns
           image: ${coredns}
+          resources: {limits: {memory: 170Mi}, requests: {cpu: 100m, memory: 70Mi}}
+---
+path: /api/v1/namespaces/kube-system/configmaps/coredns
+data:
+  Corefile: |
+    .:53 {
+        forward . /etc/resolv.conf
+    }
 ---
 path: /api/v1/namespaces/kube-system/services/kube-dns
 metadata:

@@ -16,6 +16,11 @@ public record NodeFiles(Seen seen) {
     static final Read.Certificates SERVING = new Read.Certificates(PkiFiles.FOLDER + "apiserver.crt");
     static final Read.Certificates AUTHORITY = new Read.Certificates(PkiFiles.CLUSTER_CA + PkiFiles.CERTIFICATE);
 
+    /** The files with flags of the kubelet: kubeadm's, and the operator's in each family of distributions. */
+    public static final List<Read<?>> KUBELET_FLAGS = List.copyOf(flagFiles());
+
+    private static final Pattern FLAG = Pattern.compile("(?<![^\\s\"'=])--([a-z][\\w-]*)");
+    private static final Pattern GATES = Pattern.compile("--feature-gates[= ][\"']?(\\w[\\w=,]*)");
     private static final Pattern ARGUMENTS = Pattern.compile("(?m)^KUBELET_KUBEADM_ARGS=\"?(.*?)\"?\\s*$");
 
     public static List<Read<?>> reads(boolean master) {
@@ -37,6 +42,41 @@ public record NodeFiles(Seen seen) {
         flags.entrySet().removeIf(flag -> KubeadmsOwn.has("kubelet", flag.toString()));
         flags.remove("node-ip", seen.host().address());
         return flags;
+    }
+
+    private static List<Read.File> flagFiles() {
+        return List.of(FLAGS, Read.text("/etc/default/kubelet"), Read.text("/etc/sysconfig/kubelet"));
+    }
+
+    private Stream<String> found(Pattern pattern, Read.File file) {
+        return seen.text(file.path())
+                .lines()
+                .filter(line -> !line.strip().startsWith("#") && !line.strip().startsWith(";"))
+                .flatMap(line -> pattern.matcher(line).results())
+                .map(found -> found.group(1));
+    }
+
+    /** kubeadm takes its own flags out of its file when the kubelet loses them. */
+    private Stream<String> flagNames(Read.File file) {
+        return file.equals(FLAGS) ? kubeletFlags().keySet().stream() : found(FLAG, file);
+    }
+
+    /** The names of the flags that somebody has given the kubelet in {@link #KUBELET_FLAGS}. */
+    public List<String> kubeletFlagNames() {
+        return flagFiles().stream().flatMap(this::flagNames).toList();
+    }
+
+    /** The files that have one of these flags. */
+    public List<String> filesWith(List<String> flags) {
+        return flagFiles().stream()
+                .filter(file -> flagNames(file).anyMatch(flags::contains))
+                .map(Read.File::path)
+                .toList();
+    }
+
+    /** The values of the kubelet's flag {@code feature-gates} in these files. */
+    public List<String> kubeletGates() {
+        return flagFiles().stream().flatMap(file -> found(GATES, file)).toList();
     }
 
     String apiserver(String flag) {

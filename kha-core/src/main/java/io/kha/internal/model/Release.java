@@ -178,6 +178,26 @@ public record Release(Version version) {
         return since(19);
     }
 
+    /** Whether {@code kubeadm upgrade} can be told to leave kube-proxy and CoreDNS alone. */
+    public boolean upgradeSkipsAddons() {
+        return since(32);
+    }
+
+    /** Whether an earlier {@code kubeadm upgrade} leaves out an add-on whose ConfigMap is missing (kubernetes#89593). */
+    public boolean upgradeAsksAddonsConfigMap() {
+        return since(19) && !upgradeSkipsAddons();
+    }
+
+    /** Whether {@code kubeadm upgrade} keeps the number of CoreDNS' pods (kubernetes#85837). */
+    public boolean upgradeKeepsDnsReplicas() {
+        return since(18);
+    }
+
+    /** Whether {@code kubeadm upgrade node} fails on a worker whose host has another name than its node (kubernetes/kubeadm#3244). */
+    public boolean takesHostNameForNode() {
+        return List.of("1.34.0", "1.34.1").contains(version.toString());
+    }
+
     /** The release before, which apiservers may still have during an upgrade. */
     public Release previous() {
         return new Release(Version.parse("1." + (version.minor() - 1) + ".0"));
@@ -219,8 +239,14 @@ public record Release(Version version) {
                                 logging,
                                 27,
                                 List.of("container-runtime"),
+                                31,
+                                List.of("keep-terminated-pod-volumes", "iptables-masquerade-bit", "iptables-drop-bit"),
+                                34,
+                                List.of("cloud-config", "register-schedulable"),
                                 35,
-                                List.of("pod-infra-container-image")));
+                                List.of("pod-infra-container-image"),
+                                37,
+                                List.of("containerd", "boot-id-file", "event-storage-age-limit")));
         return removed.headMap(version.minor(), true).values().stream()
                 .flatMap(List::stream)
                 .toList();

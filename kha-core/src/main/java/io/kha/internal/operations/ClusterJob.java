@@ -28,6 +28,7 @@ import io.kha.internal.recipe.restore.RestoreRecipe;
 import io.kha.internal.recipe.rotation.RotationRecipe;
 import io.kha.internal.recipe.state.ResetScope;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.recipe.upgrade.AddonsSpared;
 import io.kha.internal.recipe.upgrade.RemovedApis;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -149,6 +150,7 @@ public record ClusterJob(
             if (has(recipe, StackedEtcdFollows.ID)) {
                 problems.addAll(StackedEtcdFollows.warnings(fleet));
             }
+            problems.addAll(AddonsSpared.warnings(fleet));
             problems.addAll(WorkersBehind.warnings(fleet));
             problems.addAll(Outages.warnings(recipe, fleet, steps, ops));
             problems.addAll(NodeAdopted.warnings(fleet, steps));

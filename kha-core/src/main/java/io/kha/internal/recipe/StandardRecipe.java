@@ -117,9 +117,12 @@ import io.kha.internal.recipe.settings.SettingsNoted;
 import io.kha.internal.recipe.settings.SettingsRecovered;
 import io.kha.internal.recipe.settings.StackedFlagsSet;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.upgrade.AddonsSpared;
+import io.kha.internal.recipe.upgrade.AddonsUpgraded;
 import io.kha.internal.recipe.upgrade.ControlPlaneUpgraded;
 import io.kha.internal.recipe.upgrade.DockerProxyChanged;
 import io.kha.internal.recipe.upgrade.DrainingStep;
+import io.kha.internal.recipe.upgrade.KubeletAsked;
 import io.kha.internal.recipe.upgrade.KubeletUpgraded;
 import io.kha.internal.recipe.upgrade.MaintenanceAllowed;
 import io.kha.internal.recipe.upgrade.MovedToContainerd;
@@ -185,6 +188,7 @@ public final class StandardRecipe {
                 on(Where.whileLeaving(MASTERS), new ClusterStays()),
                 on(MEMBERS, new RestoreFinished()),
                 on(theApi, new MaintenanceAllowed(List.of(RUNTIME, KUBELET, DOCKER_PROXY, HOST_UPDATE), Cluster::leaving)),
+                on(Where.when(AddonsSpared::applies, theApi), new AddonsSpared()),
                 on(theApi, new DeadMastersDeleted()),
                 on(SettingNotes.on(Where.when(cluster -> api != null, NODES)), new SettingsRecovered()),
                 on(HOSTS, new HostFacts()),
@@ -236,6 +240,7 @@ public final class StandardRecipe {
                 on(KUBEADM_NODES, new KubernetesFiles()),
                 on(KUBEADM_NODES, new KubernetesPackages()),
                 on(KUBEADM_NODES, new KubernetesPresent()),
+                on(Where.when(cluster -> !Pending.upgradableMasters(cluster).isEmpty(), NODES), new KubeletAsked()),
                 on(KUBEADM_NODES, new KubeletDriver()),
                 on(Where.kubeadm(KubeletFlags::nodes), new KubeletFlags()),
                 on(KubeadmRenewed::masters, new KubeadmExpired()),
@@ -300,6 +305,7 @@ public final class StandardRecipe {
                 oneAtATime(EncryptionStage::masters, EncryptionStage.KEYS),
                 oneAtATime(EncryptionStage::masters, EncryptionStage.FIRST),
                 oneAtATime(EncryptionStage::masters, EncryptionStage.REWRITTEN),
+                oneAtATime(Pending::upgradableMasters, new AddonsUpgraded()),
                 oneAtATime(DrainingStep::hosts, KUBELET),
                 oneAtATime(BINARIES_NODES, new UnitsRestarted("binaries/node-set", "the kubelet and kube-proxy have their settings", UnitProgram.NODE)),
                 oneAtATime(DrainingStep::hosts, DOCKER_PROXY),

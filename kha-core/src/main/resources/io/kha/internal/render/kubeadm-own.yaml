@@ -50,6 +50,25 @@ volumes:
 requests:
   - kube-apiserver 250m|kube-controller-manager 200m|kube-scheduler 100m|etcd 100(m|Mi)
 
+# The specs of kube-proxy and CoreDNS from 1.14 on, with the API's defaults and kha's additions. The first line is what differs by release.
+addon:
+  - template.spec.containers.(image|ports|\w+Probe|securityContext|volumeMounts)[.=].*
+  - selector\..*|replicas=2|revisionHistoryLimit=10|progressDeadlineSeconds=600|minReadySeconds=5
+  - (strategy|updateStrategy).(type=RollingUpdate|rollingUpdate.(maxUnavailable=1|maxSurge=(0|25%)))
+  - template.metadata.(labels.k8s-app|\w+.(io.kha/.*|kubectl.kubernetes.io/restartedAt))=.*
+  - template.spec.(serviceAccount(Name)?=(coredns|kube-proxy)|priorityClassName=system-\w+-critical|hostNetwork=true)
+  - template.spec.(dnsPolicy=(Default|ClusterFirst)|restartPolicy=Always|schedulerName=default-scheduler|terminationGracePeriodSeconds=30)
+  - template.spec.nodeSelector.(beta.)?kubernetes.io/os=linux
+  - template.spec.tolerations.(operator=Exists|effect=NoSchedule|key=(CriticalAddonsOnly|node-role.kubernetes.io/(master|control-plane)))
+  - template.spec.affinity.podAntiAffinity.preferred.*
+  - template.spec.volumes.(name=(config-volume|kube-proxy|xtables-lock|lib-modules)|hostPath\..*)
+  - template.spec.volumes.configMap.(name=(coredns|kube-proxy)|defaultMode=420|items.\w+=Corefile(-backup)?)
+  - template.spec.containers.(name=(coredns|kube-proxy)|imagePullPolicy=IfNotPresent|terminationMessage\w+=.*)
+  - template.spec.containers.resources.(limits.memory=170Mi|requests.(cpu=100m|memory=70Mi))
+  - template.spec.containers.args=(-conf|/etc/coredns/Corefile)
+  - template.spec.containers.command=(/usr/local/bin/kube-proxy|--config=/var/lib/kube-proxy/config.conf|--hostname-override=\$\(NODE_NAME\))
+  - template.spec.containers.env.(name=NODE_NAME|valueFrom.fieldRef.(apiVersion=v1|fieldPath=spec.nodeName))
+
 # Fields. The first lines of each list are those that the definition has elsewhere, or that kha finds out on the host.
 ClusterConfiguration:
   - (apiVersion|kind|clusterName|kubernetesVersion|controlPlaneEndpoint|imageRepository|networking|apiServer.certSANs)=.*
@@ -58,6 +77,7 @@ ClusterConfiguration:
   - caCertificateValidityPeriod=87600h0m0s|certificateValidityPeriod=8760h0m0s
   - certificatesDir=/etc/kubernetes/pki
   - encryptionAlgorithm=RSA-2048
+  - (dns|proxy).disabled=true # kha keeps these
 KubeletConfiguration:
   - (apiVersion|kind|cgroupDriver|containerRuntimeEndpoint)=.*
   - (authentication.webhook.|authorization.webhook.)?\w+=0s

@@ -9,6 +9,9 @@ public final class Names {
 
     public static final String KUBELET = "kubelet.service";
 
+    /** Where the kubelet of an upgrade is asked for its flags, before it replaces the node's. */
+    public static final String NEXT_KUBELET = "/usr/bin/kubelet.next";
+
     public static final String ETC_HOSTS = "/etc/hosts";
 
     public static final String APT_SOURCE = "/etc/apt/sources.list.d/kha-kubernetes.list";

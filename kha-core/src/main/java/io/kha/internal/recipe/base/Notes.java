@@ -60,6 +60,9 @@ public final class Notes {
     /** The folder of the settings that are in force. */
     public static final String SETTINGS = "/var/lib/kha/settings/";
 
+    /** The version of a new kubelet, and the flags that it was found to have. */
+    public static final String KUBELET_ASKED = SETTINGS + "kubelet-asked";
+
     /** Begins the name of a snapshot's folder while a backup is downloaded. */
     public static final String SNAPSHOT_PREFIX = "/var/lib/kha/snapshot-";
 

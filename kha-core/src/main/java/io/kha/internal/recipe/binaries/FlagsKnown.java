@@ -4,6 +4,7 @@ import io.kha.Programs;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.render.FeatureGates;
 import io.kha.internal.render.NodeFlags;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
@@ -91,21 +92,42 @@ public record FlagsKnown(UnitProgram program) implements Step {
         if (!answer.ok()) {
             return Decision.refused(
                     program.toString(),
-                    "version " + version + " does not take its flags: "
-                            + COMPLAINT
-                                    .matcher(said)
-                                    .results()
-                                    .map(MatchResult::group)
-                                    .findFirst()
-                                    .orElse(last),
+                    "version " + version + " does not take its flags: " + complaint(said),
                     "correct the definition's extraArgs; `" + path + " --help` on a host lists the flags");
         }
         return last.matches("(.* )?v?" + Pattern.quote(version) + "([+-].*)?")
-                ? Decision.satisfied()
+                ? program == UnitProgram.SCHEDULER && !taken ? gatesOfNodes(path, seen, fleet) : Decision.satisfied()
                 : Decision.refused(
                         program.toString(),
                         "the program's version is " + last + ", but the definition has " + version,
                         "give programs of the definition's version");
+    }
+
+    private static Decision gatesOfNodes(String scheduler, Seen seen, Fleet fleet) {
+        for (var gates : FeatureGates.ofNodes(fleet.cluster()).entrySet()) {
+            var question = read(scheduler, List.of("--" + FeatureGates.FLAG + "=" + gates.getValue()));
+            var answer = seen.get(question);
+            if (answer.exit() == CommandAnswer.NO_TIME) {
+                throw CommandOutput.unknown(seen, question);
+            }
+            if (!answer.ok()) {
+                return Decision.refused(
+                        gates.getKey(),
+                        "version " + fleet.cluster().kubernetes() + " does not take its feature gates: "
+                                + complaint((answer.err() + answer.out()).strip()),
+                        "correct the feature gates in the definition");
+            }
+        }
+        return Decision.satisfied();
+    }
+
+    private static String complaint(String said) {
+        return COMPLAINT
+                .matcher(said)
+                .results()
+                .map(MatchResult::group)
+                .findFirst()
+                .orElse(said.substring(said.lastIndexOf('\n') + 1));
     }
 
     /** Old releases print their long usage after the complaint, and only the end of the error output would arrive. */

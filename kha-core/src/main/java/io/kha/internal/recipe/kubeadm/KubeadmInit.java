@@ -2,7 +2,10 @@ package io.kha.internal.recipe.kubeadm;
 
 import io.kha.Host;
 import io.kha.internal.model.Release;
+import io.kha.internal.recipe.base.AddonScripts;
+import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Pending;
@@ -19,8 +22,10 @@ import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -96,9 +101,31 @@ public final class KubeadmInit extends NamedStep {
             ops.add(new Op.Remove(
                     Names.JOIN_DOCUMENT)); // the host joined a control plane before, and now makes the first one
         }
-        ops.addAll(KubeadmRun.INIT.ops(seen, fleet.cluster(), configuration.get(), List.of("--skip-token-print")));
+        ops.addAll(run(seen, fleet, configuration.get()));
         ops.addAll(left && !KubeadmRun.INIT.succeeded(seen) ? List.of(remove) : cleaning);
         return Decision.change(KubeadmRun.INIT.reason(seen, "no master has a control plane"), ops);
+    }
+
+    /**
+     * In a restore kubeadm would write its own add-ons over the backup's. If it skips them, it notes them as disabled in kubeadm-config, so
+     * it skips that too, and a script does both before the host counts as a master.
+     */
+    private static List<Op> run(Seen seen, Fleet fleet, Content configuration) {
+        var cluster = fleet.cluster();
+        var restored = Release.of(cluster).isMaintained()
+                && fleet.answering(cluster.etcdMembers()).stream()
+                        .anyMatch(member ->
+                                !fleet.seen(member).text(Notes.RESTORE_BEGUN).isEmpty());
+        if (!restored) {
+            return KubeadmRun.INIT.ops(seen, cluster, configuration, List.of("--skip-token-print"));
+        }
+        var options = List.of("--skip-token-print", "--skip-phases=addon,upload-config/kubeadm");
+        var script = HostScript.of("restore-addons")
+                .restarting(seen.host(), cluster)
+                .defining("documents", List.of("cat", Names.INIT_DOCUMENT));
+        var ops = new ArrayList<>(KubeadmRun.INIT.ops(seen, cluster, configuration, options));
+        ops.add(ops.size() - 1, AddonScripts.of(script).attached(Duration.ofMinutes(15), Map.of()));
+        return ops;
     }
 
     /**

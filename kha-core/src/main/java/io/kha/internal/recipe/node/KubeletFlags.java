@@ -25,8 +25,6 @@ import java.util.Locale;
 
 /** Configures the kubelets of releases that have no configuration file for them, and restarts a node's kubelet that has other flags. */
 public final class KubeletFlags extends NamedStep {
-    private static final Read.Sysctl HOST_NAME = new Read.Sysctl("kernel.hostname");
-
     /** The hosts of a cluster whose kubelets are configured by flags. */
     public static List<Host> nodes(Cluster cluster) {
         return Release.of(cluster).joins() ? List.of() : Where.nodes(cluster);
@@ -43,12 +41,12 @@ public final class KubeletFlags extends NamedStep {
                 Read.text(KubeletUnit.FLAGS),
                 new Read.Unit(Names.KUBELET),
                 RuntimeReady.DOCKER_DRIVER,
-                HOST_NAME);
+                VersionSkew.HOST_NAME);
     }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        var own = seen.get(HOST_NAME).toLowerCase(Locale.ROOT);
+        var own = seen.get(VersionSkew.HOST_NAME).toLowerCase(Locale.ROOT);
         if (!own.equals(seen.host().name())) {
             return Decision.refused(
                     seen.host().name(),

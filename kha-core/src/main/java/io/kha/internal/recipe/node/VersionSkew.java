@@ -1,19 +1,36 @@
 package io.kha.internal.recipe.node;
 
-import io.kha.Kubeadm;
+import io.kha.Cluster;
 import io.kha.Version;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.host.NodeRequirements;
 import io.kha.internal.recipe.runtime.RuntimeCheck;
+import io.kha.internal.recipe.state.Roles;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Engine;
+import io.kha.transport.Read;
 import java.util.Optional;
 
 /** The rules for going from one version of Kubernetes to another. */
 public final class VersionSkew {
+    public static final Read.Sysctl HOST_NAME = new Read.Sysctl("kernel.hostname");
+
     private VersionSkew() {}
+
+    /** Refuses to run {@code kubeadm upgrade node} on a worker whose node that kubeadm would not find. */
+    public static Optional<Decision> otherHostName(Seen seen, Cluster cluster) {
+        return Release.of(cluster).takesHostNameForNode()
+                        && !Roles.isMaster(seen)
+                        && !seen.get(HOST_NAME).equalsIgnoreCase(seen.host().name())
+                ? Optional.of(Decision.refused(
+                        "kubernetes",
+                        "kubeadm " + cluster.kubernetes()
+                                + " cannot upgrade or change a worker whose host has another name than its node",
+                        "upgrade to 1.34.2 or a later version"))
+                : Optional.empty();
+    }
 
     /** Refuses to bring a node from the version that it has to the definition's; empty if that is a valid upgrade. */
     public static Optional<Decision> refusal(Seen seen, Fleet fleet, String has) {
@@ -43,15 +60,6 @@ public final class VersionSkew {
                     WorkersBehind.remedy(seen.host(), from, fleet)
                             .orElse("upgrade to 1." + (from.minor() + 1)
                                     + " first; Kubernetes cannot skip a minor version")));
-        }
-        var removed = Release.of(cluster).removedFlags(Kubeadm.Component.KUBELET).stream()
-                .filter(cluster.kubeadm().extraArgs(Kubeadm.Component.KUBELET)::containsKey)
-                .toList();
-        if (!removed.isEmpty()) {
-            return Optional.of(Decision.refused(
-                    name,
-                    "the kubelet " + to + " does not start with these flags: " + String.join(", ", removed),
-                    "remove them from the definition's extraArgs, and apply that with " + from + " first"));
         }
         return NodeRequirements.ofVersion(seen, cluster)
                 .or(() -> cluster.runtime().engine() == Engine.DOCKER

@@ -5,6 +5,7 @@ import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.Loss;
 import io.kha.internal.model.Release;
+import io.kha.internal.recipe.base.AddonScripts;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
@@ -227,7 +228,7 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Destructive
         }
         ops.add(Apiservers.awaitReady(seen.host(), cluster));
         if (Release.of(cluster).stacksEtcd() && ControlPlane.existing(fleet).equals(Optional.of(seen.host()))) {
-            ops.add(SettingsStep.script("restore-config", seen, cluster)
+            ops.add(AddonScripts.of(SettingsStep.script("restore-config", seen, cluster))
                     .with(List.of(cluster.etcd().isStacked() ? "local" : "external"))
                     .attached(Duration.ofMinutes(6), Map.of()));
         }

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.settings;
 
+import io.kha.internal.recipe.base.AddonScripts;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.ControlPlane;
@@ -8,17 +9,12 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
-import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** Gives kube-proxy and the cluster's DNS their settings. The first master does the work, and all masters note it. */
 public final class AddonsSet extends SettingsStep {
-    private static final List<Read.Api> KUBE_PROXY = List.of(
-            new Read.Api("/apis/apps/v1/namespaces/kube-system/daemonsets/kube-proxy"),
-            new Read.Api("/api/v1/namespaces/kube-system/configmaps/kube-proxy"));
-
     public AddonsSet() {
         super(
                 "settings/addons",
@@ -52,9 +48,9 @@ public final class AddonsSet extends SettingsStep {
         var minutes = 5L + Where.nodes(cluster).size();
         return due.stream()
                 .filter(group -> ControlPlane.existing(fleet).equals(Optional.of(seen.host())))
-                .<Op>map(group -> script("set-" + group, seen, cluster)
-                        .with(List.of(minutes + "m"))
-                        .detached(Duration.ofMinutes(minutes + 10), ApiLists.disturbedAnd(KUBE_PROXY)))
+                .<Op>map(group -> AddonScripts.of(script("set-" + group, seen, cluster))
+                        .with(List.of(String.valueOf(minutes)))
+                        .detached(Duration.ofMinutes(minutes + 10), ApiLists.disturbedAnd(AddonScripts.CHANGED)))
                 .toList();
     }
 }

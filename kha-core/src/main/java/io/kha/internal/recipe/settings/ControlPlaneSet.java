@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.internal.adoption.StaticPod;
+import io.kha.internal.recipe.base.AddonScripts;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.Outage;
@@ -120,7 +121,7 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive {
         Predicate<String> running = programs(due).contains(SettingGroup.APISERVER)
                 ? flag -> true
                 : StaticPod.of(seen, "kube-apiserver").flags()::containsKey;
-        ops.add(script("set-control-plane", seen, fleet.cluster(), running)
+        ops.add(AddonScripts.of(script("set-control-plane", seen, fleet.cluster(), running))
                 .with(programs)
                 .detached(Duration.ofMinutes(30), ApiLists.LEASES));
         return ops;

@@ -5,16 +5,19 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.BatchedStep;
 import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
+import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
+import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -22,6 +25,11 @@ import java.util.stream.Collectors;
 public final class KubeletSet extends SettingsStep implements BatchedStep {
     public KubeletSet() {
         super("settings/kubelet", "the kubelet has its settings", SettingGroup.KUBELET, SettingGroup.KUBELET_FLAGS);
+    }
+
+    @Override
+    Optional<Decision> refusal(List<SettingGroup> due, Seen seen, Fleet fleet) {
+        return due.contains(SettingGroup.KUBELET) ? VersionSkew.otherHostName(seen, fleet.cluster()) : Optional.empty();
     }
 
     @Override

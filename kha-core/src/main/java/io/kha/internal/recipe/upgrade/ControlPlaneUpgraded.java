@@ -3,11 +3,14 @@ package io.kha.internal.recipe.upgrade;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
+import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.model.Release;
+import io.kha.internal.recipe.base.AddonScripts;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Outage;
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.certificates.KubeadmRenewed;
 import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.node.KubernetesPresent;
@@ -15,6 +18,7 @@ import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.FeatureGates;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
@@ -75,12 +79,19 @@ public final class ControlPlaneUpgraded extends NamedStep implements Maintenance
         var first = ControlPlane.existing(fleet).equals(Optional.of(seen.host()));
         var changed = new ArrayList<Read<?>>(Pending.MANIFESTS);
         changed.addAll(KubeadmRenewed.CHANGED);
-        changed.add(new Read.Api("/apis/apps/v1/namespaces/kube-system/daemonsets/kube-proxy")); // written anew
+        changed.addAll(AddonScripts.CHANGED); // older releases write them anew
 
-        var ops = new ArrayList<>(
-                first && !seen.get(Pending.UPGRADE.read()).exists() ? flagChecks(cluster) : List.<Op>of());
-        var upgrade = kubeadm(cluster, first, ApiLists.disturbedAnd(changed));
-        ops.addAll(Components.inTurn(Pending.UPGRADE, List.of(upgrade), seen, fleet));
+        var ops = new ArrayList<Op>();
+        if (first && !seen.get(Pending.UPGRADE.read()).exists()) {
+            ops.addAll(flagChecks(cluster));
+            ops.addAll(gateChecks(fleet));
+        }
+        var work = new ArrayList<>(List.of(AddonsUpgraded.DUE.begin()));
+        if (first && dropsDriver(cluster)) {
+            work.add(HostScript.of("forget-cgroup-driver").attached(Duration.ofMinutes(3), Map.of()));
+        }
+        work.add(kubeadm(seen.host(), cluster, first, ApiLists.disturbedAnd(changed)));
+        ops.addAll(Components.inTurn(Pending.UPGRADE, work, seen, fleet));
         return Decision.change(reason.get(), ops);
     }
 
@@ -106,9 +117,6 @@ public final class ControlPlaneUpgraded extends NamedStep implements Maintenance
         var ops = new ArrayList<Op>();
         PROGRAMS.forEach((program, component) -> {
             var flags = new TreeMap<>(cluster.kubeadm().extraArgs(component));
-            if (component == Kubeadm.Component.SCHEDULER) { // all programs share their feature gates
-                kubeletGates(cluster).forEach(gate -> flags.merge("feature-gates", gate, (a, b) -> a + "," + b));
-            }
             if (!flags.isEmpty()) {
                 ops.add(flagCheck(program, flags, cluster));
             }
@@ -117,37 +125,58 @@ public final class ControlPlaneUpgraded extends NamedStep implements Maintenance
     }
 
     public static Op flagCheck(String program, Map<String, String> flags, Cluster cluster) {
-        return HostScript.of("check-flags", cluster.runtime().toString(), program, "v" + cluster.kubernetes())
-                .with(flags.entrySet().stream().map(flag -> "--" + flag).toList())
-                .attached(Duration.ofMinutes(10), Map.of());
+        return question(program, flags, cluster).attached(Duration.ofMinutes(10), Map.of());
     }
 
-    private static Stream<String> kubeletGates(Cluster cluster) {
-        var flag = Stream.ofNullable(
-                cluster.kubeadm().extraArgs(Kubeadm.Component.KUBELET).get("feature-gates"));
-        return cluster.kubeadm().kubelet().get("featureGates") instanceof Map<?, ?> gates
-                ? Stream.concat(
-                        flag,
-                        gates.entrySet().stream()
-                                .map(gate -> gate.getKey() + "=" + gate.getValue())
-                                .sorted())
-                : flag;
+    private static HostScript question(String program, Map<String, String> flags, Cluster cluster) {
+        return HostScript.of("check-flags", cluster.runtime().toString(), program, "v" + cluster.kubernetes())
+                .with(flags.entrySet().stream().map(flag -> "--" + flag).toList());
+    }
+
+    /** The gates of kubelets and kube-proxy, from the definition and from the nodes' files. */
+    private static List<Op> gateChecks(Fleet fleet) {
+        var cluster = fleet.cluster();
+        var ofNodes = fleet.answering(Where.nodes(cluster)).stream()
+                .flatMap(node -> new NodeFiles(fleet.seen(node)).kubeletGates().stream())
+                .map(gates -> Map.entry("kubelet", gates));
+        return Stream.concat(FeatureGates.ofNodes(cluster).entrySet().stream(), ofNodes)
+                .distinct()
+                .<Op>map(gates -> question("kube-scheduler", Map.of(FeatureGates.FLAG, gates.getValue()), cluster)
+                        .using("gates_of=" + gates.getKey() + "\n")
+                        .attached(Duration.ofMinutes(10), Map.of()))
+                .toList();
+    }
+
+    /** A definition that has the field itself keeps it, with the gate that allows it. */
+    private static boolean dropsDriver(Cluster cluster) {
+        return Release.of(cluster).runtimeTellsDriver()
+                && !cluster.kubeadm().kubelet().containsKey("cgroupDriver");
     }
 
     /** Runs {@code kubeadm upgrade}: {@code apply} on the first master, and {@code node} on all other nodes. */
-    static Op kubeadm(Cluster cluster, boolean first, Map<Read<?>, Object> makes) {
+    static Op kubeadm(Host node, Cluster cluster, boolean first, Map<Read<?>, Object> makes) {
         var version = "v" + cluster.kubernetes();
         var argv = new ArrayList<>(first ? List.of("apply", version, "--yes") : List.of("node"));
         argv.add("--certificate-renewal=true"); // not the default of 1.15 and 1.16
         var ignored = new TreeSet<>(cluster.kubeadm().ignorePreflight());
+        var skipsAddons = Release.of(cluster).upgradeSkipsAddons();
+        if (skipsAddons) {
+            argv.add("--skip-phases=addon"); // see AddonsUpgraded
+        }
         if (first && !ignored.contains("all")) {
+            if (skipsAddons) { // whether kubeadm could rewrite the Corefile
+                ignored.addAll(List.of("CoreDNSMigration", "CoreDNSUnsupportedPlugins"));
+            }
             ignored.add("CreateJob"); // gives a pod 15 seconds, on a worker that may be busy or missing
         }
         if (first || Release.of(cluster).nodeUpgradeHasPreflight()) {
             argv.addAll(Release.of(cluster).preflight(ignored));
         }
-        return HostScript.of("upgrade", version, "kubeadm", "upgrade")
-                .with(argv)
-                .detached(Duration.ofMinutes(25), makes);
+        var script = HostScript.of("upgrade", version, "kubeadm", "upgrade").with(argv);
+        if (cluster.etcd().isStacked() && cluster.masters().contains(node)) {
+            script = script.defining(
+                    "etcd_size", List.of("du", "-sb", cluster.etcd().dataDir() + "/member"));
+        }
+        return script.detached(Duration.ofMinutes(25), makes);
     }
 }

@@ -49,7 +49,7 @@ public final class KubeletUpgraded extends DrainingStep {
         }
         var ops = new ArrayList<Op>();
         if (!Roles.isMaster(seen)) {
-            ops.add(ControlPlaneUpgraded.kubeadm(fleet.cluster(), false, Map.of()));
+            ops.add(ControlPlaneUpgraded.kubeadm(seen.host(), fleet.cluster(), false, Map.of()));
         }
         ops.addAll(install(seen, fleet));
         ops.add(new Op.Unit(Names.KUBELET, Op.Unit.Action.RELOAD));

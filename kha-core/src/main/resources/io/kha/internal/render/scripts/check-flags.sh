@@ -2,6 +2,8 @@
 # Asks a program of the control plane in a version whether it takes these flags. Nothing that runs is touched.
 runtime=$1 program=$2 version=$3
 shift 3
+what="the definition's extraArgs"
+[ -z "${gates_of:-}" ] || what='its feature gates' # of a program that cannot be asked itself
 image=$(sed -n "s|^ *image: *\(.*\):.*|\1:$version|p" "/etc/kubernetes/manifests/$program.yaml")
 [[ $version < v1.25 ]] || image=${image/#k8s.gcr.io/registry.k8s.io}
 if [ "$runtime" = docker ]; then
@@ -15,5 +17,5 @@ else
 fi
 "${run[@]}" --version >/dev/null # an image that does not run is not the flags' fault
 said=$("${run[@]}" "$@" --version 2>&1) ||
-  fail "$program $version does not take the definition's extraArgs: $(grep -m 1 -iE '^error|unknown flag|unrecognized' <<<"$said" || echo "$said")
+  fail "${gates_of:-$program} $version does not take $what: $(grep -m 1 -iE '^error|unknown flag|unrecognized' <<<"$said" || echo "$said")
 Correct the definition. Before an upgrade, apply the correction with the running version."

@@ -15,7 +15,16 @@ nodes_ready() {
 }
 upgrade() {
   [ ! -e /etc/kubernetes/admin.conf ] || within 240 'not all masters are Ready' nodes_ready
-  "$@"
+  { said=$("$@" 2>&1 >&3); } 3>&1 || fail "$said$(advice)"
 }
+# kubeadm names a flag of its own, which the user cannot pass.
+advice() {
+  local checks
+  checks=$(sed -n 's/.*\[ERROR \([^]]*\)\].*/"\1"/p' <<<"$said" | sort -u | paste -sd , -)
+  [ -z "$checks" ] || printf '\n%s' "To go on in spite of this, add to the definition: .kubeadm(k -> k.ignorePreflight($checks))"
+}
+# kubeadm copies the data of a stacked etcd, and never removes a copy. It has the Secrets as they were stored then.
+! declare -F etcd_size >/dev/null || { size=$(etcd_size) && room "${size%%[!0-9]*}" /etc/kubernetes; } || exit
 guarded upgrade "$@"
+rm -rf --one-file-system /etc/kubernetes/tmp/kubeadm-backup-etcd-*
 rm -f /etc/kubernetes/super-admin.conf

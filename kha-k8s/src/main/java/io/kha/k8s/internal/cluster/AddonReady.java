@@ -72,7 +72,7 @@ final class AddonReady extends ApiStep {
     @Override
     Decision decideOnAnswers(Seen seen, Fleet fleet) {
         var hosts = fleet.cluster().hosts();
-        if (workload.filter(w -> Doc.object(seen, w).isEmpty()).isPresent()
+        if (workload.filter(path -> isLeftOut(seen, path)).isPresent()
                 || fleet.answering(hosts).size() < hosts.size()) {
             return Decision.satisfied();
         }
@@ -81,6 +81,15 @@ final class AddonReady extends ApiStep {
         var await = await(fleet, others);
         var lacking = Wait.lacking(await, others.without(all));
         return lacking.isEmpty() ? Decision.satisfied() : Decision.change(String.join("; ", lacking), await);
+    }
+
+    /** Whether the user has removed the addon, scaled it to no pods, or chosen its nodes. */
+    private boolean isLeftOut(Seen seen, String path) {
+        return Doc.object(seen, path)
+                .map(found -> everywhere
+                        ? DaemonSets.isRestricted(found)
+                        : found.text("spec", "replicas").equals("0"))
+                .orElse(true);
     }
 
     @Override

@@ -1,9 +1,10 @@
 package io.kha.k8s.internal.cluster;
 
-import io.kha.Cluster;
+import io.kha.Host;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.k8s.internal.objects.ObjectOps;
+import java.util.List;
 import java.util.Map;
 
 /** Checks that all DaemonSets have in common. */
@@ -22,11 +23,20 @@ final class DaemonSets {
                         < daemonSet.number("status", "desiredNumberScheduled");
     }
 
-    /** Finds the definition's nodes that have no pod of it that is ready. */
+    /** Whether the user has kept it from some nodes or from all, as Calico advises for kube-proxy beside its own proxy. */
+    static boolean isRestricted(Doc daemonSet) {
+        var pod = daemonSet.at("spec", "template", "spec");
+        return !pod.at("affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution")
+                        .equals(Doc.NOTHING)
+                || pod.at("nodeSelector").texts().entrySet().stream()
+                        .anyMatch(label -> !label.toString().endsWith("kubernetes.io/os=linux"));
+    }
+
+    /** Finds those of the nodes that have no pod of it that is ready. */
     static void everywhere(
-            String name, Doc daemonSet, Pods pods, Cluster cluster, String remedy, ApiCheck.Findings findings) {
+            String name, Doc daemonSet, Pods pods, List<Host> nodes, String remedy, ApiCheck.Findings findings) {
         var rolling = rolling(daemonSet);
-        for (var node : NodesReady.nodes(cluster)) {
+        for (var node : nodes) {
             if (pods.on(node.name()).anyReady()) {
                 continue;
             }

@@ -49,11 +49,15 @@ final class KubeProxyHealthy extends ApiCheck {
         if (!KubeProxyConfig.isInForce(configMap.get(), daemonSet.get())) {
             findings.warning("", "kube-proxy may run with an older configuration", "apply the cluster");
         }
+        var pods = Pods.of(api).labelled("k8s-app", "kube-proxy");
         DaemonSets.everywhere(
                 "kube-proxy",
                 daemonSet.get(),
-                Pods.of(api).labelled("k8s-app", "kube-proxy"),
-                cluster,
+                pods,
+                NodesReady.nodes(cluster).stream()
+                        .filter(node -> !DaemonSets.isRestricted(daemonSet.get())
+                                || !pods.on(node.name()).all().isEmpty())
+                        .toList(),
                 "kubectl -n kube-system describe pod -l k8s-app=kube-proxy",
                 findings);
     }

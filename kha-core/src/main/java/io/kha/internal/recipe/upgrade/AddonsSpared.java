@@ -1,0 +1,104 @@
+package io.kha.internal.recipe.upgrade;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Cluster;
+import io.kha.Problem;
+import io.kha.internal.adoption.AddonEdits;
+import io.kha.internal.model.Release;
+import io.kha.internal.recipe.base.AddonScripts;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Before 1.32 an upgrade by kubeadm writes the add-ons anew. Refuses one that would bring a removed add-on back, and names what else is lost. */
+public final class AddonsSpared extends NamedStep implements MaintenanceStep {
+    private record Addon(String name, String kind, Optional<JsonNode> workload, Optional<JsonNode> configMap) {
+        static Addon of(String name, String kind, Read.Api workload, Fleet fleet) {
+            return new Addon(
+                    name, kind, ApiLists.object(fleet, workload), ApiLists.object(fleet, AddonScripts.configMap(name)));
+        }
+
+        String comesBack(Cluster cluster) {
+            return "the cluster has no " + kind + " " + name + ", and kubeadm " + cluster.kubernetes()
+                    + " would install it again";
+        }
+    }
+
+    public AddonsSpared() {
+        super("upgrade/addons-spared", "the upgrade installs no add-on that was removed");
+    }
+
+    /** Whether kubeadm writes the add-ons in an upgrade of this cluster. */
+    public static boolean applies(Cluster cluster) {
+        return !Release.of(cluster).upgradeSkipsAddons()
+                && !Pending.upgradableMasters(cluster).isEmpty();
+    }
+
+    /** None: most plans upgrade nothing. */
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of();
+    }
+
+    private static List<Addon> addons(Fleet fleet) {
+        return applies(fleet.cluster()) && Pending.upgrade(fleet) && fleet.answers(Fleet.API)
+                ? List.of(
+                        Addon.of("kube-proxy", "DaemonSet", AddonScripts.KUBE_PROXY, fleet),
+                        Addon.of("coredns", "Deployment", AddonScripts.DNS, fleet))
+                : List.of();
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        return addons(fleet).stream()
+                .filter(addon -> addon.workload().isEmpty()
+                        && addon.configMap().isPresent()
+                        && Release.of(fleet.cluster()).upgradeAsksAddonsConfigMap())
+                .findFirst()
+                .map(addon -> Decision.refused(
+                        addon.name(),
+                        addon.comesBack(fleet.cluster()),
+                        "delete its ConfigMap too, so that kubeadm leaves it out: `kubectl -n kube-system delete configmap "
+                                + addon.name() + "`"))
+                .orElseGet(Decision::satisfied);
+    }
+
+    /** Uses what the step has read, and reads nothing itself. */
+    public static List<Problem> warnings(Fleet fleet) {
+        try {
+            return addons(fleet).stream()
+                    .flatMap(addon -> warning(addon, fleet.cluster()))
+                    .toList();
+        } catch (UnknownRead u) {
+            return List.of(); // a recipe without the step
+        }
+    }
+
+    private static Stream<Problem> warning(Addon addon, Cluster cluster) {
+        if (addon.configMap().isEmpty() && Release.of(cluster).upgradeAsksAddonsConfigMap()) {
+            return Stream.empty();
+        }
+        if (addon.workload().isEmpty()) {
+            return Stream.of(
+                    Problem.warning(addon.name(), addon.comesBack(cluster), "delete it again after the apply"));
+        }
+        var lost = AddonEdits.of(addon.workload().get(), addon.configMap(), Release.of(cluster));
+        return lost.isEmpty()
+                ? Stream.empty()
+                : Stream.of(Problem.warning(
+                        addon.name(),
+                        "kubeadm " + cluster.kubernetes() + " takes back your changes of " + String.join(", ", lost),
+                        "save them with `kubectl -n kube-system get " + addon.kind() + ",ConfigMap " + addon.name()
+                                + " -o yaml`, and make them again after the apply"));
+    }
+}

@@ -1,0 +1,104 @@
+package io.kha.internal.recipe.upgrade;
+
+import io.kha.AptPrograms;
+import io.kha.Kubeadm;
+import io.kha.internal.adoption.NodeFiles;
+import io.kha.internal.model.Release;
+import io.kha.internal.recipe.base.Distribution;
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.node.VersionSkew;
+import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
+import io.kha.internal.util.Lists;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Asks the new kubelet on each node whether it has the flags that the user gave that node, before anything is upgraded or drained. The plan
+ * refuses what is known without asking. A node without such flags is not asked.
+ */
+public final class KubeletAsked extends NamedStep implements MaintenanceStep {
+    public KubeletAsked() {
+        super("upgrade/kubelet-flags", "the new kubelet has the node's flags");
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return Lists.with(
+                NodeFiles.KUBELET_FLAGS,
+                Read.text(Notes.KUBELET_ASKED),
+                Read.file(Names.NEXT_KUBELET),
+                VersionSkew.HOST_NAME);
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var flags = new TreeSet<String>();
+        if (!KubeletUpgraded.install(seen, fleet).isEmpty()) {
+            flags.addAll(cluster.kubeadm().extraArgs(Kubeadm.Component.KUBELET).keySet());
+            flags.addAll(new NodeFiles(seen).kubeletFlagNames());
+            var refusal = VersionSkew.otherHostName(seen, cluster).or(() -> removed(flags, seen, fleet));
+            if (refusal.isPresent()) {
+                return refusal.get();
+            }
+        }
+        var remove = new Op.Remove(Names.NEXT_KUBELET);
+        var note = NeededOps.text(seen, Notes.KUBELET_ASKED, cluster.kubernetes() + " " + flags + "\n");
+        if (flags.isEmpty() || note.isEmpty()) {
+            return Decision.of(
+                    "a kubelet that was asked is still on the host",
+                    seen.file(Names.NEXT_KUBELET).exists() ? List.of(remove) : List.of());
+        }
+        return Decision.change(
+                "the node has flags of its own", Lists.concat(ask(flags, seen, fleet), List.of(remove), note));
+    }
+
+    private static Optional<Decision> removed(Set<String> flags, Seen seen, Fleet fleet) {
+        var removed = Release.of(fleet.cluster()).removedFlags(Kubeadm.Component.KUBELET).stream()
+                .filter(flags::contains)
+                .toList();
+        if (removed.isEmpty()) {
+            return Optional.empty();
+        }
+        var defined = fleet.cluster().kubeadm().extraArgs(Kubeadm.Component.KUBELET);
+        return Optional.of(Decision.refused(
+                seen.host().name(),
+                "the kubelet " + fleet.cluster().kubernetes() + " does not start with these flags: "
+                        + String.join(", ", removed),
+                removed.stream().anyMatch(defined::containsKey)
+                        ? "remove them from the definition's extraArgs, and apply that with the running version first"
+                        : "remove them from " + String.join(" and ", new NodeFiles(seen).filesWith(removed))
+                                + " on the node"));
+    }
+
+    private static List<Op> ask(Set<String> flags, Seen seen, Fleet fleet) {
+        var version = fleet.cluster().kubernetes();
+        var ops = new ArrayList<Op>();
+        var script = HostScript.of("check-kubelet", "v" + version);
+        if (fleet.cluster().programs() instanceof AptPrograms apt) {
+            script = script.with(List.of(Distribution.of(seen).isRedHat() ? "dnf" : "apt", apt.version(version)));
+        } else {
+            var kubelet = Objects.requireNonNull(fleet.inventory().programs().get("kubelet"));
+            ops.addAll(NeededOps.file(seen, Names.NEXT_KUBELET, "0755", kubelet));
+            script = script.with(List.of("sent", ""));
+        }
+        ops.add(script.with(flags).attached(Duration.ofMinutes(15), Map.of()));
+        return ops;
+    }
+}

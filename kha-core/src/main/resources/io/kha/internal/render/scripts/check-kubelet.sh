@@ -1,0 +1,35 @@
+# plan: ask the kubelet $1 whether it has the node's flags
+# The new kubelet lies beside the one that runs: kha has sent it, or it comes out of its package. Nothing is installed.
+version=$1 source=$2 package=$3
+shift 3
+new=/usr/bin/kubelet.next
+folder=$(mktemp -d)
+trap 'rm -rf "$folder"' EXIT
+# shellcheck source=/dev/null
+if [ -f /etc/kha/proxy.env ]; then
+  set -a
+  . /etc/kha/proxy.env
+  . /etc/kha/no-proxy.env
+  set +a
+fi
+case $source in
+  apt)
+    (cd "$folder" && apt-get -qq -o APT::Sandbox::User=root download "kubelet=$package")
+    dpkg-deb -x "$folder"/kubelet_*.deb "$folder"
+    install "$folder/usr/bin/kubelet" $new
+    ;;
+  dnf)
+    dnf -qy '--setopt=*.skip_if_unavailable=1' --setopt=disable_excludes=all "--setopt=destdir=$folder" install --downloadonly "kubelet-$package"
+    file=$(find "$folder" /var/cache -name "kubelet-$package*.rpm" -print -quit)
+    rpm2cpio "$file" | cpio -i --quiet --to-stdout ./usr/bin/kubelet >"$folder/kubelet"
+    install "$folder/kubelet" $new
+    ;;
+esac
+$new --version >/dev/null # a program that does not run is not the flags' fault
+unknown=''
+for flag; do
+  # Without its value a flag may be invalid, but only one that the kubelet lacks is unknown.
+  said=$($new "--$flag=" --version 2>&1) || [[ $said != *'unknown flag'* ]] || unknown+=" --$flag"
+done
+[ -z "$unknown" ] || fail "the kubelet $version does not start with these flags:$unknown
+Remove them from the definition's extraArgs, and apply that with the running version first. If the definition does not have them, remove them from the node's /etc/default/kubelet, /etc/sysconfig/kubelet or /var/lib/kubelet/kubeadm-flags.env."

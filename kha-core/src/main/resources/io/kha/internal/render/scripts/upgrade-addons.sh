@@ -1,0 +1,30 @@
+# plan: wait until kube-proxy and CoreDNS run with the images of $1
+# shellcheck disable=SC2154 # addons.sh sets these variables
+minutes=$2 by=$3 # kha, or kubeadm if that has given them their images
+
+# or_former KIND/NAME LABEL: waits for the new pods. If they do not run, the add-on gets its former image again.
+or_former() {
+  ! rolled "$1" "$2" "$minutes" || return 0
+  local cause=$said name=${1#*/}
+  [ "$has" = "$wanted" ] || { set_image "$1" "$has" && cause+=$'\n'"It has the image $has again."; }
+  fail "$name does not run with $wanted: $cause
+If its settings are the cause, correct them with \`kubectl -n kube-system edit configmap $name\`, and in the definition if it has them."
+}
+
+if addon daemonset/kube-proxy; then
+  [ "$by" = kha ] || wanted=$has
+  roll_kube_proxy "$wanted"
+  within 60 'the API does not answer' as_master get nodes --no-headers
+  [[ $said = *NotReady* ]] || or_former daemonset/kube-proxy kube-proxy # a DaemonSet's restart stops at a node that is away
+fi
+
+if addon deployment/coredns; then
+  # An image from elsewhere, or a later one, is the user's choice.
+  [[ $by = kha && ${has%:*} = "${wanted%:*}" ]] && printf '%s\n' "$has" "$wanted" | sort -CV || wanted=$has
+  if [ "$wanted" != "$has" ]; then
+    rights() { as_stored init phase addon coredns --print-manifest | as_master auth reconcile -f -; } # only adds, and only to roles
+    within 60 'CoreDNS cannot be given its rights' rights
+    set_image deployment/coredns "$wanted"
+  fi
+  or_former deployment/coredns kube-dns
+fi
