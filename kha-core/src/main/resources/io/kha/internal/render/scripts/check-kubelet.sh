@@ -2,8 +2,8 @@
 # The new kubelet lies beside the one that runs: kha has sent it, or it comes out of its package. Nothing is installed.
 version=$1 source=$2 package=$3
 shift 3
-new=/usr/bin/kubelet.next
-folder=$(mktemp -d)
+new=/usr/bin/kubelet.next folder=/var/cache/kha-kubelet
+mkdir -p "$folder"
 trap 'rm -rf "$folder"' EXIT
 # shellcheck source=/dev/null
 if [ -f /etc/kha/proxy.env ]; then
@@ -14,13 +14,14 @@ if [ -f /etc/kha/proxy.env ]; then
 fi
 case $source in
   apt)
+    rm -f "$folder"/kubelet_*.deb
     (cd "$folder" && apt-get -qq -o APT::Sandbox::User=root download "kubelet=$package")
     dpkg-deb -x "$folder"/kubelet_*.deb "$folder"
     install "$folder/usr/bin/kubelet" $new
     ;;
   dnf)
     dnf -qy '--setopt=*.skip_if_unavailable=1' --setopt=disable_excludes=all "--setopt=destdir=$folder" install --downloadonly "kubelet-$package"
-    file=$(find "$folder" /var/cache -name "kubelet-$package*.rpm" -print -quit)
+    file=$(find /var/cache -name "kubelet-$package*.rpm" -print -quit) # in the folder or in dnf's cache
     rpm2cpio "$file" | cpio -i --quiet --to-stdout ./usr/bin/kubelet >"$folder/kubelet"
     install "$folder/kubelet" $new
     ;;
