@@ -342,7 +342,7 @@ public final class StandardRecipe {
         var placed = placement
                 .after(SETTINGS)
                 .after("kubeadm/init", "upgrade/control-plane", Names.NODE_UNITS_STEP)
-                .after("settings/addons", "settings/former-vip");
+                .after("upgrade/addons", "settings/addons", "settings/former-vip");
         return placement.after().contains("kubeadm/join") ? placed.after(NODES_CHANGED) : placed;
     }
 

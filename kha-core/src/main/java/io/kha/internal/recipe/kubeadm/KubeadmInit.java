@@ -47,6 +47,7 @@ public final class KubeadmInit extends NamedStep {
         var reads = new ArrayList<Read<?>>(KubeadmRun.INIT.reads());
         reads.add(Read.text(Names.JOIN_DOCUMENT));
         reads.add(Roles.ADMIN);
+        reads.add(Read.text(Notes.RESTORE_BEGUN));
         if (Release.of(scope.cluster()).leavesSuperAdmin(scope.cluster().programs())) {
             reads.add(Roles.SUPER_ADMIN);
             reads.add(Pending.UPGRADE.read()); // an upgrade needs the file, and removes it itself
