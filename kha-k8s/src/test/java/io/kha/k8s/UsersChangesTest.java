@@ -168,6 +168,15 @@ class UsersChangesTest {
     }
 
     @Test
+    void aClusterFromBinariesNamesWhatAnotherDnsImageOverwrites() {
+        given(at("1.34.3").with(c -> c.programs(Built.PROGRAMS).binaries(Binaries.units())));
+        patch(DNS, "{spec: {replicas: 3}}");
+        assertTrue(kha.plan(cluster).isUpToDate());
+        var other = cluster.with(c -> c.binaries(Binaries.units().dnsImage("r.example.org/coredns:v1.13.1")));
+        says(kha.plan(other).diff(), "this overwrites replicas, image");
+    }
+
+    @Test
     void noNodeIsDrainedBeforeTheNewAddonsRun() {
         given(at("1.34.3"));
         stopsAt("script upgrade-addons", at("1.35.2"));

@@ -48,8 +48,20 @@ final class Manifest extends ApiStep {
     Decision decideOnAnswers(Seen seen, Fleet fleet) {
         var changes = changes(desired(fleet.cluster()), seen, fleet.cluster());
         return changes instanceof Decision.Change change
-                ? Decision.change(origin(fleet.cluster()) + change.reason(), change.ops())
+                ? Decision.change(
+                        origin(fleet.cluster()) + change.reason() + overwritten(seen, fleet.cluster()), change.ops())
                 : changes;
+    }
+
+    /** Users tune kha's own CoreDNS by hand, having no manifest to do it in. So the plan names the fields that it overwrites. */
+    private String overwritten(Seen seen, Cluster cluster) {
+        var fields = desired(cluster).stream()
+                .filter(desired -> id().startsWith("binaries/"))
+                .flatMap(desired -> Doc.object(seen, desired.path()).filter(there -> !desired.is(there)).stream()
+                        .flatMap(desired::overwrites))
+                .distinct()
+                .toList();
+        return fields.isEmpty() ? "" : "; this overwrites " + String.join(", ", fields);
     }
 
     /** The change to those objects that are absent or were made from another manifest. */

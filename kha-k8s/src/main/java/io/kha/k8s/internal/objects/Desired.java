@@ -9,6 +9,8 @@ import io.kha.transport.Digests;
 import io.kha.transport.Op;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * An object as a manifest wants it. What kha has applied carries the manifest's digest as an annotation; it is applied again when the
@@ -78,6 +80,25 @@ public record Desired(String name, String list, String path, String digest, Stri
     /** Whether an object is there as this manifest made it. */
     public boolean is(Doc there) {
         return there.text("metadata", "annotations", ObjectOps.DIGEST).equals(digest);
+    }
+
+    /** The names of the fields of its spec or data that have another value in the object that is there. */
+    public Stream<String> overwrites(Doc there) {
+        var own = Doc.parse(body);
+        return Stream.of("spec", "data").flatMap(part -> differing(part, own.at(part), there.at(part)));
+    }
+
+    private static Stream<String> differing(String name, Doc own, Doc there) {
+        if (own.json() instanceof JsonObject fields) {
+            return fields.keySet().stream().flatMap(key -> differing(key, own.at(key), there.at(key)));
+        }
+        if (own.json().isJsonArray() && own.items().size() <= there.items().size()) {
+            return IntStream.range(0, own.items().size())
+                    .boxed()
+                    .flatMap(i ->
+                            differing(name, own.items().get(i), there.items().get(i)));
+        }
+        return own.equals(there) ? Stream.empty() : Stream.of(name);
     }
 
     /** Makes it so by server-side apply. */
