@@ -110,6 +110,10 @@ public final class Definition {
         if (!given.trouble().isEmpty()) {
             throw new KhaException("the definition cannot be read: " + given.trouble());
         }
+        var garbled = GivenText.trouble(given.bytes());
+        if (garbled.isPresent()) {
+            throw new KhaException(file + " cannot be read: " + garbled.get() + ": " + GivenText.REMEDY);
+        }
         return cluster(file.toString(), GivenText.of(given.bytes()), file::resolveSibling, secrets);
     }
 

@@ -33,4 +33,10 @@ public record Failure(String host, String step, String operation, int exit, Stri
         said.strip().lines().forEach(line -> text.append("\n    ").append(line));
         return text.append("\n  what to do: ").append(remedy).toString();
     }
+
+    /** Returns the {@link #message()}. */
+    @Override
+    public String toString() {
+        return message();
+    }
 }

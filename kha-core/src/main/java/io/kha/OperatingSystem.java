@@ -52,7 +52,7 @@ public final class OperatingSystem {
      * @param file a {@code .repo} file for dnf and yum, or a {@code .list} or {@code .sources} file for apt
      */
     public OperatingSystem repository(Path file) {
-        var given = GivenFile.read(Objects.requireNonNull(file, "file"));
+        var given = GivenFile.read(Objects.requireNonNull(file, "file")).asText(file);
         var name = file.getFileName() == null ? "" : file.getFileName().toString();
         return repository(name, GivenText.of(given.bytes()), trouble.isEmpty() ? given.trouble() : trouble);
     }
@@ -64,7 +64,10 @@ public final class OperatingSystem {
      * @param text the text of the file
      */
     public OperatingSystem repository(String name, String text) {
-        return repository(Objects.requireNonNull(name, "name"), Objects.requireNonNull(text, "text"), trouble);
+        return repository(
+                Objects.requireNonNull(name, "name"),
+                GivenText.unmarked(Objects.requireNonNull(text, "text")),
+                trouble);
     }
 
     private OperatingSystem repository(String name, String text, String trouble) {

@@ -11,7 +11,12 @@ public sealed interface Outcome {
      * @param changes the number of steps that were still needed when the apply began, and are now applied
      * @param executions the number of remote executions, on all hosts
      */
-    record Applied(int changes, int executions) implements Outcome {}
+    record Applied(int changes, int executions) implements Outcome {
+        @Override
+        public String toString() {
+            return "applied: " + (changes == 0 ? "no changes" : Plan.counted(changes, "change"));
+        }
+    }
 
     /**
      * A step failed. Steps that were running on other hosts have finished.
@@ -20,7 +25,13 @@ public sealed interface Outcome {
      * @param changes the number of steps that changed something before the failure
      * @param remaining the steps that were not applied; to continue, plan again
      */
-    record Failed(Failure failure, int changes, Plan remaining) implements Outcome {}
+    record Failed(Failure failure, int changes, Plan remaining) implements Outcome {
+        @Override
+        public String toString() {
+            return failure.message() + "\n  " + Plan.counted(changes, "change") + (changes == 1 ? " was" : " were")
+                    + " made, " + remain(remaining);
+        }
+    }
 
     /**
      * The apply was cancelled.
@@ -28,7 +39,16 @@ public sealed interface Outcome {
      * @param changes the number of steps that changed something before
      * @param remaining the steps that were not applied; to continue, plan again
      */
-    record Cancelled(int changes, Plan remaining) implements Outcome {}
+    record Cancelled(int changes, Plan remaining) implements Outcome {
+        @Override
+        public String toString() {
+            return "cancelled after " + Plan.counted(changes, "change") + ", " + remain(remaining);
+        }
+    }
+
+    private static String remain(Plan plan) {
+        return plan.changes() + (plan.changes() == 1 ? " remains" : " remain");
+    }
 
     /**
      * Calls the function for this kind of outcome and returns its result. Replaces an exhaustive {@code switch}, which Java 17 does not
@@ -54,12 +74,10 @@ public sealed interface Outcome {
         return match(
                 a -> a,
                 f -> {
-                    throw new RunFailedException(f.failure().message() + "\n  " + f.changes() + " changes were made, "
-                            + f.remaining().changes() + " remain");
+                    throw new RunFailedException(f.toString());
                 },
                 c -> {
-                    throw new RunFailedException("cancelled after " + c.changes() + " changes, "
-                            + c.remaining().changes() + " remain");
+                    throw new RunFailedException(c.toString());
                 });
     }
 }

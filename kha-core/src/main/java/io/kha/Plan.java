@@ -2,10 +2,7 @@ package io.kha;
 
 import io.kha.internal.document.PlanDocument;
 import io.kha.internal.document.StepLosses;
-import io.kha.internal.model.GivenText;
 import io.kha.step.Fleet;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -102,11 +99,7 @@ public final class Plan {
      * @throws KhaException if the file cannot be read, or for the reasons of {@link #read(Cluster, String)}
      */
     public static Plan read(Cluster cluster, Path file) {
-        try {
-            return read(cluster, GivenText.of(Files.readAllBytes(file)));
-        } catch (IOException e) {
-            throw new KhaException("the plan's file cannot be read: " + e, e);
-        }
+        return read(cluster, PlanDocument.text(file));
     }
 
     /**

@@ -41,4 +41,10 @@ public record PlannedStep(
     public boolean destroys() {
         return ops.stream().anyMatch(op -> op.kind().equals(StepLosses.KIND));
     }
+
+    /** Returns the step, its host and the reason in one line. */
+    @Override
+    public String toString() {
+        return id + " on " + host + ": " + reason;
+    }
 }

@@ -35,8 +35,8 @@ public record Report(List<String> checks, List<Finding> findings) {
     /** Returns the number of checks, the findings, and the cluster's leaders. */
     @Override
     public String toString() {
-        var text = new StringBuilder((healthy() ? "healthy: " : "NOT healthy: ") + checks.size() + " checks, "
-                + findings.size() + " findings");
+        var text = new StringBuilder((healthy() ? "healthy: " : "NOT healthy: ") + Plan.counted(checks.size(), "check")
+                + ", " + Plan.counted(findings.size(), "finding"));
         findings.forEach(f -> text.append("\n  ").append(f));
         var leaders = CheckIds.leaders(checks);
         return leaders.isEmpty()

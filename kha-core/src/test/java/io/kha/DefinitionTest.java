@@ -115,7 +115,7 @@ class DefinitionTest {
                         "line 6, column 27, endpoint: unknown key \"prot\": write port"),
                 say(
                         ONE + "endpoint: {existing: 10.0.0.1}\n",
-                        "line 6, column 1, endpoint: port is missing: write port: 6443"),
+                        "line 6, column 1, endpoint: port is missing: add it, for example port: 6443"),
                 say(
                         ONE + "etcd: {clientPort: 6443}\n",
                         "line 6, column 8, etcd.clientPort: port 6443 is used by kube-apiserver and etcd's clients"),
@@ -125,7 +125,7 @@ class DefinitionTest {
                         "line 6, column 12, endpoint: "),
                 say(
                         ONE + "kubeadm: {kubelet: {failSwapOn: no, mode: 0644}}\n",
-                        "line 6, column 21, kubeadm.kubelet.failSwapOn: no is ambiguous in YAML: write true or false",
+                        "line 6, column 21, kubeadm.kubelet.failSwapOn: no is ambiguous in YAML: write false",
                         "line 6, column 37, kubeadm.kubelet.mode: 0644 is ambiguous in YAML"),
                 say(
                         ONE + "kubeadm: {kubelet: {text: e2, share: 1e400}}\n",
@@ -138,7 +138,7 @@ class DefinitionTest {
                 say(
                         "name: one\nkubernetes: 1.30\n",
                         "line 1, column 1: masters is missing",
-                        "line 1, column 1: network is missing: write network: {flannel: 10.244.0.0/16}",
+                        "line 1, column 1: network is missing: add it, for example network: {flannel: 10.244.0.0/16}",
                         "line 1, column 1, programs.key: no key is given",
                         "line 2, column 1, kubernetes: \"1.30\" is not a version"));
     }
@@ -161,7 +161,7 @@ class DefinitionTest {
         for (int i = 1; i < 30; i++) {
             bomb.append(String.format("a%d: &a%d [*a%d, *a%d]%n", i, i, i - 1, i - 1));
         }
-        assertTrue(problems(bomb.toString()).contains("more than 1000000 values"));
+        assertTrue(problems(bomb.toString()).contains("more than 200000 values"));
         assertTrue(problems("a: &a [*a]\n").contains("more than 50 levels deep"));
         assertTrue(problems("[".repeat(100_000)).startsWith("line 1, column "));
         assertTrue(problems(" ".repeat(9 << 20)).contains("at most"));

@@ -1,5 +1,6 @@
 package io.kha.k8s;
 
+import io.kha.Cni;
 import io.kha.KhaException;
 import io.kha.k8s.internal.application.Api;
 import io.kha.k8s.internal.application.ControllerRoll;
@@ -17,8 +18,6 @@ import io.kha.k8s.internal.objects.Kinds;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.transport.Content;
 import io.kubernetes.client.openapi.ApiClient;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -60,17 +59,21 @@ public final class Application {
      * @throws KhaException if the file is no manifest or the cluster refuses an object
      */
     public static Application deploy(ApiClient client, Path manifest) {
-        try {
-            return deploy(client, Files.readString(manifest));
-        } catch (IOException e) {
-            throw new KhaException("cannot read the manifest " + manifest + ": " + e, e);
-        }
+        return deploy(client, Cni.manifest("", manifest), manifest.toString());
     }
 
     /** The same with the text of a manifest, in YAML or JSON. */
     public static Application deploy(ApiClient client, String manifest) {
+        return deploy(client, Cni.manifest("", manifest), "the text");
+    }
+
+    /** An application's manifest is read like a network's: in the same encodings, and within the same limits. */
+    private static Application deploy(ApiClient client, Cni read, String name) {
+        if (!read.trouble().isEmpty()) {
+            throw new KhaException("cannot read " + name + ": " + read.trouble());
+        }
         var api = new Api(client);
-        var deployed = Deployed.of(api, manifest);
+        var deployed = Deployed.of(api, read.manifest().orElseThrow());
         Rollout.await(api, deployed.workloads(), RolloutFailedException::new);
         var deployments = deployed.workloads().stream()
                 .filter(workload -> Workload.ROLLING.contains(workload.kind()))

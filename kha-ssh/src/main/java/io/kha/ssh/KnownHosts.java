@@ -1,7 +1,6 @@
 package io.kha.ssh;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,7 +52,7 @@ final class KnownHosts {
         var lines = new ArrayList<Line>();
         for (Path file : files) {
             try {
-                String[] text = SavedText.of(Files.readAllBytes(file)).split("\n", -1);
+                String[] text = SavedText.read(file, 32).split("\n", -1);
                 for (int i = 0; i < text.length; i++) {
                     String line = text[i].replaceFirst("\r+$", "").replaceFirst("^[ \t]+", "");
                     if (!line.isEmpty() && !line.startsWith("#")) {

@@ -31,7 +31,7 @@ record LoginKey(@Nullable Path file, Secret itself) {
             return SavedText.of(itself.reveal());
         }
         try {
-            return SavedText.of(Files.readAllBytes(file));
+            return SavedText.read(file, 1);
         } catch (NoSuchFileException e) {
             throw new KeyFile.UnusableException("the key file " + file + " does not exist");
         } catch (AccessDeniedException e) {

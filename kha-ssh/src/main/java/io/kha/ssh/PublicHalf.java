@@ -1,7 +1,6 @@
 package io.kha.ssh;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,7 +25,7 @@ final class PublicHalf {
 
     private static @Nullable HostKey in(Path file) {
         try {
-            return in(SavedText.of(Files.readAllBytes(file)));
+            return in(SavedText.read(file, 1));
         } catch (IOException e) {
             return null; // who reads the private half says why
         }

@@ -1,11 +1,22 @@
 package io.kha.ssh;
 
+import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 
 /** The text of a file, however a program saved it: with a byte order mark, or in UTF-16 as PowerShell's {@code >} does. */
 final class SavedText {
     private SavedText() {}
+
+    /** Reads a file of keys. The limit, in MiB, is for a wrong path. */
+    static String read(Path file, int limit) throws IOException {
+        if (Files.size(file) > (long) limit << 20) {
+            throw new IOException("the file is larger than " + limit + " MiB");
+        }
+        return of(Files.readAllBytes(file));
+    }
 
     /** Where the text is not UTF-16, each byte becomes a character, so that those which are not ASCII can be had back as they were. */
     static String of(byte[] bytes) {

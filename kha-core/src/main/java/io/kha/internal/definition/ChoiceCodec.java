@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Reads and writes values of several kinds. A kind is a mapping with a key of its own, such as {@code vip}, or a single word. Immutable. */
@@ -29,30 +28,31 @@ final class ChoiceCodec<T> implements Codec<T> {
         }
     }
 
-    private static final Pattern ADDRESS = Pattern.compile("[0-9a-fA-F]+[.:][0-9a-fA-F.:]+(/[0-9]+)?");
-
     private final List<Kind<T, ?>> kinds;
     private final Map<String, T> words;
+    private final Function<String, Optional<String>> correction;
 
-    private ChoiceCodec(List<Kind<T, ?>> kinds, Map<String, T> words) {
+    private ChoiceCodec(List<Kind<T, ?>> kinds, Map<String, T> words, Function<String, Optional<String>> correction) {
         this.kinds = kinds;
         this.words = words;
+        this.correction = correction;
     }
 
-    static <T> ChoiceCodec<T> none() {
-        return new ChoiceCodec<>(List.of(), Map.of());
+    /** Returns a choice without kinds. The function returns the mapping that a single value stands for, if that is clear. */
+    static <T> ChoiceCodec<T> correcting(Function<String, Optional<String>> correction) {
+        return new ChoiceCodec<>(List.of(), Map.of(), correction);
     }
 
     /** Adds a kind that is a mapping. The function returns the value if the value is of this kind. */
     <K extends T> ChoiceCodec<T> or(Section<K, K> section, Function<T, Optional<K>> as) {
-        return new ChoiceCodec<>(Lists.with(kinds, new Kind<T, K>(section, as)), words);
+        return new ChoiceCodec<>(Lists.with(kinds, new Kind<T, K>(section, as)), words, correction);
     }
 
     /** Adds a kind without settings, written as a word. */
     ChoiceCodec<T> or(String word, T value) {
         var more = new LinkedHashMap<>(words);
         more.put(word, value);
-        return new ChoiceCodec<>(kinds, more);
+        return new ChoiceCodec<>(kinds, more, correction);
     }
 
     Set<String> words() {
@@ -90,26 +90,27 @@ final class ChoiceCodec<T> implements Codec<T> {
     }
 
     private void noKind(Value value, String example, ReadContext context) {
-        var words = this.words.keySet().stream().map(word -> ", or " + ValueNames.key(example) + ": " + word);
+        var text = value instanceof Value.Fields given && given.fields().size() == 1
+                ? Shown.plain(given.fields().keySet().iterator().next())
+                : Meant.text(value);
+        var meant =
+                UnknownKeys.nearest(text, words.keySet()).or(() -> named(text)).or(() -> correction.apply(text));
         context.error(
                 value,
                 "the key " + ValueNames.or(names()) + " is missing",
-                "write " + meant(value, example) + words.collect(Collectors.joining()));
+                meant.map(it -> Meant.write(value, example, it))
+                        .orElse("write a mapping with one of these keys"
+                                + words.keySet().stream()
+                                        .map(", or the word "::concat)
+                                        .collect(Collectors.joining())));
     }
 
-    /** Returns the example for the kind that was named, or with the value that was given, as far as these can be told. */
-    private String meant(Value value, String example) {
-        var text = value instanceof Value.Scalar scalar ? scalar.text() : "";
-        var main = kinds.get(0).section().keys().get(0);
-        return kinds.stream()
-                .filter(kind -> kind.name().equals(text))
-                .findFirst()
-                .map(kind -> kind.section().keys().get(0).toString())
-                .or(() -> Optional.of(main.name() + ": " + Shown.plain(text))
-                        .filter(key -> ADDRESS.matcher(text).matches()
-                                && ADDRESS.matcher(main.example()).matches()))
-                .map(key -> ValueNames.key(example) + ": {" + key + "}")
-                .orElse(example);
+    /** Returns the kind of this name with what it needs. The author has given no values, so they are left open. */
+    private Optional<String> named(String text) {
+        return UnknownKeys.nearest(text, names()).map(name -> kinds.get(names().indexOf(name)).section().keys().stream()
+                .filter(Key::required)
+                .map(key -> key.name() + ": ...")
+                .collect(Collectors.joining(", ", "{", "}")));
     }
 
     private List<String> names() {

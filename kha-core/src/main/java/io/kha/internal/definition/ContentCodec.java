@@ -21,8 +21,23 @@ import java.util.function.Function;
  * @param secret whether the content must not be in the document
  * @param decoder converts the bytes of a file
  * @param encoder returns the text for the document; unused for secrets
+ * @param flaw finds what the decoder would misread
  */
-record ContentCodec<T>(boolean secret, Function<byte[], T> decoder, Function<T, String> encoder) implements Codec<T> {
+record ContentCodec<T>(
+        boolean secret, Function<byte[], T> decoder, Function<T, String> encoder, Function<byte[], Optional<Flaw>> flaw)
+        implements Codec<T> {
+    /** Why content cannot be used, without quoting it. */
+    record Flaw(String what, String remedy) {
+        static Optional<Flaw> ofText(byte[] bytes) {
+            return GivenText.trouble(bytes).map(what -> new Flaw(what, GivenText.REMEDY));
+        }
+    }
+
+    /** For content that the model's checks parse, which may be binary. */
+    ContentCodec(boolean secret, Function<byte[], T> decoder, Function<T, String> encoder) {
+        this(secret, decoder, encoder, bytes -> Optional.empty());
+    }
+
     private static final Map<String, String> KINDS = kinds();
 
     /** A certificate, in PEM form or as a DER file. */
@@ -31,12 +46,26 @@ record ContentCodec<T>(boolean secret, Function<byte[], T> decoder, Function<T, 
     /** A private key, in the same forms. */
     static final Codec<Secret> KEY = new ContentCodec<>(true, b -> Secret.of(DerText.pem(b)), key -> "");
 
-    /** A password. The line end that editors and `echo` leave in a file is no part of it. */
+    /** A password. The line ends and blank lines that editors and `echo` leave in a file are no part of it. */
     static final Codec<Secret> PASSWORD =
-            new ContentCodec<>(true, b -> Secret.of(GivenText.of(b).replaceFirst("[\\r\\n]+\\z", "")), password -> "");
+            new ContentCodec<>(true, b -> Secret.of(password(b)), password -> "", b -> Flaw.ofText(b)
+                    .or(() -> severalLines(password(b))));
 
     /** The public key of an apt repository. */
     static final Codec<String> APT_KEY = new ContentCodec<>(false, bytes -> ArmouredKey.of(bytes), text -> text);
+
+    private static String password(byte[] bytes) {
+        var text = GivenText.of(bytes);
+        var lines = text.lines().filter(line -> !line.isBlank()).toList();
+        return lines.size() == 1 ? lines.get(0) : text.stripTrailing();
+    }
+
+    /** Google's registries take a whole JSON file as the password. */
+    private static Optional<Flaw> severalLines(String password) {
+        return password.lines().count() > 1 && !password.startsWith("{")
+                ? Optional.of(new Flaw("the password has several lines", "leave only the line with the password"))
+                : Optional.empty();
+    }
 
     private static Map<String, String> kinds() {
         var kinds = new LinkedHashMap<String, String>();
@@ -49,33 +78,40 @@ record ContentCodec<T>(boolean secret, Function<byte[], T> decoder, Function<T, 
     @Override
     public Optional<T> read(Value value, String example, ReadContext context) {
         if (value instanceof Value.Scalar scalar && !value.isEmpty()) {
-            return inline(scalar, example, context);
+            return inline(scalar, context);
         }
         if (value instanceof Value.Fields given && given.fields().size() == 1) {
             var only = given.fields().entrySet().iterator().next();
             var kind = only.getKey();
             var name = only.getValue();
             if (name instanceof Value.Scalar text && ValueNames.isPem(text.text())) {
-                return inline(text, example, context);
+                return inline(text, context);
             }
             if (KINDS.containsKey(kind)) {
                 return Scalars.FLAG
                         .read(name, kind + ": ...", context)
                         .flatMap(text -> bytes(kind, text, name, context))
+                        .filter(bytes -> isSound(bytes, name, context))
                         .map(decoder);
             }
         }
         context.error(
                 value,
                 "the source of the content is missing",
-                "write " + example + ", or {env: NAME} for an environment variable");
+                "write {file: PATH}, or {env: NAME} for an environment variable");
         return Optional.empty();
     }
 
+    private boolean isSound(byte[] bytes, Value source, ReadContext context) {
+        var found = flaw.apply(bytes);
+        found.ifPresent(it -> context.error(source, ValueNames.what(source) + ": " + it.what(), it.remedy()));
+        return found.isEmpty();
+    }
+
     /** Reads content that is in the document itself. Messages repeat nothing of a secret. */
-    private Optional<T> inline(Value.Scalar scalar, String example, ReadContext context) {
+    private Optional<T> inline(Value.Scalar scalar, ReadContext context) {
         if (secret) {
-            refuse(scalar, example, context);
+            refuse(scalar, context);
             return Optional.empty();
         }
         if (!ValueNames.isPem(scalar.text())) {
@@ -89,11 +125,11 @@ record ContentCodec<T>(boolean secret, Function<byte[], T> decoder, Function<T, 
     }
 
     /** Reports a secret in plain text. */
-    static void refuse(Value secret, String example, ReadContext context) {
+    static void refuse(Value secret, ReadContext context) {
         context.error(
                 secret,
                 "secrets are not allowed in a definition",
-                "write where the secret is, " + example + " or {env: NAME}, and replace the secret if others could read"
+                "write where the secret is, {file: PATH} or {env: NAME}, and replace the secret if others could read"
                         + " the definition");
     }
 
@@ -116,6 +152,13 @@ record ContentCodec<T>(boolean secret, Function<byte[], T> decoder, Function<T, 
                             value,
                             "environment variable " + Shown.quoted(name) + " is not set",
                             "set the variable for the program that runs kha, or correct its name");
+                } else if (text.get().indexOf('\ufffd') >= 0) {
+                    context.error(
+                            value,
+                            "environment variable " + Shown.quoted(name)
+                                    + " has characters that the program's locale lacks",
+                            "start the program with LC_ALL=C.UTF-8, or use {file: PATH}");
+                    return Optional.empty();
                 }
                 return text.map(t -> t.getBytes(StandardCharsets.UTF_8));
             }

@@ -7,20 +7,34 @@ import java.util.Optional;
 
 /** Reads a YAML document that stands in the definition as a text of several lines, or in a file. */
 final class DocumentCodec implements Codec<String> {
-    private static final Codec<String> ELSEWHERE = new ContentCodec<>(true, GivenText::of, text -> text);
+    private static final Codec<String> ELSEWHERE =
+            new ContentCodec<>(true, GivenText::of, text -> text, ContentCodec.Flaw::ofText);
 
     @Override
     public Optional<String> read(Value value, String example, ReadContext context) {
+        var text = text(value, example, context);
+        if (text.filter(String::isBlank).isPresent()) {
+            context.error(value, "the document is empty", "put the document there, or " + Meant.REMOVE);
+            return Optional.empty();
+        }
+        return text;
+    }
+
+    private static Optional<String> text(Value value, String example, ReadContext context) {
         if (value instanceof Value.Scalar scalar && scalar.text().contains("\n")) {
             return Optional.of(scalar.text());
         }
         if (value instanceof Value.Fields source && source.fields().size() == 1) {
             return ELSEWHERE.read(value, example, context);
         }
+        var file = Meant.text(value).matches("\\S*[./]\\S+") ? Meant.text(value) : "PATH";
         context.error(
                 value,
                 "the value is neither a file nor a text of several lines",
-                "write " + example + ", or `|` and the document in the lines below");
+                Meant.declines(value)
+                        ? Meant.REMOVE
+                        : Meant.write(value, example, "{file: " + file + "}")
+                                + ", or `|` and the document in the lines below");
         return Optional.empty();
     }
 

@@ -24,6 +24,9 @@ import org.yaml.snakeyaml.nodes.Tag;
 final class DocumentWriter {
     private static final JsonMapper JSON = new JsonMapper();
 
+    /** Is written as an escape, because reading takes the character itself for a blank. */
+    private static final String NO_BREAK = "\u00a0";
+
     private DocumentWriter() {}
 
     /** Returns YAML with small lists and mappings in one line. */
@@ -43,7 +46,7 @@ final class DocumentWriter {
         var indent = new DefaultIndenter("  ", "\n");
         var printer = new DefaultPrettyPrinter().withObjectIndenter(indent).withArrayIndenter(indent);
         try {
-            return JSON.writer(printer).writeValueAsString(document) + "\n";
+            return JSON.writer(printer).writeValueAsString(document).replace(NO_BREAK, "\\u00a0") + "\n";
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("maps, lists and scalars are JSON", e);
         }
@@ -67,6 +70,9 @@ final class DocumentWriter {
     }
 
     private static ScalarNode text(String text) {
+        if (text.contains(NO_BREAK)) {
+            return new ScalarNode(Tag.STR, text, null, null, ScalarStyle.DOUBLE_QUOTED);
+        }
         var style = FieldsCodec.isText(text) ? ScalarStyle.PLAIN : ScalarStyle.SINGLE_QUOTED;
         return new ScalarNode(Tag.STR, text, null, null, text.contains("\n") ? ScalarStyle.LITERAL : style);
     }

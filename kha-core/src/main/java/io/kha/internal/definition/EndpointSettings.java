@@ -7,10 +7,14 @@ import static io.kha.internal.definition.Scalars.word;
 import io.kha.Endpoint;
 import io.kha.Nginx;
 import io.kha.Vip;
+import io.kha.internal.model.Ip;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The keys for the address of the Kubernetes API. */
 final class EndpointSettings {
+    private static final Pattern HOST_AND_PORT = Pattern.compile("(?:https://)?([\\w-]+\\.[\\w.-]+)(?::([0-9]+))?/?");
+
     private static final Section<Nginx, Nginx> NGINX = Section.of(
                     () -> Endpoint.vip("").loadBalancer())
             .optional(
@@ -85,9 +89,24 @@ final class EndpointSettings {
                     Endpoint::port,
                     (endpoint, port) -> Endpoint.existing(endpoint.address(), port));
 
-    static final ChoiceCodec<Endpoint> ENDPOINT = ChoiceCodec.<Endpoint>none()
+    static final ChoiceCodec<Endpoint> ENDPOINT = ChoiceCodec.<Endpoint>correcting(EndpointSettings::meant)
             .or(VIP, Endpoint::vip)
             .or(EXISTING, endpoint -> Optional.of(endpoint).filter(e -> e.vip().isEmpty()));
 
     private EndpointSettings() {}
+
+    /** An address may be either kind; a name can only be a load balancer's. */
+    private static Optional<String> meant(String text) {
+        if (Ip.interfaceAddress(text).isPresent()) {
+            return Optional.of("{vip: " + text + "}");
+        }
+        var url = HOST_AND_PORT.matcher(text);
+        boolean parts = url.matches();
+        var host = parts ? url.group(1) : text;
+        var port = parts && url.group(2) != null ? ", port: " + url.group(2) : "";
+        var existing = "{existing: " + host + (port.isEmpty() ? ", port: ..." : port) + "}";
+        return Ip.address(host).isPresent()
+                ? Optional.of("{vip: " + host + port + "} for a free address, or " + existing + " for a load balancer")
+                : Optional.of(existing).filter(it -> parts);
+    }
 }

@@ -26,6 +26,8 @@ final class FieldsCodec implements Codec<Map<String, Object>> {
     private static final Pattern ODD_NUMBER =
             Pattern.compile("[-+]?(0[0-9_]+|0[xob][0-9a-fA-F_]+|[0-9][0-9_]*_[0-9_]*)");
 
+    private static final int LONGEST_NUMBER = 400; // more digits than any double has
+
     private FieldsCodec() {}
 
     @Override
@@ -36,7 +38,7 @@ final class FieldsCodec implements Codec<Map<String, Object>> {
         if (value instanceof Value.Fields fields) {
             return Optional.of(mapping(fields, context));
         }
-        context.error(value, ValueNames.what(value) + " is not a mapping", "write " + example);
+        context.error(value, ValueNames.what(value) + " is not a mapping", MapCodec.remedy(value));
         return Optional.empty();
     }
 
@@ -66,22 +68,24 @@ final class FieldsCodec implements Codec<Map<String, Object>> {
     /** Whether all YAML versions read the text, without quotes, as text. */
     static boolean isText(String text) {
         return !TRUTH.matcher(text).matches()
+                && !YamlReader.CURLY_QUOTES.matcher(text).matches()
                 && !ODD_NUMBER.matcher(text).matches()
                 && !DECIMAL.matcher(text).matches();
     }
 
     private static Optional<Object> typed(Value.Scalar scalar, ReadContext context) {
         var text = scalar.text();
-        if (text.equals("true") || text.equals("false")) {
-            return Optional.of(Boolean.valueOf(text));
+        var truth = Scalars.truth(text);
+        if (truth.isPresent()) {
+            return Optional.of(truth.get());
         }
         if (TRUTH.matcher(text).matches()) {
-            return unclear(scalar, "true or false", context);
+            return unclear(scalar, Meant.truth(text).orElseThrow(), context);
         }
         if (ODD_NUMBER.matcher(text).matches()) {
             return unclear(scalar, "a decimal number", context);
         }
-        if (WHOLE.matcher(text).matches()) {
+        if (text.length() <= LONGEST_NUMBER && WHOLE.matcher(text).matches()) {
             return Optional.of(new BigInteger(text));
         }
         if (!DECIMAL.matcher(text).matches() || NO_DIGITS.matcher(text).matches()) {
@@ -89,7 +93,7 @@ final class FieldsCodec implements Codec<Map<String, Object>> {
         }
         var number = Double.valueOf(text);
         if (number.isInfinite()) {
-            context.error(scalar, text + " is too large for a number", "write a smaller number");
+            context.error(scalar, Shown.plain(text) + " is too large for a number", "write a smaller number");
             return Optional.empty();
         }
         return Optional.of(number);

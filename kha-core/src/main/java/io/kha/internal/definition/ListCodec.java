@@ -1,6 +1,5 @@
 package io.kha.internal.definition;
 
-import io.kha.internal.model.Shown;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +17,7 @@ record ListCodec<T>(Codec<T> item) implements Codec<List<T>> {
             return Optional.of(List.of()); // all items may be commented out
         }
         if (!(value instanceof Value.Items list)) {
-            context.error(value, ValueNames.what(value) + " is not a list", "write " + bracketed(value, example));
+            context.error(value, ValueNames.what(value) + " is not a list", remedy(value, example));
             return Optional.empty();
         }
         var read = new ArrayList<T>();
@@ -31,11 +30,14 @@ record ListCodec<T>(Codec<T> item) implements Codec<List<T>> {
         return Optional.of(read);
     }
 
-    /** Returns the given text as a list, or the example if the text is too long. */
-    private static String bracketed(Value value, String example) {
-        return value instanceof Value.Scalar scalar && scalar.text().length() < 100
-                ? ValueNames.key(example) + ": [" + Shown.plain(scalar.text()) + "]"
-                : example;
+    private static String remedy(Value value, String example) {
+        var text = Meant.text(value);
+        if (Meant.declines(value)) {
+            return Meant.REMOVE;
+        }
+        return text.isEmpty()
+                ? "put the items in [ ], or begin each with a - on a line of its own"
+                : Meant.write(value, example, "[" + text + "]");
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /**
  * Reads and writes mappings whose keys the author chooses.
@@ -13,6 +14,8 @@ import java.util.function.UnaryOperator;
  * @param sample returns a valid value for a key, for the remedies of problems
  */
 record MapCodec<T>(Codec<T> value, UnaryOperator<String> sample) implements Codec<Map<String, T>> {
+    private static final Pattern FLAG = Pattern.compile("-*([\\w.-]+)=([^\\s\"\\\\]*)");
+
     /** The flags of a program. */
     static final Codec<Map<String, String>> FLAGS = new MapCodec<>(Scalars.FLAG, name -> name + ": \"...\"");
 
@@ -22,13 +25,27 @@ record MapCodec<T>(Codec<T> value, UnaryOperator<String> sample) implements Code
             return Optional.of(Map.of());
         }
         if (!(given instanceof Value.Fields mapping)) {
-            context.error(given, ValueNames.what(given) + " is not a mapping", "write " + example);
+            context.error(given, ValueNames.what(given) + " is not a mapping", remedy(given));
             return Optional.empty();
         }
         var read = new LinkedHashMap<String, T>();
         mapping.fields().forEach((name, each) -> value.read(each, sample.apply(name), context)
                 .ifPresent(it -> read.put(name, it)));
         return Optional.of(read);
+    }
+
+    /** The remedy for a mapping whose keys the author chooses. People write flags as on a command line. */
+    static String remedy(Value given) {
+        if (Meant.declines(given)) {
+            return Meant.REMOVE;
+        }
+        var first = given instanceof Value.Items list && !list.items().isEmpty()
+                ? list.items().get(0)
+                : given;
+        var flag = FLAG.matcher(Meant.text(first));
+        return "write each entry as "
+                + (flag.matches() ? flag.group(1) + ": \"" + flag.group(2) + "\"" : "name: value")
+                + " on a line of its own, without a - in front";
     }
 
     @Override

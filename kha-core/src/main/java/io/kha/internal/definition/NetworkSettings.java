@@ -4,6 +4,8 @@ import static io.kha.internal.definition.Scalars.NUMBER;
 import static io.kha.internal.definition.Scalars.TEXT;
 
 import io.kha.Cni;
+import io.kha.internal.model.Ip;
+import io.kha.internal.model.YesNo;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -28,7 +30,7 @@ final class NetworkSettings {
                             Cni::podSubnet,
                             Cni::podSubnet));
 
-    static final ChoiceCodec<Cni> NETWORK = ChoiceCodec.<Cni>none()
+    static final ChoiceCodec<Cni> NETWORK = ChoiceCodec.<Cni>correcting(NetworkSettings::meant)
             .or(
                     of("flannel", "flannel, with this network for the pods in CIDR form.", Cni::flannel)
                             .optional(
@@ -68,6 +70,19 @@ final class NetworkSettings {
                     is(Cni.Kind.NONE));
 
     private NetworkSettings() {}
+
+    private static Optional<String> meant(String text) {
+        if (Ip.interfaceAddress(text).isPresent()) {
+            return Optional.of("{flannel: " + text + "}");
+        }
+        if (YesNo.declines(text)) {
+            return Optional.of("{none: ...}");
+        }
+        var file = text.matches("(?i)calico|cilium|canal|weave|antrea|kube-router|kube-ovn") ? text + ".yaml" : text;
+        return file.matches("https?://\\S+|\\S+\\.(ya?ml|json)")
+                ? Optional.of("{manifest: " + file + ", podSubnet: ...}")
+                : Optional.empty();
+    }
 
     private static Section<Cni, Cni> of(String name, String description, Function<String, Cni> make) {
         return withNodePrefix(

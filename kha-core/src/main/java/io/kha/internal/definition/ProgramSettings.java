@@ -76,13 +76,23 @@ final class ProgramSettings {
             Function.identity(),
             Function.identity());
 
-    static final ChoiceCodec<Programs> PROGRAMS = ChoiceCodec.<Programs>none()
+    static final ChoiceCodec<Programs> PROGRAMS = ChoiceCodec.<Programs>correcting(ProgramSettings::meant)
             .or(APT, as(AptPrograms.class))
             .or(FOLDER, as(Programs.Folder.class))
             .or(ARCHIVE, as(Programs.Archive.class))
             .or("present", Programs.present());
 
     private ProgramSettings() {}
+
+    private static Optional<String> meant(String text) {
+        if (text.matches(".*\\.(tar|tar\\.gz|tgz)")) {
+            return text.contains("://") ? Optional.empty() : Optional.of("{archive: " + text + "}");
+        }
+        if (text.matches("https?://.*")) {
+            return Optional.of("{apt: {uri: \"" + text + "\"}}");
+        }
+        return text.contains("/") ? Optional.of("{folder: " + text + "}") : Optional.empty();
+    }
 
     private static <K extends Programs> Function<Programs, Optional<K>> as(Class<K> kind) {
         return programs -> Optional.of(programs).filter(kind::isInstance).map(kind::cast);

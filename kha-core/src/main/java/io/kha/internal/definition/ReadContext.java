@@ -61,6 +61,10 @@ final class ReadContext {
         found.add(new Found(position, Problem.error(at(position, where), what, remedy)));
     }
 
+    void warning(Value value, String what, String remedy) {
+        found.add(new Found(value.position(), Problem.warning(at(value.position(), value.where()), what, remedy)));
+    }
+
     private static String at(Position position, String where) {
         return where.isEmpty() ? position.toString() : position + ", " + Shown.plain(where);
     }
@@ -69,7 +73,7 @@ final class ReadContext {
     void missing(Value.Fields given, String name, String example) {
         var key = Value.beneath(given.where(), name);
         if (!isInvalid(key)) {
-            error(given.position(), given.where(), name + " is missing", "write " + example);
+            error(given.position(), given.where(), name + " is missing", "add it, for example " + example);
         }
         markInvalid(given.where());
         markInvalid(key);

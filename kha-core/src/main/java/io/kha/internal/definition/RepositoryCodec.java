@@ -12,7 +12,8 @@ final class RepositoryCodec implements Codec<String> {
     static final Codec<String> CODEC = new RepositoryCodec();
 
     /** The source of a text that is not in the document. */
-    private static final Codec<String> ELSEWHERE = new ContentCodec<>(false, GivenText::of, text -> text);
+    private static final Codec<String> ELSEWHERE =
+            new ContentCodec<>(false, GivenText::of, text -> text, ContentCodec.Flaw::ofText);
 
     /** The same for a text with a login. */
     private static final Codec<String> SECRET = new ContentCodec<>(true, GivenText::of, text -> "");
@@ -25,7 +26,7 @@ final class RepositoryCodec implements Codec<String> {
             return ELSEWHERE.read(value, example, context);
         }
         if (Logins.in(scalar.text())) {
-            ContentCodec.refuse(value, example, context);
+            ContentCodec.refuse(value, context);
             return Optional.empty();
         }
         if (scalar.text().strip().lines().count() > 1 || scalar.text().startsWith("deb")) {

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -23,38 +22,42 @@ final class Scalars {
             "a text",
             Schema.of("type", List.of("string", "number")),
             (s, r) -> s.plain() && s.text().matches("true|false") ? Optional.empty() : Optional.of(s.text()),
-            t -> t);
+            t -> t,
+            text -> Optional.empty());
 
     /** Text that can be {@code true} or {@code false}, such as values of flags. */
     static final Codec<String> FLAG = new Scalar<>(
-            "a value of a flag",
+            "a single value",
             Schema.of("type", List.of("string", "number", "boolean")),
             (s, r) -> Optional.of(s.text()),
-            t -> t);
+            t -> t,
+            text -> Optional.empty());
 
     static final Codec<Integer> NUMBER = new Scalar<>(
             "a whole number",
             Schema.of("type", List.of("integer", "string"), "pattern", "^" + WHOLE + "$"),
             (s, r) -> WHOLE.matcher(s.text()).matches() ? Optional.of(Integer.valueOf(s.text())) : Optional.empty(),
-            n -> n);
+            n -> n,
+            Meant::number);
 
     /** {@code true} or {@code false}. */
     static final Codec<Boolean> SWITCH = new Scalar<>(
-            "true or false",
-            Schema.of("type", "boolean"),
-            (s, r) -> s.text().matches("true|false") ? Optional.of(Boolean.valueOf(s.text())) : Optional.empty(),
-            on -> on);
+            "true or false", Schema.of("type", "boolean"), (s, r) -> truth(s.text()), on -> on, Meant::truth);
 
     /** A path on this machine, relative to the document's folder. Written as an absolute path, because the reader may use another folder. */
-    static final Codec<Path> PATH =
-            new Scalar<>("a path", Schema.of("type", "string"), Scalars::path, path -> path.toAbsolutePath()
-                    .toString());
+    static final Codec<Path> PATH = new Scalar<>(
+            "a path",
+            Schema.of("type", "string"),
+            Scalars::path,
+            path -> path.toAbsolutePath().toString(),
+            text -> Optional.empty());
 
     static final Codec<Duration> TIME_SPAN = new Scalar<>(
-            "a duration such as 90d, 12h or 30m",
+            "a duration in d, h, m or s",
             Schema.of("type", "string", "pattern", "^" + TIME + "$"),
             (s, r) -> time(s.text()),
-            Scalars::time);
+            Scalars::time,
+            Meant::time);
 
     private Scalars() {}
 
@@ -70,16 +73,20 @@ final class Scalars {
                 Schema.of("enum", List.copyOf(words.keySet())),
                 (s, r) -> Optional.ofNullable(words.get(s.text())),
                 name::apply,
-                words.keySet());
+                text -> UnknownKeys.nearest(text, words.keySet()));
+    }
+
+    /** Reads the words that are booleans in every version of YAML. */
+    static Optional<Boolean> truth(String text) {
+        return text.matches("true|True|TRUE|false|False|FALSE") ? Optional.of(Boolean.valueOf(text)) : Optional.empty();
     }
 
     private static Optional<Path> path(Value.Scalar scalar, ReadContext context) {
         var text = scalar.text().strip();
-        if (text.startsWith("~/")) {
-            context.error(scalar, "~ is only expanded by shells", "write the full path");
-            return Optional.empty();
-        }
         try {
+            if (text.startsWith("~/")) {
+                return Optional.of(Path.of(Environment.home(), text.substring(2)));
+            }
             return text.isEmpty() ? Optional.empty() : Optional.of(context.path(text));
         } catch (InvalidPathException e) {
             return Optional.empty();
@@ -101,7 +108,7 @@ final class Scalars {
         }
     }
 
-    private static String time(Duration time) {
+    static String time(Duration time) {
         var text = new StringBuilder();
         part(text, time.toDaysPart(), "d");
         part(text, time.toHoursPart(), "h");
@@ -133,31 +140,42 @@ final class Scalars {
         Object write(T value);
     }
 
+    /**
+     * A kind of single values.
+     *
+     * @param correction returns a text that cannot be read in the right form, if it is clear what the text means
+     */
     private record Scalar<T>(
-            String form, Map<String, Object> schema, Reader<T> reader, Writer<T> writer, Set<String> words)
+            String form,
+            Map<String, Object> schema,
+            Reader<T> reader,
+            Writer<T> writer,
+            Function<String, Optional<String>> correction)
             implements Codec<T> {
-        Scalar(String form, Map<String, Object> schema, Reader<T> reader, Writer<T> writer) {
-            this(form, schema, reader, writer, Set.of());
-        }
-
         @Override
         public Optional<T> read(Value value, String example, ReadContext context) {
             if (value.isEmpty()) {
-                context.error(value, "the value is missing", "write " + example + ", or remove the key");
+                context.error(value, "the value is missing", "write " + form + ", or remove the key");
                 return Optional.empty();
             }
             var read = value instanceof Value.Scalar scalar ? reader.read(scalar, context) : Optional.<T>empty();
             if (read.isEmpty()) {
-                context.error(value, ValueNames.what(value) + " is not " + form, "write " + meant(value, example));
+                context.error(value, ValueNames.what(value) + " is not " + form, remedy(value, example));
             }
             return read;
         }
 
-        /** Returns the word nearest to the given text, or the example. */
-        private String meant(Value value, String example) {
-            return (value instanceof Value.Scalar s ? UnknownKeys.nearest(s.text(), words) : Optional.<String>empty())
-                    .map(word -> example.substring(0, example.indexOf(' ') + 1) + word)
-                    .orElse(example);
+        private String remedy(Value value, String example) {
+            if (!(value instanceof Value.Scalar)) {
+                return "write " + form + ", without brackets, braces or a - in front";
+            }
+            return correction
+                    .apply(Meant.text(value))
+                    .map(meant -> Meant.write(value, example, meant))
+                    .orElse(
+                            Meant.declines(value)
+                                    ? "remove the key to get the default, or write " + form
+                                    : "write " + form);
         }
 
         @Override

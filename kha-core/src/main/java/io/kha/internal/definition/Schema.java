@@ -5,6 +5,9 @@ import java.util.Map;
 
 /** Generates the JSON Schema of a cluster's definition. */
 public final class Schema {
+    /** Keys of the top level that kha ignores: the schema for editors, and places to keep anchors. */
+    static final String NOT_SETTINGS = "^(\\$schema|x-.*)$";
+
     private Schema() {}
 
     /** Returns the schema as JSON. */
@@ -15,6 +18,7 @@ public final class Schema {
                 "title",
                 "The definition of a Kubernetes cluster for kha");
         schema.putAll(Settings.CLUSTER.schema());
+        schema.put("patternProperties", of(NOT_SETTINGS, of()));
         return DocumentWriter.json(schema);
     }
 

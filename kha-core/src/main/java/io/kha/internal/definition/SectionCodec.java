@@ -23,12 +23,30 @@ record SectionCodec<T>(Section<T, T> section, boolean brief) implements Codec<T>
         if (value.isEmpty()) {
             return Optional.of(section.read(new Value.Fields(value.where(), value.position(), Map.of()), context));
         }
-        if (brief && value instanceof Value.Scalar) {
+        if (brief && value instanceof Value.Scalar && !Meant.declines(value)) {
             var alone = Map.of(section.names().get(0), value);
             return Optional.of(section.read(new Value.Fields(value.where(), value.position(), alone), context));
         }
-        context.error(value, ValueNames.what(value) + " is not a mapping", "write " + example);
+        context.error(value, ValueNames.what(value) + " is not a mapping", remedy(value, example));
         return Optional.empty();
+    }
+
+    private String remedy(Value value, String example) {
+        if (Meant.declines(value)) {
+            return Meant.REMOVE;
+        }
+        var text = Meant.text(value);
+        for (var key : section.keys()) {
+            if (key.codec().equals(Scalars.SWITCH) && key.name().equalsIgnoreCase(text)) {
+                return Meant.write(value, example, "{" + key.name() + ": true}");
+            }
+            if (key.codec().schema().get("enum") instanceof List<?> words && words.contains(text)) {
+                return Meant.write(value, example, "{" + key.name() + ": " + text + "}");
+            }
+        }
+        boolean optional = section.keys().stream().noneMatch(Key::required);
+        return "write key: value for each setting, without a - in front" + (optional ? ", or {} for the defaults" : "")
+                + "; the keys are " + String.join(", ", section.names());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.kha.internal.definition;
 
+import io.kha.internal.model.GivenText;
 import io.kha.internal.model.Shown;
 import java.util.List;
 import java.util.Optional;
@@ -69,10 +70,25 @@ final class SyntaxErrors {
             Mistake.of(".*node content.*", false, "a value is missing here", "write the value, or remove the comma"),
             Mistake.of(".*[Tt]ag .*", false, "! begins an unknown YAML tag", "put the value in quotes"));
 
+    private static final Pattern COMMENT = Pattern.compile("(?<![^\\s,{\\[])(//|/\\*)");
+
     private SyntaxErrors() {}
 
     static void say(YAMLException e, String text, ReadContext context) {
-        if (e instanceof ReaderException reader) {
+        var comment = foreignComment(text, e);
+        if (GivenText.isWebPage(text)) {
+            context.error(
+                    new Position(1, 1),
+                    "",
+                    "a web page is not a cluster definition",
+                    "check that this is the right file");
+        } else if (comment.isPresent()) {
+            context.error(
+                    comment.get(),
+                    "",
+                    "// and /* do not begin a comment here",
+                    "remove the comment, or begin it with #");
+        } else if (e instanceof ReaderException reader) {
             var before = text.substring(0, Math.min(text.length(), reader.getPosition()));
             context.error(
                     new Position((int) before.lines().count(), 1),
@@ -88,6 +104,21 @@ final class SyntaxErrors {
                     "the text cannot be read as YAML: " + Shown.plain(String.valueOf(e.getMessage())),
                     "check that this is the right file");
         }
+    }
+
+    /** Finds a comment of JavaScript in the line of an error, or in the two before: the parser takes it for the start of a text. */
+    private static Optional<Position> foreignComment(String text, YAMLException e) {
+        if (!(e instanceof MarkedYAMLException marked) || marked.getProblemMark() == null) {
+            return Optional.empty();
+        }
+        var lines = text.lines().limit(marked.getProblemMark().getLine() + 1L).toList();
+        for (int i = Math.max(0, lines.size() - 3); i < lines.size(); i++) {
+            var comment = COMMENT.matcher(lines.get(i));
+            if (comment.find()) {
+                return Optional.of(new Position(i + 1, comment.start() + 1));
+            }
+        }
+        return Optional.empty();
     }
 
     private static void say(MarkedYAMLException e, List<String> lines, ReadContext context) {

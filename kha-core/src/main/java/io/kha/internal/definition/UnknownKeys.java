@@ -8,9 +8,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Reports unknown keys, with the known key that was probably meant, or the place where the key belongs. */
 final class UnknownKeys {
+    private static final Pattern LOGIN = Pattern.compile(
+            "(?i)user(name)?|login|password|(private)?_?key(file)?|identityfile|sudo|ssh(?!_?port).*|ansible_user");
+    private static final Pattern NEGATION = Pattern.compile("^(un|no|min|max)(Un)?|(On|Off)$|(?<=with)out");
+
     private UnknownKeys() {}
 
     /** Reports the unknown keys of a mapping. Only the first remedy lists all known keys. */
@@ -53,7 +58,7 @@ final class UnknownKeys {
     /** Returns the place where a key of this name is known. Prefers a mapping just above the key, which is mostly an error of indentation. */
     private static Optional<String> parent(String name, Value.Fields given) {
         var parents = Settings.parents(name);
-        if (parents.contains("")) {
+        if (parents.contains("") && !name.equals("name")) { // a name elsewhere is not the cluster's
             return Optional.of("move " + name + " to the top level");
         }
         var before = new ArrayList<String>();
@@ -67,9 +72,22 @@ final class UnknownKeys {
         if (!before.isEmpty()) {
             return Optional.of("move " + name + " under " + before.get(before.size() - 1));
         }
-        return parents.isEmpty() || parents.size() > 3
+        if (LOGIN.matcher(name).matches()
+                && (given.where().isEmpty() || given.where().endsWith("]"))) {
+            return Optional.of("remove the key: the program sets the login for the hosts, with Ssh.as(user).key(file)");
+        }
+        // In another section, a key of the same name is about something else.
+        var near = parents.stream()
+                .filter(parent -> !parent.isEmpty())
+                .filter(parent -> within(parent, given.where()) || within(given.where(), parent))
+                .toList();
+        return near.isEmpty() || near.size() > 3
                 ? Optional.empty()
-                : Optional.of("move " + name + " under " + String.join(" or ", parents));
+                : Optional.of("move " + name + " under " + String.join(" or ", near));
+    }
+
+    private static boolean within(String inner, String outer) {
+        return outer.isEmpty() || inner.startsWith(outer + ".") || inner.startsWith(outer + "[");
     }
 
     /** Returns the known name that resembles a name most, if any does. */
@@ -77,8 +95,16 @@ final class UnknownKeys {
         var word = word(name);
         int most = Math.max(1, word.length() / 3);
         return known.stream()
-                .filter(k -> distance(word, k) <= most)
+                .filter(k -> distance(word, k) <= most && !opposite(word, k))
                 .min(Comparator.comparingInt(k -> distance(word, k)));
+    }
+
+    /** Whether two names differ in a syllable that turns their meaning around, as {@code signed} and {@code unsigned} do. */
+    private static boolean opposite(String one, String other) {
+        return !one.equalsIgnoreCase(other)
+                && NEGATION.matcher(one)
+                        .replaceAll("")
+                        .equalsIgnoreCase(NEGATION.matcher(other).replaceAll(""));
     }
 
     /** Returns kha's word for a term of other tools. */

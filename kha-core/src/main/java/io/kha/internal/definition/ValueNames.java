@@ -16,11 +16,6 @@ final class ValueNames {
         return text.contains("PRIVATE KEY-----");
     }
 
-    /** Returns the key of an example such as {@code port: 22}. */
-    static String key(String example) {
-        return example.substring(0, example.indexOf(':'));
-    }
-
     /** Returns the names as {@code a, b or c}. */
     static String or(List<String> names) {
         int last = names.size() - 1;

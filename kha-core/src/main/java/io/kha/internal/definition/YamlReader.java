@@ -1,14 +1,16 @@
 package io.kha.internal.definition;
 
-import java.io.StringReader;
+import io.kha.internal.model.GivenText;
+import io.kha.internal.model.Shown;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
 import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.composer.Composer;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.MappingNode;
@@ -16,6 +18,10 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.parser.ParserImpl;
+import org.yaml.snakeyaml.reader.StreamReader;
+import org.yaml.snakeyaml.resolver.Resolver;
 
 /** Parses YAML, and JSON as a subset of YAML, into values with their positions. Resolves anchors and merge keys. */
 final class YamlReader {
@@ -23,10 +29,18 @@ final class YamlReader {
     static final int LONGEST = 8 << 20;
 
     private static final int DEEPEST = 50;
-    private static final int MOST_VALUES = 1_000_000;
+
+    /** A definition of 5,000 hosts has a tenth of them. Each takes several hundred bytes while it is read. */
+    private static final int MOST_VALUES = 200_000;
+
+    private static final Set<Tag> TAGS = Set.of(
+            Tag.MAP, Tag.SEQ, Tag.STR, Tag.INT, Tag.FLOAT, Tag.BOOL, Tag.NULL, Tag.TIMESTAMP, Tag.MERGE, Tag.YAML);
+    static final Pattern CURLY_QUOTES = Pattern.compile("[\u201c\u201e\u2018].*[\u201c\u201d\u2019]");
 
     private final ReadContext context;
+    private int parsed;
     private int values;
+    private long characters;
 
     private YamlReader(ReadContext context) {
         this.context = context;
@@ -45,7 +59,8 @@ final class YamlReader {
         try {
             return new YamlReader(context).document(Whitespace.plain(text, context));
         } catch (TooMuchException e) {
-            context.error(e.position, "", e.what, "write the values instead of repeating them with anchors");
+            context.error(
+                    e.position, "", e.what, "check that this is the right file, and that no anchor repeats itself");
         } catch (YAMLException e) {
             if (!context.hasProblems()) { // otherwise this may follow from a problem already reported
                 SyntaxErrors.say(e, text, context);
@@ -59,7 +74,12 @@ final class YamlReader {
         options.setCodePointLimit(LONGEST);
         options.setNestingDepthLimit(DEEPEST);
         options.setMaxAliasesForCollections(MOST_VALUES);
-        var documents = new Yaml(options).composeAll(new StringReader(text)).iterator();
+        var parser = new CountingParser(new ParserImpl(new StreamReader(text), options), position -> {
+            if (++parsed > MOST_VALUES) {
+                throw tooMany(position);
+            }
+        });
+        var documents = new Composer(parser, new Resolver(), options);
         var first = next(documents);
         var second = next(documents);
         if (second.isPresent()) {
@@ -76,20 +96,21 @@ final class YamlReader {
         }
         var root = value(first.get(), "", position(first.get()), 0);
         if (root instanceof Value.Fields fields) {
+            fields.fields().keySet().removeIf(key -> key.matches(Schema.NOT_SETTINGS));
             return Optional.of(fields);
         }
         context.error(
                 root.position(),
                 "",
-                ValueNames.what(root) + " is not a cluster definition",
+                (GivenText.isWebPage(text) ? "a web page" : ValueNames.what(root)) + " is not a cluster definition",
                 "write keys with values, for example name: prod");
         return Optional.empty();
     }
 
     /** Returns the next document that is not empty. */
-    private static Optional<Node> next(Iterator<Node> documents) {
-        while (documents.hasNext()) {
-            var node = documents.next();
+    private static Optional<Node> next(Composer documents) {
+        while (documents.checkNode()) {
+            var node = documents.getNode();
             if (node != null && !(node instanceof ScalarNode s && s.getValue().isEmpty())) {
                 return Optional.of(node);
             }
@@ -97,13 +118,37 @@ final class YamlReader {
         return Optional.empty();
     }
 
+    /** Counts a value each time that an anchor repeats it. */
+    private void count(Position position, int depth, int length) {
+        if (depth > DEEPEST) {
+            throw new TooMuchException(position, "values are nested more than " + DEEPEST + " levels deep");
+        }
+        if (++values > MOST_VALUES) {
+            throw tooMany(position);
+        }
+        characters += length;
+        if (characters > 2L * LONGEST) {
+            throw new TooMuchException(position, "the keys and values have more than " + 2 * LONGEST + " characters");
+        }
+    }
+
+    private static TooMuchException tooMany(Position position) {
+        return new TooMuchException(position, "the definition has more than " + MOST_VALUES + " values");
+    }
+
     private Value value(Node node, String where, Position position, int depth) {
-        if (++values > MOST_VALUES || depth > DEEPEST) {
-            throw new TooMuchException(
+        count(
+                position,
+                depth,
+                where.length() + (node instanceof ScalarNode s ? s.getValue().length() : 0));
+        if (!TAGS.contains(node.getTag())) {
+            context.error(
                     position,
-                    depth > DEEPEST
-                            ? "values are nested more than " + DEEPEST + " levels deep"
-                            : "the definition has more than " + MOST_VALUES + " values");
+                    where,
+                    "kha does not know the YAML tag "
+                            + Shown.plain(node.getTag().getValue()),
+                    "write the value itself, in quotes if it begins with !");
+            context.markInvalid(where);
         }
         context.position(where, position);
         if (node instanceof SequenceNode list) {
@@ -119,7 +164,10 @@ final class YamlReader {
         var scalar = (ScalarNode) node;
         var text = new Value.Scalar(where, position, scalar.getValue(), scalar.getScalarStyle() == ScalarStyle.PLAIN);
         if (ValueNames.isPrivateKey(text.text())) {
-            ContentCodec.refuse(text, "{file: ca.key}", context);
+            ContentCodec.refuse(text, context);
+        } else if (text.plain() && CURLY_QUOTES.matcher(text.text()).matches()) {
+            context.error(
+                    text, "the quotes are typographic ones, which YAML takes as part of the value", "use \" instead");
         }
         return text;
     }
@@ -159,9 +207,10 @@ final class YamlReader {
 
     /** Adds the keys of a merge key. Keys of the mapping itself win, then those of the first merged mapping. */
     private void merge(Node node, String where, int depth, Map<String, Value> fields) {
+        count(position(node), depth, 0);
         if (node instanceof SequenceNode list) {
             list.getValue().forEach(each -> merge(each, where, depth + 1, fields));
-        } else if (node instanceof MappingNode && depth <= DEEPEST) {
+        } else if (node instanceof MappingNode) {
             var others = (Value.Fields) value(node, where, position(node), depth + 1);
             others.fields().forEach(fields::putIfAbsent);
         } else {

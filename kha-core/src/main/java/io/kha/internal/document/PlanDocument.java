@@ -2,6 +2,7 @@ package io.kha.internal.document;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.io.JsonEOFException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -11,8 +12,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.KhaException;
 import io.kha.PlannedStep;
 import io.kha.Problem;
+import io.kha.internal.model.GivenFile;
 import io.kha.internal.model.GivenText;
 import io.kha.internal.model.Shown;
+import io.kha.internal.util.JsonSize;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +54,8 @@ public record PlanDocument(
 
     private static final List<String> SINCE_2 = List.of("identity", "destroys");
     private static final String REMEDY = ": save it again with Plan.toJson";
+    private static final String MORE_HEAP =
+            ": check that it is the right file, or give the program more heap with -Xmx";
     private static final ObjectMapper JSON = JsonMapper.builder()
             .enable(SerializationFeature.INDENT_OUTPUT)
             .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -95,6 +103,17 @@ public record PlanDocument(
         }
     }
 
+    /** Returns the text of a saved plan's file. Plans grow with their hosts, so the heap is the only limit. */
+    public static String text(Path file) {
+        int limit = (int) Math.min(Runtime.getRuntime().maxMemory() / 6, 1 << 30) >> 20 << 20;
+        var given = GivenFile.read(file, limit).asText(file);
+        if (!given.trouble().isEmpty()) {
+            throw new KhaException("the plan's file cannot be read: " + given.trouble()
+                    + (file.toFile().length() > limit ? MORE_HEAP : ""));
+        }
+        return GivenText.of(given.bytes());
+    }
+
     /**
      * Reads a plan.
      *
@@ -102,7 +121,16 @@ public record PlanDocument(
      */
     public static PlanDocument read(String json) {
         try {
-            var tree = JSON.readTree(GivenText.unmarked(Objects.requireNonNull(json, "json")));
+            var text = GivenText.unmarked(Objects.requireNonNull(json, "json"));
+            if (text.isBlank() || GivenText.isWebPage(text)) {
+                throw new KhaException(
+                        "the text is not a saved plan, but " + (text.isBlank() ? "empty" : "a web page") + REMEDY);
+            }
+            if (!JsonSize.fits(text, Runtime.getRuntime().maxMemory())) {
+                throw new KhaException(
+                        "the plan cannot be read: it needs more memory than this program has" + MORE_HEAP);
+            }
+            var tree = JSON.readTree(text);
             var format = tree.path("format");
             if (!format.isInt()) {
                 throw new KhaException(
@@ -132,8 +160,10 @@ public record PlanDocument(
             throw new KhaException(
                     "the plan cannot be read"
                             + (at == null || at.getLineNr() < 1 ? "" : " (line " + at.getLineNr() + ")") + ": "
-                            + e.getOriginalMessage() + REMEDY,
+                            + (e instanceof JsonEOFException ? "the text is cut off" : e.getOriginalMessage()) + REMEDY,
                     e);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -1,8 +1,11 @@
 package io.kha.internal.inventory;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.KhaException;
+import io.kha.internal.model.Shown;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The content of an image archive in Docker's format.
@@ -24,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 record ImageArchive(List<String> names, Map<String, String> machines) {
     private static final int LARGEST = 1 << 20; // of a document
+
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Go's names of machines, as images have them. */
     private static final Map<String, String> MACHINES =
@@ -48,30 +52,43 @@ record ImageArchive(List<String> names, Map<String, String> machines) {
      * @throws KhaException if the archive is damaged or contains no image with a name
      */
     static Optional<ImageArchive> of(Path path) {
-        var documents = new HashMap<String, byte[]>();
+        var entries = new HashMap<String, String>(); // with their machines, because the manifest may come last
+        JsonNode manifest = null;
         try (var tar = new TarArchiveInputStream(Tar.open(path))) {
             for (var entry = Tar.next(tar); entry != null; entry = Tar.next(tar)) {
-                if (entry.isFile() && entry.getSize() <= LARGEST) {
-                    var content = tar.readNBytes(LARGEST);
-                    if (content.length > 0 && (content[0] == '{' || content[0] == '[')) {
-                        documents.put(entry.getName(), content);
-                    }
+                var content = entry.isFile() && entry.getSize() <= LARGEST ? tar.readNBytes(LARGEST) : new byte[0];
+                var name = plain(entry.getName());
+                if (name.equals("manifest.json") && content.length > 0 && (content[0] == '[' || content[0] == '{')) {
+                    manifest = JSON.readTree(content);
+                } else {
+                    entries.put(name, machine(content));
                 }
             }
-            var manifest = documents.get("manifest.json");
-            return manifest == null
-                    ? Optional.empty()
-                    : Optional.of(of(path, new ObjectMapper().readTree(manifest), documents));
+            return manifest == null ? Optional.empty() : Optional.of(of(path, manifest, entries));
         } catch (IOException e) {
-            throw new KhaException(path + " is not a Docker-style image archive: " + e.getMessage(), e);
+            throw new KhaException(
+                    path + " is not a Docker-style image archive: "
+                            + (e instanceof EOFException ? "the file is cut off" : e.getMessage()),
+                    e);
         }
     }
 
-    private static ImageArchive of(Path path, JsonNode manifest, Map<String, byte[]> documents) throws IOException {
+    /** {@code tar -C folder .} puts {@code ./} before every name, which the runtimes ignore. */
+    private static String plain(String name) {
+        return name.replaceFirst("^(\\.?/)++", "");
+    }
+
+    private static ImageArchive of(Path path, JsonNode manifest, Map<String, String> entries) {
         var names = new ArrayList<String>();
         var machines = new TreeMap<String, String>();
         for (var image : manifest) {
-            var machine = machine(documents.get(image.path("Config").asText()));
+            for (var layer : image.path("Layers")) {
+                if (!entries.containsKey(plain(layer.asText()))) {
+                    throw new KhaException(path + " lacks the layer " + Shown.plain(layer.asText())
+                            + ", so it is cut off or incomplete: create the archive again");
+                }
+            }
+            var machine = entries.getOrDefault(plain(image.path("Config").asText()), "");
             for (var tag : image.path("RepoTags")) {
                 var name = tag.asText();
                 names.add(name);
@@ -88,10 +105,14 @@ record ImageArchive(List<String> names, Map<String, String> machines) {
     }
 
     /** The machine of an image; empty if its configuration does not say, or if other machines can also run the image. */
-    private static String machine(byte @Nullable [] config) throws IOException {
-        return config == null
-                ? ""
-                : MACHINES.getOrDefault(
-                        new ObjectMapper().readTree(config).path("architecture").asText(), "");
+    private static String machine(byte[] config) throws IOException {
+        try {
+            return config.length > 0 && config[0] == '{'
+                    ? MACHINES.getOrDefault(
+                            JSON.readTree(config).path("architecture").asText(), "")
+                    : "";
+        } catch (JsonProcessingException e) {
+            return ""; // another file that begins with a brace
+        }
     }
 }

@@ -20,6 +20,9 @@ final class AccessCheck implements Check {
             var where = registry.contains("@") ? LOGIN : LOGIN + "." + Shown.plain(registry);
             registry(where, registry, draft, findings);
             login(where, login.user(), login.password(), findings);
+            if (!Secret.of(login.password().revealText()).equals(login.password())) {
+                findings.error(where + ".password", "the password is not UTF-8", GivenText.REMEDY);
+            }
         });
     }
 
@@ -37,7 +40,7 @@ final class AccessCheck implements Check {
             findings.error(
                     PROXY + ".url",
                     Shown.quoted(proxy.url()) + " is not an http or https address with a port and without a path",
-                    "write it as http://proxy.example.org:3128");
+                    Corrections.proxy(proxy.url()));
         }
         if (proxy.user().isPresent() || proxy.password().isPresent()) {
             login(PROXY, proxy.user().orElse(""), proxy.password().orElse(Secret.of("")), findings);
@@ -90,6 +93,12 @@ final class AccessCheck implements Check {
             findings.error(where + ".password", "the password is missing or empty", "set the user's password");
         } else if (password.revealText().endsWith("\n")) {
             findings.error(where + ".password", "the password ends with a line break", "remove the line break");
+        } else if (!password.revealText().startsWith("{")
+                && !password.revealText().equals(password.revealText().strip())) {
+            findings.warning(
+                    where + ".password",
+                    "the password begins or ends with a blank",
+                    "remove the blank, unless it is part of the password");
         }
     }
 }

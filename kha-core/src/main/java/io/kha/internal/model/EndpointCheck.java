@@ -37,7 +37,7 @@ final class EndpointCheck implements Check {
                         "endpoint",
                         Shown.quoted(vip.notation()) + " "
                                 + Ip.trouble(vip.address()).orElse("has a malformed prefix length"),
-                        "write it as 10.0.0.10 or 10.0.0.10/24");
+                        Corrections.vip(vip.notation()));
             }
         } else if (Ip.trouble(endpoint.address()).isPresent() && !NameForms.dnsName(endpoint.address())) {
             findings.error(

@@ -1,6 +1,7 @@
 package io.kha.internal.model;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -19,16 +20,29 @@ public record GivenFile(byte[] bytes, String trouble) {
         return read(path, LIMIT);
     }
 
-    /** The same with another limit in bytes, which must be whole MiB. */
+    /** Returns this file, with a trouble if {@link GivenText#of} would garble it. */
+    public GivenFile asText(Path path) {
+        return GivenText.trouble(bytes)
+                .map(what -> new GivenFile(new byte[0], what + " in " + path))
+                .orElse(this);
+    }
+
+    /** Reads a file with another limit in bytes, which must be whole MiB. */
     public static GivenFile read(Path path, int limit) {
         try (var in = Files.newInputStream(path)) {
-            byte[] bytes = in.readNBytes(limit + 1);
-            return bytes.length > limit
+            boolean large = Files.size(path) > limit; // a pipe has no size
+            byte[] bytes = large ? new byte[0] : in.readNBytes(limit + 1);
+            return large || bytes.length > limit
                     ? new GivenFile(new byte[0], "file is larger than " + (limit >> 20) + " MiB: " + path)
                     : new GivenFile(bytes, "");
         } catch (NoSuchFileException e) {
             return new GivenFile(new byte[0], "no such file: " + path);
+        } catch (AccessDeniedException e) {
+            return new GivenFile(new byte[0], "this user may not read the file: " + path);
         } catch (IOException e) {
+            if (Files.isDirectory(path)) {
+                return new GivenFile(new byte[0], "this is a folder, not a file: " + path);
+            }
             return new GivenFile(
                     new byte[0],
                     "file cannot be read: " + path + " (" + e.getClass().getSimpleName() + ")");

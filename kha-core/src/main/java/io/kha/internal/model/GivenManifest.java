@@ -1,16 +1,11 @@
 package io.kha.internal.model;
 
 import java.io.IOException;
-import java.io.StringReader;
 import java.net.HttpURLConnection;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Objects;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.error.MarkedYAMLException;
-import org.yaml.snakeyaml.error.YAMLException;
+import java.util.Optional;
 
 /**
  * A manifest, read or downloaded when the definition named it: a plan and its apply have the same text.
@@ -20,14 +15,17 @@ import org.yaml.snakeyaml.error.YAMLException;
  * @param trouble why it could not be had or is no manifest; else empty
  */
 public record GivenManifest(String source, String text, String trouble) {
-    private static final int LIMIT = 64 << 20;
+    private static final int LIMIT = ManifestShape.LONGEST;
     private static final int CONNECT = 10_000;
     private static final int READ = 30_000;
 
     /** A text. It ends with a line end, by which a definition tells it from the name of a file. */
     public static GivenManifest of(String text) {
-        var whole = Objects.requireNonNull(text, "manifest").endsWith("\n") ? text : text + "\n";
-        return new GivenManifest("", whole, trouble(whole));
+        if (Objects.requireNonNull(text, "manifest").length() > LIMIT) {
+            return new GivenManifest("", "", "the manifest has more than " + LIMIT + " characters");
+        }
+        var whole = GivenText.unmarked(text.endsWith("\n") ? text : text + "\n");
+        return new GivenManifest("", whole, ManifestShape.trouble(whole));
     }
 
     public static GivenManifest read(Path file) {
@@ -61,26 +59,12 @@ public record GivenManifest(String source, String text, String trouble) {
     }
 
     private static GivenManifest of(String source, byte[] bytes, String trouble) {
-        var text = new String(bytes, StandardCharsets.UTF_8);
-        return new GivenManifest(source, text, trouble.isEmpty() ? trouble(text) : trouble);
-    }
-
-    private static String trouble(String text) {
-        var limits = new LoaderOptions();
-        limits.setCodePointLimit(LIMIT);
-        limits.setNestingDepthLimit(200);
-        try {
-            int events = 0;
-            for (var event : new Yaml(limits).parse(new StringReader(text))) {
-                events += event == null ? 0 : 1;
-            }
-            return events <= 2 ? "the manifest is empty" : ""; // the beginning and the end
-        } catch (MarkedYAMLException e) {
-            var mark = e.getProblemMark();
-            return "the manifest is not YAML"
-                    + (mark == null ? "" : ": line " + (mark.getLine() + 1) + ": " + e.getProblem());
-        } catch (YAMLException e) {
-            return "the manifest is not YAML: " + e.getMessage();
+        var unreadable =
+                trouble.isEmpty() ? GivenText.trouble(bytes).map("the manifest's "::concat) : Optional.of(trouble);
+        if (unreadable.isPresent()) {
+            return new GivenManifest(source, "", unreadable.get());
         }
+        var text = GivenText.of(bytes);
+        return new GivenManifest(source, text, ManifestShape.trouble(text));
     }
 }

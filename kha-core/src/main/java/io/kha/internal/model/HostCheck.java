@@ -53,7 +53,7 @@ final class HostCheck implements Check {
         Host host = named.host();
         var trouble = Ip.trouble(host.address());
         trouble.ifPresent(t -> findings.error(
-                named.where(), Shown.quoted(host.address()) + " " + t, "use the host's IPv4 or IPv6 address"));
+                named.where(), Shown.quoted(host.address()) + " " + t, Corrections.host(host.address(), findings)));
         boolean derived = host.name().equals(Host.of(host.address()).name());
         if (!NameForms.label(host.name()) && (trouble.isEmpty() || !derived)) {
             findings.error(

@@ -2,6 +2,7 @@ package io.kha.internal.model;
 
 import io.kha.transport.Engine;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,6 +25,13 @@ final class ImageCheck implements Check {
                         "images.repository",
                         Shown.quoted(r) + " is not a repository name",
                         NameForms.REPOSITORY_REMEDY));
+        draft.images()
+                .repository()
+                .filter(YesNo::declines)
+                .ifPresent(r -> findings.error(
+                        "images.repository",
+                        Shown.quoted(r) + " would be the name of a registry",
+                        "remove the setting to use Kubernetes' own registry"));
         int i = 0;
         for (Path path : draft.images().archives()) {
             var where = "images.archives[" + i++ + "]";
@@ -65,7 +73,7 @@ final class ImageCheck implements Check {
                 findings.error(
                         where,
                         Shown.quoted(address) + " is not an http or https address without a query",
-                        "write it as https://mirror.example.org");
+                        Corrections.web(address));
             } else if (docker.isPresent() && address.indexOf('/', address.indexOf("//") + 2) > 0) {
                 findings.error(
                         where,
@@ -89,9 +97,31 @@ final class ImageCheck implements Check {
                                 "unpack it with `" + unpack + " " + file + "`");
                     }
                 });
+                if (file.getFileName().toString().matches("[^.].*\\.(tar|tar\\.gz|tgz)")
+                        && Files.isRegularFile(file)
+                        && !isArchive(file)) {
+                    findings.warning(
+                            where,
+                            file + " is left out: it is "
+                                    + (!Files.isReadable(file)
+                                            ? "not readable"
+                                            : Files.size(file) == 0 ? "empty" : "not a tar archive"),
+                            "save or download the archive again");
+                }
             }
         } catch (IOException e) {
             findings.error(where, "cannot list " + folder + ": " + e, "let this user read it");
+        }
+    }
+
+    /** Whether a file begins as tar or gzip do, and not as the page that a failed download leaves. */
+    private static boolean isArchive(Path file) throws IOException {
+        if (!Files.isReadable(file)) {
+            return false;
+        }
+        try (var in = Files.newInputStream(file)) {
+            var head = new String(in.readNBytes(262), StandardCharsets.ISO_8859_1);
+            return head.startsWith("\u001f\u008b") || head.startsWith("ustar", 257);
         }
     }
 }

@@ -28,7 +28,8 @@ public final class Ip {
 
     /** Reads an address with a prefix length, whatever its host bits; empty for other text. */
     public static Optional<IPAddress> interfaceAddress(String text) {
-        return text.contains("/") ? parse(text, true) : Optional.empty();
+        // If the host bits are zero, the library reads a whole network.
+        return text.contains("/") ? parse(text, true).map(IPAddress::getLower) : Optional.empty();
     }
 
     /** The canonical text of an address, or the text itself when it is not one. */

@@ -36,7 +36,7 @@ final class KubeadmCheck implements Check {
                 findings.error(
                         "kubeadm.certSans",
                         Shown.quoted(san) + " is neither an address nor a DNS name",
-                        "write it as 10.0.0.10, api.example.org or *.example.org");
+                        "give an address, a name, or *. and a domain, each without https:// and without a port");
             }
         }
         for (String user : kubeadm.kubectlUsers()) {
@@ -54,6 +54,9 @@ final class KubeadmCheck implements Check {
         }
         draft.version().map(Release::new).ifPresent(release -> ofRelease(release, draft, findings));
         tree("kubeadm.kubelet", kubeadm.kubelet(), findings);
+        kubeadm.kubelet().keySet().forEach(name -> KubeletFields.meantBy(name)
+                .ifPresent(field -> findings.warning(
+                        "kubeadm.kubelet." + name, "the kubelet has no field of this spelling", "write " + field)));
         if (kubeadm.kubelet().containsKey("cgroupDriver")
                 && draft.version().filter(v -> v.atLeast(1, 38)).isPresent()) {
             findings.warning(

@@ -21,7 +21,13 @@ final class MaintenanceCheck implements Check {
                     "give a time from a second to a week");
         }
         maintenance.hostUpdate().ifPresent(name -> {
-            if (!name.matches("[A-Za-z0-9][A-Za-z0-9 ._:-]{0,99}")) {
+            if (YesNo.declines(name)) {
+                findings.error(
+                        "maintenance.hostUpdate",
+                        Shown.quoted(name)
+                                + " would be the name of an update, for which every host is drained and updated",
+                        "remove the " + findings.syntax("call", "key") + " if you want no update");
+            } else if (!name.matches("[A-Za-z0-9][A-Za-z0-9 ._:-]{0,99}")) {
                 findings.error(
                         "maintenance.hostUpdate",
                         Shown.quoted(name) + " is not a name of up to 100 letters, digits, blanks, ., _, : and -",

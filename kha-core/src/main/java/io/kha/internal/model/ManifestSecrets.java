@@ -1,11 +1,13 @@
 package io.kha.internal.model;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.kha.KhaException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -34,12 +36,16 @@ public final class ManifestSecrets {
                 .loaderOptions(limits)
                 .disable(JsonFactory.Feature.USE_THREAD_LOCAL_FOR_BUFFER_RECYCLING) // no secret stays with the thread
                 .build());
-        try (var documents = yaml.readerFor(JsonNode.class).<JsonNode>readValues(manifest)) {
+        try (var documents = (ManifestShape.isJson(manifest) ? new JsonMapper() : yaml)
+                .readerFor(JsonNode.class)
+                .<JsonNode>readValues(manifest)) {
             while (documents.hasNextValue()) {
                 add(documents.nextValue(), found);
             }
+        } catch (JsonProcessingException e) {
+            return found; // a key that is no name, for which the plan refuses the manifest
         } catch (IOException e) {
-            throw new KhaException("the network's manifest cannot be searched for Secrets", e);
+            throw new UncheckedIOException(e);
         }
         return found;
     }

@@ -54,7 +54,10 @@ final class NetworkCheck implements Check {
         if (network.isEmpty()) {
             var remedy = Ip.interfaceAddress(text)
                     .map(a -> "write the network as " + a.toPrefixBlock().toCanonicalString())
-                    .orElse("write it as " + example);
+                    .orElse(
+                            Ip.address(text).isPresent()
+                                    ? "add a / and the prefix length to " + text
+                                    : "give the network's first address, a / and its prefix length");
             findings.error(where, Shown.quoted(text) + " is not a network in CIDR form", remedy);
             return network;
         }

@@ -120,7 +120,8 @@ final class ProgramCheck implements Check {
                 findings.error(
                         "programs.version",
                         Shown.quoted(version) + " is not a package version",
-                        "write it as 1.36.2-1.1");
+                        "write it as the package manager lists it, such as "
+                                + draft.version().map(Object::toString).orElse("1.36.2") + "-1.1");
             } else if (draft.version()
                     .filter(v -> !version.matches(Pattern.quote(v.toString()) + "([^0-9].*)?"))
                     .isPresent()) {
@@ -157,7 +158,7 @@ final class ProgramCheck implements Check {
             findings.error(
                     "programs.uri",
                     Shown.quoted(text) + " is not an http or https URI without a query",
-                    "write it as https://mirror.example.org/kubernetes/");
+                    Corrections.web(text));
         }
     }
 }

@@ -1,10 +1,13 @@
 package io.kha.internal.model;
 
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Prepares values for messages: in quotes, with control characters escaped, and long ones cut. */
 public final class Shown {
     private static final int LIMIT = 200;
+
+    private static final Pattern PASSWORD = Pattern.compile("((?<![^\\s/=])[^\\s/=:@]+:)(?!//)\\S+(?=@(?!sha256:))");
 
     private Shown() {}
 
@@ -13,12 +16,19 @@ public final class Shown {
         return '"' + plain(value) + '"';
     }
 
-    /** A value without quotes. */
-    public static String plain(String value) {
+    /** A value without quotes, and without the password of {@code user:password@host}. */
+    public static String plain(String given) {
+        var value = given.indexOf('@') < 0 ? given : withoutPassword(given);
         if (value.codePointCount(0, value.length()) <= LIMIT) {
             return visible(value);
         }
         return visible(value.substring(0, value.offsetByCodePoints(0, LIMIT))) + "...";
+    }
+
+    /** People put a login in front of any address. Only the part that is shown is searched, with room for a long password. */
+    private static String withoutPassword(String value) {
+        return PASSWORD.matcher(value.substring(0, Math.min(value.length(), 20 * LIMIT)))
+                .replaceAll("$1******");
     }
 
     /** Escapes control characters. */

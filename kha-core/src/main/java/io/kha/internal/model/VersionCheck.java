@@ -2,12 +2,15 @@ package io.kha.internal.model;
 
 import io.kha.Version;
 import io.kha.transport.Engine;
+import java.util.regex.Pattern;
 
 /**
  * Checks that kha can install the version, and that the runtime fits. Versions newer than kha knows are installed like the newest known
  * one.
  */
 final class VersionCheck implements Check {
+    private static final Pattern MINOR = Pattern.compile("[vV]?(1\\.[0-9]{1,2})\\b");
+
     @Override
     public void check(Draft draft, Findings findings) {
         if (draft.kubernetes() == null) {
@@ -19,10 +22,12 @@ final class VersionCheck implements Check {
         }
         var version = draft.version();
         if (version.isEmpty()) {
+            var minor = MINOR.matcher(draft.kubernetes().strip());
             findings.error(
                     "kubernetes",
                     Shown.quoted(draft.kubernetes()) + " is not a version",
-                    "give all three parts, for example 1.36.2");
+                    "give all three parts, "
+                            + (minor.lookingAt() ? "for example " + minor.group(1) + ".2" : "as 1.MINOR.PATCH"));
             return;
         }
         Version v = version.get();

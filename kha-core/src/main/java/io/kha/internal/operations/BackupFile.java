@@ -6,13 +6,18 @@ import io.kha.Backup;
 import io.kha.Secret;
 import io.kha.internal.recipe.backup.BackupContents;
 import io.kha.internal.shell.Sha256;
+import io.kha.internal.util.JsonSize;
 import io.kha.transport.Read;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -66,20 +71,35 @@ record BackupFile(BackupContents contents, long bytes) {
                     bytes = check(new GZIPInputStream(copied, 1 << 16));
                     copied.transferTo(OutputStream.nullOutputStream());
                 } else if (entry.getName().equals(ABOUT)) {
-                    about = JSON.readTree(zip.readNBytes(16 << 20));
-                } else if (keys.size() < MOST_KEYS) {
+                    about = about(zip);
+                } else if (keys.size() < MOST_KEYS && !entry.isDirectory()) {
                     keys.put("/" + entry.getName(), Secret.of(zip.readNBytes(Read.File.LIMIT)));
                 }
             }
             plain.transferTo(OutputStream.nullOutputStream());
             if (about.path("format").asInt() != 1 || bytes == 0 || keys.isEmpty()) {
-                throw new IOException("the file is no whole backup of format 1");
+                throw new IOException(
+                        Files.size(file) == 0 ? "the file is empty" : "the file is no whole backup of format 1");
             }
             return new BackupFile(
                     BackupContents.from(about, Instant.parse(about.path("taken").asText()), keys), bytes);
         } catch (DateTimeParseException | IllegalArgumentException e) {
             throw new IOException("the file is damaged", e);
+        } catch (EOFException e) {
+            throw new IOException("the file is cut off", e);
+        } catch (NoSuchFileException e) {
+            throw new IOException("there is no such file", e);
+        } catch (AccessDeniedException e) {
+            throw new IOException("this user may not read the file", e);
         }
+    }
+
+    private static JsonNode about(InputStream in) throws IOException {
+        var text = new String(in.readNBytes(16 << 20), StandardCharsets.UTF_8);
+        if (!JsonSize.fits(text, Runtime.getRuntime().maxMemory())) {
+            throw new IOException("its " + ABOUT + " is too large for this program's memory");
+        }
+        return JSON.readTree(text);
     }
 
     /** etcd ends a snapshot with the SHA-256 of all before. Returns the size. */

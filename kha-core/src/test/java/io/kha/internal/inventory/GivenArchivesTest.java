@@ -120,6 +120,31 @@ class GivenArchivesTest {
         assertEquals("x86_64", inventory.machines().get("image r.example.org/a:1"));
     }
 
+    @Test
+    void anArchiveThatWasPackedAgainIsTheSame_andOneWithoutALayerIsRefused() throws Exception {
+        var manifest = "[{\"Config\":\"c.json\",\"RepoTags\":[\"r.example.org/a:1\"],\"Layers\":[\"l.tar\"]}]";
+        var again = tar(
+                "again.tar",
+                Map.of("./manifest.json", manifest, "./c.json", "{\"architecture\":\"arm64\"}", "./l.tar", "x"));
+        var cut = tar("cut.tar", Map.of("manifest.json", manifest));
+
+        assertEquals("aarch64", read(Programs.present(), again).machines().get("image r.example.org/a:1"));
+        var thrown = assertThrows(KhaException.class, () -> read(Programs.present(), cut));
+        assertTrue(thrown.getMessage().contains("lacks the layer l.tar"), thrown.getMessage());
+    }
+
+    @Test
+    void aFailedDownloadAmongArchivesIsNamed() throws Exception {
+        image("all/a.tar.gz", "[\"r.example.org/a:1\"]", "amd64");
+        var page = Files.writeString(folder.resolve("all/b.tar"), "<html>404</html>");
+
+        assertEquals(
+                List.of(page + " is left out: it is not a tar archive"),
+                cluster(Programs.present(), folder.resolve("all")).warnings().stream()
+                        .map(it -> it.what())
+                        .toList());
+    }
+
     /** As images of k3s and RKE2 are. */
     @Test
     void anArchiveInAnotherCompressionIsNamedWithWhatUnpacksIt() throws Exception {

@@ -13,6 +13,7 @@ import io.kha.step.Inventory;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
+import io.kha.transport.Engine;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -162,8 +163,7 @@ public final class EtcdProgram extends NamedStep {
                     seen.host().name(),
                     "the host has no etcd, and the repositories of "
                             + distribution.ids().get(0) + " have none",
-                    "send etcd: .etcd(Etcd.external(e -> e.programs(folder))), or, with Docker, run etcd from an image:"
-                            + " .etcd(Etcd.external(e -> e.container()))");
+                    "send etcd: .etcd(Etcd.external(e -> e.programs(folder)))" + orAnImage(fleet.cluster()));
         }
         var version = version(seen, fleet);
         var newer = newer(version, fleet.cluster());
@@ -173,8 +173,7 @@ public final class EtcdProgram extends NamedStep {
                     "etcd " + version + (packages.contains("etcd-server") ? " from the host's distribution" : "")
                             + " is too old for Kubernetes " + fleet.cluster().kubernetes()
                             + ", which needs " + newer.get() + " or later",
-                    "send a newer etcd: .etcd(Etcd.external(e -> e.programs(folder))), or, with Docker, run etcd from an"
-                            + " image: .etcd(Etcd.external(e -> e.container()))");
+                    "send a newer etcd: .etcd(Etcd.external(e -> e.programs(folder)))" + orAnImage(fleet.cluster()));
         }
         if (replacesEtcd(seen, fleet)) {
             if (!sent(fleet.inventory(), "etcd")) {
@@ -207,5 +206,12 @@ public final class EtcdProgram extends NamedStep {
             ops.add(distribution.install(packages));
         }
         return Decision.of(reason, ops);
+    }
+
+    /** Only Docker runs an external etcd from an image. */
+    private static String orAnImage(Cluster cluster) {
+        return cluster.runtime().engine() == Engine.DOCKER
+                ? ", or run etcd from an image: .etcd(Etcd.external(e -> e.container()))"
+                : "";
     }
 }

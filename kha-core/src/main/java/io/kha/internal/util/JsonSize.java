@@ -1,0 +1,26 @@
+package io.kha.internal.util;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import java.io.IOException;
+
+/** Tells whether JSON fits into the heap as a tree, which can take thirty times the room of the text. */
+public final class JsonSize {
+    private static final int PER_TOKEN = 80;
+
+    private JsonSize() {}
+
+    /**
+     * Returns whether three quarters of a heap of this size would do.
+     *
+     * @throws IOException if the text is not JSON
+     */
+    public static boolean fits(String json, long heap) throws IOException {
+        long left = heap / 4 * 3 - 3L * json.length();
+        try (var parser = new JsonFactory().createParser(json)) {
+            while (left > 0 && parser.nextToken() != null) {
+                left -= PER_TOKEN;
+            }
+        }
+        return left > 0;
+    }
+}

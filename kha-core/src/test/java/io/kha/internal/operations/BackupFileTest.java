@@ -1,0 +1,43 @@
+package io.kha.internal.operations;
+
+import static org.junit.jupiter.api.Assertions.*;
+
+import io.kha.Backup;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BackupFileTest {
+    private static String cause(Path file) {
+        return assertThrows(
+                        IOException.class,
+                        () -> BackupFile.read(file, Backup.at(file), OutputStream.nullOutputStream()))
+                .getMessage();
+    }
+
+    @Test
+    void aFileThatIsMissingEmptyOrCutSaysSo(@TempDir Path folder) throws IOException {
+        var whole = new ByteArrayOutputStream();
+        try (var zip = new ZipOutputStream(whole)) {
+            zip.setLevel(Deflater.NO_COMPRESSION);
+            zip.putNextEntry(new ZipEntry("backup.json"));
+            zip.write("{\"format\": 1}".getBytes(StandardCharsets.UTF_8));
+        }
+        var file = folder.resolve("backup");
+
+        assertEquals("there is no such file", cause(file));
+        assertEquals("the file is empty", cause(Files.write(file, new byte[0])));
+        for (int length = 30; length < 70; length++) {
+            assertEquals("the file is cut off", cause(Files.write(file, Arrays.copyOf(whole.toByteArray(), length))));
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package io.kha.k8s.internal.json;
+
+import io.kha.k8s.internal.objects.ManifestText;
+import static org.junit.jupiter.api.Assertions.*;
+
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import io.kha.KhaException;
+import io.kha.k8s.Application;
+import io.kubernetes.client.openapi.ApiClient;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.yaml.snakeyaml.error.YAMLException;
+
+/** The expected values are those of {@code kubectl label --local -o json} 1.32. */
+class YamlsTest {
+    @ParameterizedTest
+    @CsvSource(delimiterString = "=>", quoteCharacter = '`', textBlock = """
+            [12:30, 1:2:3.5, 2024-01-01, 1.2.3, =, 0x, +, _1]    => ["12:30","1:2:3.5","2024-01-01","1.2.3","=","0x","+","_1"]
+            [y, N, On, yEs, tRue, ~, nULL]                       => [true,false,true,"yEs","tRue",null,"nULL"]
+            [0o17, 017, 089, 0X1f, -0x1F, -0b11, 1_000, 0_8, +1] => [15,15,89,31,-31,-3,1000,8,1]
+            [1e3, 1.0, 1.50, .5, 1., -.5, 1__0.5, 1e400]         => [1000,1,1.5,0.5,1,-0.5,10.5,"1e400"]
+            [!!str 12, !!int "3", !!binary aGk=, ! 12, "1"]      => ["12",3,"hi","12","1"]
+            {on: a, 1.0: b, 010: c, 12:30: d, 1.10: e}           => {"true":"a","1":"b","8":"c","12:30":"d","1.1":"e"}
+            {a: 1, a: 2}                                         => {"a":2}
+            [&b {p: 1, q: 1}, {p: 0, <<: *b}]                    => [{"p":1,"q":1},{"p":1,"q":1}]
+            {<<: [{p: 1, q: 1}, {p: 2}], q: 0}                   => {"p":1,"q":0}
+            """)
+    void valuesAreThoseOfKubectl(String yaml, String json) {
+        assertEquals(json, Yamls.read("v: " + yaml).at("v").json().toString());
+    }
+
+    @Test
+    void anAnchorMayBeUsedOften() {
+        assertEquals(
+                200,
+                Yamls.read("a: &a {b: c}\nv: [" + "*a, ".repeat(200) + "]")
+                        .at("v")
+                        .items()
+                        .size());
+    }
+
+    @Test
+    void jsonIsReadWithTabsAndOneObjectAfterTheOther() {
+        var random = new Random(3);
+        var characters = "ab :#/\\\"'{}-*&!\t\nü1";
+        for (int i = 0; i < 100; i++) {
+            var texts = Stream.generate(() -> random.ints(random.nextInt(8), 0, characters.length())
+                            .mapToObj(at -> characters.substring(at, at + 1))
+                            .collect(Collectors.joining()))
+                    .limit(3)
+                    .toList();
+            var object = new Gson().toJsonTree(Map.of(texts.get(0), texts));
+            var json = new GsonBuilder()
+                    .setPrettyPrinting()
+                    .create()
+                    .toJson(object)
+                    .replace("\n  ", "\n\t")
+                    .replace("/", "\\/");
+
+            assertEquals(
+                    List.of(object, object),
+                    Yamls.readAll(json + "\n" + json).stream().map(Doc::json).toList(),
+                    json);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = "=>", textBlock = """
+            kind: A~kind: B  => line 2: found duplicate key kind; put --- between two objects
+            a: &x {a: *x}    => line 1: the anchor of the alias *x does not end before it
+            a: b~c: !vault d => line 2: the tag !vault is unknown
+            a: .inf          => line 1: JSON has no number .inf
+            a: {{ name }}    => line 1: a key is empty, a list or a mapping
+            a: hidden: b     => line 1: mapping values are not allowed here
+            """)
+    void whatCannotBeReadIsNamedWithItsLine(String lines, String start) {
+        var message = assertThrows(YAMLException.class, () -> Yamls.read(lines.replace('~', '\n')))
+                .getMessage();
+
+        assertTrue(message.startsWith(start) && !message.contains("hidden"), message);
+    }
+
+    @Test
+    void theAnswerOfAFailedDownloadIsNoManifest() {
+        var thrown = assertThrows(KhaException.class, () -> ManifestText.objects("Not Found"));
+
+        assertTrue(thrown.getMessage().contains("a text or a list in place of an object"), thrown.getMessage());
+    }
+
+    @Test
+    void anApplicationThatCannotBeReadIsRefusedBeforeAnyRequest(@TempDir Path folder) throws IOException {
+        var bomb = new StringBuilder("a0: &a0 [x, x]\n");
+        for (int i = 1; i < 40; i++) {
+            bomb.append("a%d: &a%d [*a%d, *a%d]\n".formatted(i, i, i - 1, i - 1));
+        }
+        var latin = Files.write(folder.resolve("app.yaml"), "kind: A\nb: Büro\n".getBytes(StandardCharsets.ISO_8859_1));
+        ApiClient none = null;
+
+        assertThrows(YAMLException.class, () -> Yamls.read(bomb.toString()));
+        assertTrue(assertThrows(KhaException.class, () -> Application.deploy(none, bomb.toString()))
+                .getMessage()
+                .contains("aliases"));
+        assertEquals(
+                "cannot read " + latin + ": the manifest's line 2 is not UTF-8",
+                assertThrows(KhaException.class, () -> Application.deploy(none, latin))
+                        .getMessage());
+    }
+}
