@@ -38,7 +38,8 @@ public final class ManifestText {
             throw new KhaException("the manifest is not YAML: " + e.getMessage(), e);
         }
         if (!documents.stream().allMatch(document -> document.json().isJsonObject())) {
-            throw new KhaException("the manifest has a text or a list in place of an object: check that it is the right file");
+            throw new KhaException(
+                    "the manifest has a text or a list in place of an object: check that it is the right file");
         }
         var objects = new ArrayList<Doc>();
         documents.forEach(document -> flat(document).forEach(objects::add));

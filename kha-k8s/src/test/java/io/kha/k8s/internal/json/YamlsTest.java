@@ -1,12 +1,12 @@
 package io.kha.k8s.internal.json;
 
-import io.kha.k8s.internal.objects.ManifestText;
 import static org.junit.jupiter.api.Assertions.*;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import io.kha.KhaException;
 import io.kha.k8s.Application;
+import io.kha.k8s.internal.objects.ManifestText;
 import io.kubernetes.client.openapi.ApiClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
