@@ -38,8 +38,7 @@ final class DiagnoseScript {
         return switch (argv.get(0)) {
             case "tail" ->
                 Program.ok(last.startsWith(Notes.RUNS) ? files(host).getOrDefault(last, "") : host.text(last));
-            case "df" -> host.fleet().runProgram(host, List.of("df", "/"), new byte[0]);
-            case "cat", "uname", "ip" -> host.fleet().runProgram(host, argv, new byte[0]);
+            case "cat", "df", "uname", "ip" -> host.fleet().runProgram(host, argv, new byte[0]);
             case "ls" ->
                 Program.ok(host.below(last).stream().map(path -> path + "\n").collect(Collectors.joining()));
             case "journalctl" -> Program.ok(host.text("/var/log/journal/" + last.replaceFirst(".*=", "")));

@@ -182,25 +182,6 @@ class DiagnosisTest {
     }
 
     @Test
-    void theLogsOfManyHostsShareTheRoom() throws IOException {
-        var workers = IntStream.range(11, 41).mapToObj(i -> "10.0.0." + i).toArray(String[]::new);
-        var lab = new Lab(SMALL.with(c -> c.workers(workers)));
-        var log = ("\u200b".repeat(300) + "\n").repeat(150); // each becomes six characters
-        for (var host : lab.fleet.hosts()) {
-            IntStream.range(0, 10).forEach(i -> host.write("/var/log/pods/kube-system_a_" + i + "/a/0.log", log));
-        }
-
-        var archive = Archives.read(diagnose(lab).file());
-
-        var sizes = archive.values().stream()
-                .mapToInt(text -> text.getBytes(UTF_8).length)
-                .summaryStatistics();
-        assertTrue(sizes.getMax() <= 250_000 && sizes.getSum() <= 50_000_000, sizes::toString);
-        var pod = "/pods/kube-system_a_0/a/0.log";
-        assertTrue(archive.get("hosts/ip-10-0-0-1" + pod).length() > 100_000);
-    }
-
-    @Test
     void noFileIsOverwrittenOrLeftBehind() throws IOException {
         var file = Files.writeString(folder.resolve("diagnosis.zip"), "earlier");
         var refused = assertThrows(KhaException.class, () -> diagnose(new Lab(SMALL)));

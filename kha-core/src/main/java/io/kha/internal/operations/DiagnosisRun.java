@@ -37,6 +37,9 @@ public record DiagnosisRun(
         Planning planning,
         Optional<Failure> failure) {
 
+    /** The bytes of all hosts together. They are all in memory at once. */
+    private static final long OF_HOSTS = 45_000_000;
+
     /** Plans the definition. */
     public interface Planning {
         Plan plan() throws InterruptedException;
@@ -62,8 +65,11 @@ public record DiagnosisRun(
         failure.ifPresent(last -> documents.put("failure.txt", last.message()));
         try {
             documents.put("plan.txt", planning.plan().summary());
-        } catch (KhaException e) {
-            missing.add("no plan could be made: " + e.getMessage());
+        } catch (RuntimeException e) { // also a fault of kha's own, which is what the ticket may be about
+            missing.add("no plan could be made: " + e);
+        }
+        if (engine.api().isEmpty()) {
+            missing.add("the Kubernetes API was not asked: add the module kha-k8s");
         }
 
         var filter = new SecretFilter(cluster);
@@ -90,7 +96,7 @@ public record DiagnosisRun(
         cluster.masters().forEach(host -> named.add(host.name()));
         cluster.etcdMembers().forEach(host -> named.add(host.name()));
         var texts =
-                new HostTexts(engine, cluster, filter, missing::add).read(hosts, host -> named.contains(host.name()));
+                new HostTexts(engine, cluster, filter, missing::add).read(hosts, host -> named.contains(host.name()), OF_HOSTS);
 
         // Only now does the filter know the secrets of all hosts.
         missing.replaceAll(what -> filter.text(what.strip()));

@@ -21,9 +21,6 @@ import java.util.function.Predicate;
 
 /** Collects the hosts' part of a diagnosis in two executions: one finds out what a host has, and one reads it. */
 record HostTexts(Engine engine, Cluster cluster, SecretFilter filter, Consumer<String> missing) {
-    /** The bytes of all hosts together. They are all in memory at once. */
-    static final long ALL = 45_000_000;
-
     /** A host keeps its answers in memory, in /run, until it has sent them. */
     private static final long ONE = 8_000_000;
 
@@ -54,9 +51,9 @@ record HostTexts(Engine engine, Cluster cluster, SecretFilter filter, Consumer<S
         }
     }
 
-    /** Reads hosts, and teaches the filter the secrets of their settings. */
-    List<Text> read(List<Host> hosts, Predicate<Host> matters) throws InterruptedException {
-        var listed = engine.read(cluster, hosts, host -> HostItems.READS);
+    /** Reads at most so many bytes from hosts, and teaches the filter the secrets of their settings. */
+    List<Text> read(List<Host> hosts, Predicate<Host> matters, long bytes) throws InterruptedException {
+        var listed = engine.read(cluster, hosts, host -> HostItems.reads(cluster));
         long weights = hosts.stream()
                 .mapToLong(host -> matters.test(host) ? WEIGHT : 1)
                 .sum();
@@ -65,8 +62,8 @@ record HostTexts(Engine engine, Cluster cluster, SecretFilter filter, Consumer<S
             try {
                 // Without them the host's logs could not be cleaned, so it is left out if they cannot be read.
                 HostItems.secrets(listed.seen(host)).forEach(file -> filter.learn(file.revealText()));
-                var items = HostItems.of(listed.seen(host), what -> missing.accept(host.name() + ": " + what));
-                long room = Math.min(ONE, ALL * (matters.test(host) ? WEIGHT : 1) / weights);
+                var items = HostItems.of(listed.seen(host), cluster, what -> missing.accept(host.name() + ": " + what));
+                long room = Math.min(ONE, bytes * (matters.test(host) ? WEIGHT : 1) / weights);
                 shares.put(host, new Share(items, Item.limit(items, room)));
             } catch (UnknownRead e) {
                 missing.accept(leftOut(host, e));

@@ -19,7 +19,8 @@ final class SecretFilter {
 
     /** How the name of a secret ends. Paths, {@code --token-auth-file} and {@code --anonymous-auth} do not, and etcd's cluster token is only a name. */
     private static final String NAME =
-            "(?<!/)(?i:passw(?:or)?d|passphrase|[_-]pass|secret|(?<!cluster[_-])token|authorization"
+            "(?=[-_ackpstACKPST][aeopruAEOPRU])" // only for speed
+ + "(?<!/)(?i:passw(?:or)?d|passphrase|[_-]pass|secret|(?<!cluster[_-])token|authorization"
                     + "|(?:certificate|private|secret|access|api)[_-]?key|key-data|(?<![\\w-])auth)";
 
     private static final String IS = "\\\\{0,7}[\"']?[ \\t]*+[=:][ \\t]*+";
@@ -37,7 +38,7 @@ final class SecretFilter {
             Pattern.compile(NAME + IS + PUBLIC + "(?!" + SENTENCE
                     + ")\\[?+(?:Basic |Bearer )?+([^\\s\"'\\\\](?:\\S*[^\\s\"'\\\\,\\]}])?)"),
             Pattern.compile(
-                    "(?:auth_pass|--certificate-key|--password|--token|Bearer)[ \\t]++(?!token\\b)([^\\s\"\\\\]++)"),
+                    "(?=[aB-])(?:auth_pass|--certificate-key|--password|--token|Bearer)[ \\t]++(?!token\\b)([^\\s\"\\\\]++)"),
             Pattern.compile(
                     "name: [\"']?(?i:[\\w.-]{0,80}?(?:pass|secret|token|key))[\\w.-]{0,80}+[\"']?,?\\s++value: [\"']?+([^\\s/](?:.*[^\\s\"'])?)"));
 
@@ -48,9 +49,9 @@ final class SecretFilter {
 
     /** A signed token; a line of a key, or other base64 of that length; the short last line of a key in a log. */
     private static final List<Pattern> FORMS = List.of(
-            Pattern.compile("(?<![\\w-])(eyJ[\\w-]{8,}+\\.[\\w-]++\\.[\\w-]*+)"),
-            Pattern.compile("(?<![A-Za-z0-9+/])(?=[a-z0-9+/]*+[A-Z])(?=[A-Za-z+/]*+[0-9])([A-Za-z0-9+/]{60,}+=*+)"),
-            Pattern.compile("(?<![A-Za-z0-9+/=])([A-Za-z0-9+/=]++)\\n.{0,80}-----END [A-Z ]*PRIVATE KEY"));
+            Pattern.compile("eyJ(?<![\\w-]eyJ)([\\w-]{8,}+\\.[\\w-]++\\.[\\w-]*+)"),
+            Pattern.compile("(?<![A-Za-z0-9+/])(?=[A-Za-z0-9+/]{60})(?=[a-z0-9+/]*+[A-Z])(?=[A-Za-z+/]*+[0-9])([A-Za-z0-9+/]{60,}+=*+)"),
+            Pattern.compile("(?<![^ \\n])([A-Za-z0-9+/=]++)\\n.{0,80}-----END [A-Z ]*PRIVATE KEY"));
 
     private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]{8,}={0,2}");
 

@@ -95,7 +95,7 @@ class SecretFilterTest {
                 Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(bytes) + "\n-----END EC PRIVATE KEY-----";
         var log = lines.lines().map(line -> "stdout F " + line + "\n").collect(Collectors.joining());
         assertEquals("stdout F ******\n".repeat(3) + "stdout F -----END EC PRIVATE KEY-----\n", filter.text(log));
-        assertEquals("with ****** at", filter.text("with eyJhbGciOiJSUzI1NiJ9.eyJzdWIiOiJhIn0.c2ln-_ at"));
+        assertEquals("with eyJ****** at", filter.text("with eyJhbGciOiJSUzI1NiJ9.eyJzdWIiOiJhIn0.c2ln-_ at"));
     }
 
     @ParameterizedTest

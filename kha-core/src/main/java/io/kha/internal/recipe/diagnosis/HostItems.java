@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.diagnosis;
 
+import io.kha.Cluster;
 import io.kha.Secret;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.diagnosis.Item.Kind;
@@ -12,6 +13,7 @@ import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -55,24 +57,34 @@ public final class HostItems {
             .map(Read::secret)
             .toList();
 
-    /** What {@link #of} and {@link #secrets} need. */
-    public static final List<Read<?>> READS = Stream.<List<? extends Read<?>>>of(
-                    List.of(SETTINGS.read(), RUNS.read(), PodLogs.FILES.read(), PodLogs.DOCKER),
-                    UNITS.stream().map(HostItems::unit).toList(),
-                    WITH_SECRETS)
-            .<Read<?>>flatMap(List::stream)
-            .toList();
+    /** Each may be on a disk of its own. All mounts would be too many: each pod has some. */
+    private static final List<String> FOLDERS = words("""
+        / /etc/kubernetes /opt /run /tmp /usr /var /var/lib /var/lib/containerd /var/lib/docker /var/lib/kha /var/lib/kubelet /var/log""");
 
     private static final int MOST_FILES = 100;
     private static final int TABLE = 20_000;
 
     private HostItems() {}
 
+    /** What {@link #of} and {@link #secrets} need. */
+    public static List<Read<?>> reads(Cluster cluster) {
+        return Lists.concat(
+                List.of(SETTINGS.read(), RUNS.read(), PodLogs.FILES.read(), PodLogs.DOCKER),
+                UNITS.stream().map(HostItems::unit).toList(),
+                folders(cluster).map(Read::file).toList(),
+                WITH_SECRETS);
+    }
+
+    private static Stream<String> folders(Cluster cluster) {
+        return Lists.with(FOLDERS, cluster.etcd().dataDir()).stream();
+    }
+
     /** Returns the items of a host, and tells what could not be found out. */
-    public static List<Item> of(Seen seen, Consumer<String> missing) {
+    public static List<Item> of(Seen seen, Cluster cluster, Consumer<String> missing) {
+        var folders = folders(cluster).filter(path -> mayExist(() -> seen.file(path).exists())).toList();
         var items = new ArrayList<>(List.of(
-                table("disks", "df -P -k -l -x overlay -x tmpfs"),
-                table("inodes", "df -P -i -l -x overlay -x tmpfs"),
+                table("disks", "df -P -k", folders),
+                table("inodes", "df -P -i", folders),
                 table("memory", "cat /proc/meminfo"),
                 table("kernel", "uname -a"),
                 table("addresses", "ip -o addr show"),
@@ -82,7 +94,7 @@ public final class HostItems {
                 journal("kernel", Kind.OUTPUT, "--lines=3000", "_TRANSPORT=kernel"),
                 journal("warnings", Kind.OUTPUT, "--lines=3000", "--priority=warning")));
         for (var unit : UNITS) {
-            if (mayExist(seen, unit)) {
+            if (mayExist(() -> seen.get(unit(unit)).exists())) {
                 items.add(journal(unit, Kind.OUTPUT, "--lines=3000", "--unit=" + unit));
                 if (TALKATIVE.contains(unit)) {
                     items.add(journal(unit + "-distinct", Kind.DISTINCT, "--lines=30000", "--unit=" + unit));
@@ -111,11 +123,11 @@ public final class HostItems {
                 .toList();
     }
 
-    private static boolean mayExist(Seen seen, String unit) {
+    private static boolean mayExist(BooleanSupplier exists) {
         try {
-            return seen.get(unit(unit)).exists();
+            return exists.getAsBoolean();
         } catch (UnknownRead e) {
-            return true; // journalctl needs no systemd that answers
+            return true; // the item will tell what is wrong, and journalctl needs no systemd that answers
         }
     }
 
@@ -133,7 +145,11 @@ public final class HostItems {
     }
 
     private static Item table(String name, String command) {
-        return new Item(name + ".txt", Kind.OUTPUT, words(command), TABLE);
+        return table(name, command, List.of());
+    }
+
+    private static Item table(String name, String command, List<String> paths) {
+        return new Item(name + ".txt", Kind.OUTPUT, Lists.concat(words(command), paths), TABLE);
     }
 
     private static Item journal(String name, Kind kind, String lines, String which) {
