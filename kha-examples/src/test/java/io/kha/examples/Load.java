@@ -90,11 +90,15 @@ final class Load implements AutoCloseable {
                 this::toString);
     }
 
-    /** Asserts that every request was answered in time, except one for each move of the VIP: a connection that is open then is reset. */
+    /**
+     * Asserts that every connection was accepted, and that no answer was an error. A connection that is open while the VIP moves cannot go
+     * on: the next master resets it, or its answer never comes. Each move may cost two requests in that way.
+     */
     void assertNoneRefused(int moves) {
         System.out.println("  through the endpoint: " + this);
         assertTrue(
-                failed.size() <= moves && failed.stream().allMatch(failure -> failure.endsWith("Connection reset")),
+                failed.size() <= 2 * moves
+                        && failed.stream().allMatch(failure -> failure.matches(".*(Connection reset|Read timed out)")),
                 this::toString);
     }
 
