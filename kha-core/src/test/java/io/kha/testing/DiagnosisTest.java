@@ -14,6 +14,7 @@ import io.kha.Diagnosis;
 import io.kha.Endpoint;
 import io.kha.HttpProxy;
 import io.kha.KhaException;
+import io.kha.Kubeadm.Component;
 import io.kha.Outcome;
 import io.kha.Programs;
 import io.kha.Secret;
@@ -179,6 +180,20 @@ class DiagnosisTest {
         return (host, argv, input) -> argv.contains("init") && !argv.contains("phase")
                 ? Program.failed(1, "pause:3.10 not found with " + PASSWORD)
                 : kubeadm.run(host, argv, input);
+    }
+
+    @Test
+    void theDefinitionIsThereWithoutTheSecretsOfItsManifestAndFlags() throws IOException {
+        var manifest = "apiVersion: v1\nkind: Secret\nmetadata: {name: a, namespace: b}\nstringData: {psk: canary}\n";
+        var lab = new Lab(SMALL.with(c -> c.network(Cni.manifest("10.244.0.0/16", manifest))
+                .kubeadm(k -> k.extraArgs(Component.APISERVER, Map.of("oidc-client-secret", "canary-flag", "v", "4")))));
+
+        var archive = Archives.read(diagnose(lab).file());
+
+        has(archive, "definition.yaml", "The manifest has Secrets, so it is left out");
+        has(archive, "definition.yaml", "oidc-client-secret: ******");
+        has(archive, "definition.yaml", "v: '4'");
+        assertFalse(archive.toString().contains("canary"));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.kha.internal.operations;
 
 import io.kha.Cluster;
+import io.kha.Cni;
 import io.kha.Definition;
 import io.kha.Diagnosis;
 import io.kha.Failure;
@@ -9,6 +10,7 @@ import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Plan;
 import io.kha.internal.engine.Engine;
+import io.kha.internal.model.ManifestSecrets;
 import io.kha.step.Check;
 import io.kha.step.Inventory;
 import io.kha.step.StatusPart;
@@ -74,7 +76,7 @@ public record DiagnosisRun(
 
         var filter = new SecretFilter(cluster);
         try {
-            var definition = Definition.toYaml(cluster, setting -> Map.of("file", setting));
+            var definition = Definition.toYaml(writable(), setting -> Map.of("file", setting));
             filter.learn(definition);
             documents.put("definition.yaml", filter.settings(definition));
         } catch (KhaException e) {
@@ -110,6 +112,17 @@ public record DiagnosisRun(
             }
         }
         return new Diagnosis(file, report, missing);
+    }
+
+    /** The cluster without a manifest that is a text with Secrets, which no written definition may have. */
+    private Cluster writable() {
+        var network = cluster.network();
+        if (!network.manifestSource().isEmpty()
+                || ManifestSecrets.in(network.manifest().orElse("")).isEmpty()) {
+            return cluster;
+        }
+        var note = "# The manifest has Secrets, so it is left out.\n{apiVersion: v1, kind: ConfigMap, metadata: {name: left-out, namespace: default}}\n";
+        return cluster.with(c -> c.network(Cni.manifest(network.podSubnet(), note).nodePrefix(network.nodePrefix())));
     }
 
     private Inventory files(List<String> missing) {

@@ -19,7 +19,7 @@ final class SecretFilter {
 
     /** How the name of a secret ends. Paths, {@code --token-auth-file} and {@code --anonymous-auth} do not, and etcd's cluster token is only a name. */
     private static final String NAME =
-            "(?=[-_ackpstACKPST][aeopruAEOPRU])" // only for speed
+            "(?=[-_ackpstACKPST][aceopruACEOPRU])" // only for speed
  + "(?<!/)(?i:passw(?:or)?d|passphrase|[_-]pass|secret|(?<!cluster[_-])token|authorization"
                     + "|(?:certificate|private|secret|access|api)[_-]?key|key-data|(?<![\\w-])auth)";
 

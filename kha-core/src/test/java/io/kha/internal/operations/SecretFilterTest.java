@@ -43,6 +43,7 @@ class SecretFilterTest {
                 "Environment=HTTP_PROXY=http://me:#@proxy:3128",
                 "-H \"Authorization: Bearer #\"",
                 "auth_pass #",
+                "passphrase=# db_pass=# apiKey=# private_key=#",
                 "//nas/a /mnt cifs username=me,password=# 0 0",
                 "keys: [{name: one, secret: #}]"
             })
