@@ -186,7 +186,8 @@ class DiagnosisTest {
     void theDefinitionIsThereWithoutTheSecretsOfItsManifestAndFlags() throws IOException {
         var manifest = "apiVersion: v1\nkind: Secret\nmetadata: {name: a, namespace: b}\nstringData: {psk: canary}\n";
         var lab = new Lab(SMALL.with(c -> c.network(Cni.manifest("10.244.0.0/16", manifest))
-                .kubeadm(k -> k.extraArgs(Component.APISERVER, Map.of("oidc-client-secret", "canary-flag", "v", "4")))));
+                .kubeadm(
+                        k -> k.extraArgs(Component.APISERVER, Map.of("oidc-client-secret", "canary-flag", "v", "4")))));
 
         var archive = Archives.read(diagnose(lab).file());
 

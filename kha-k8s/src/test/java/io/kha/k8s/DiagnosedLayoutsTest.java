@@ -29,10 +29,14 @@ class DiagnosedLayoutsTest {
             assertEquals(List.of(), diagnosis.missing());
             assertEquals(kha.verify(cluster).toString(), diagnosis.report().toString());
             var archive = Archives.read(diagnosis.file());
-            assertEquals(kha.status(cluster).toString().strip(), archive.get("status.txt").strip());
+            assertEquals(
+                    kha.status(cluster).toString().strip(),
+                    archive.get("status.txt").strip());
             var master = "hosts/" + cluster.masters().get(0).name() + "/";
-            assertTrue(archive.keySet().containsAll(List.of(master + one, master + another)), archive.keySet()::toString);
-            archive.forEach((name, text) -> assertFalse(text.contains("PRIVATE KEY") || text.contains("key-data"), name));
+            assertTrue(
+                    archive.keySet().containsAll(List.of(master + one, master + another)), archive.keySet()::toString);
+            archive.forEach(
+                    (name, text) -> assertFalse(text.contains("PRIVATE KEY") || text.contains("key-data"), name));
         }
     }
 }

@@ -97,8 +97,8 @@ public record DiagnosisRun(
         failure.ifPresent(last -> named.add(last.host()));
         cluster.masters().forEach(host -> named.add(host.name()));
         cluster.etcdMembers().forEach(host -> named.add(host.name()));
-        var texts =
-                new HostTexts(engine, cluster, filter, missing::add).read(hosts, host -> named.contains(host.name()), OF_HOSTS);
+        var texts = new HostTexts(engine, cluster, filter, missing::add)
+                .read(hosts, host -> named.contains(host.name()), OF_HOSTS);
 
         // Only now does the filter know the secrets of all hosts.
         missing.replaceAll(what -> filter.text(what.strip()));
@@ -121,8 +121,10 @@ public record DiagnosisRun(
                 || ManifestSecrets.in(network.manifest().orElse("")).isEmpty()) {
             return cluster;
         }
-        var note = "# The manifest has Secrets, so it is left out.\n{apiVersion: v1, kind: ConfigMap, metadata: {name: left-out, namespace: default}}\n";
-        return cluster.with(c -> c.network(Cni.manifest(network.podSubnet(), note).nodePrefix(network.nodePrefix())));
+        var note =
+                "# The manifest has Secrets, so it is left out.\n{apiVersion: v1, kind: ConfigMap, metadata: {name: left-out, namespace: default}}\n";
+        return cluster.with(
+                c -> c.network(Cni.manifest(network.podSubnet(), note).nodePrefix(network.nodePrefix())));
     }
 
     private Inventory files(List<String> missing) {

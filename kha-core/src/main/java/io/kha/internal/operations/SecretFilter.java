@@ -18,10 +18,9 @@ final class SecretFilter {
     private static final String MASK = "******";
 
     /** How the name of a secret ends. Paths, {@code --token-auth-file} and {@code --anonymous-auth} do not, and etcd's cluster token is only a name. */
-    private static final String NAME =
-            "(?=[-_ackpstACKPST][aceopruACEOPRU])" // only for speed
- + "(?<!/)(?i:passw(?:or)?d|passphrase|[_-]pass|secret|(?<!cluster[_-])token|authorization"
-                    + "|(?:certificate|private|secret|access|api)[_-]?key|key-data|(?<![\\w-])auth)";
+    private static final String NAME = "(?=[-_ackpstACKPST][aceopruACEOPRU])" // only for speed
+            + "(?<!/)(?i:passw(?:or)?d|passphrase|[_-]pass|secret|(?<!cluster[_-])token|authorization"
+            + "|(?:certificate|private|secret|access|api)[_-]?key|key-data|(?<![\\w-])auth)";
 
     private static final String IS = "\\\\{0,7}[\"']?[ \\t]*+[=:][ \\t]*+";
 
@@ -50,7 +49,8 @@ final class SecretFilter {
     /** A signed token; a line of a key, or other base64 of that length; the short last line of a key in a log. */
     private static final List<Pattern> FORMS = List.of(
             Pattern.compile("eyJ(?<![\\w-]eyJ)([\\w-]{8,}+\\.[\\w-]++\\.[\\w-]*+)"),
-            Pattern.compile("(?<![A-Za-z0-9+/])(?=[A-Za-z0-9+/]{60})(?=[a-z0-9+/]*+[A-Z])(?=[A-Za-z+/]*+[0-9])([A-Za-z0-9+/]{60,}+=*+)"),
+            Pattern.compile(
+                    "(?<![A-Za-z0-9+/])(?=[A-Za-z0-9+/]{60})(?=[a-z0-9+/]*+[A-Z])(?=[A-Za-z+/]*+[0-9])([A-Za-z0-9+/]{60,}+=*+)"),
             Pattern.compile("(?<![^ \\n])([A-Za-z0-9+/=]++)\\n.{0,80}-----END [A-Z ]*PRIVATE KEY"));
 
     private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]{8,}={0,2}");

@@ -40,7 +40,8 @@ class HostTextsTest {
     private Map<String, String> archive(long bytes) throws Exception {
         var filter = new SecretFilter(CLUSTER);
         var file = folder.resolve(bytes + ".zip");
-        try (var engine = new Engine(new Connections(fleet, Runnable::run, 4, "test"), new SystemSource(fleet), null, "test");
+        try (var engine = new Engine(
+                        new Connections(fleet, Runnable::run, 4, "test"), new SystemSource(fleet), null, "test");
                 var archive = new DiagnosisFile(file, filter, Instant.EPOCH)) {
             var texts = new HostTexts(engine, CLUSTER, filter, missing::add);
             for (var text : texts.read(CLUSTER.hosts(), CLUSTER.masters()::contains, bytes)) {
@@ -60,7 +61,9 @@ class HostTextsTest {
 
         var archive = archive(120_000);
 
-        int size = archive.values().stream().mapToInt(text -> text.getBytes(UTF_8).length).sum();
+        int size = archive.values().stream()
+                .mapToInt(text -> text.getBytes(UTF_8).length)
+                .sum();
         assertTrue(size > 60_000 && size <= 120_000, () -> size + " bytes");
         var ofMaster = archive.get("hosts/ip-10-0-0-1" + LOG);
         var ofWorker = archive.get("hosts/ip-10-0-0-2" + LOG);

@@ -81,7 +81,9 @@ public final class HostItems {
 
     /** Returns the items of a host, and tells what could not be found out. */
     public static List<Item> of(Seen seen, Cluster cluster, Consumer<String> missing) {
-        var folders = folders(cluster).filter(path -> mayExist(() -> seen.file(path).exists())).toList();
+        var folders = folders(cluster)
+                .filter(path -> mayExist(() -> seen.file(path).exists()))
+                .toList();
         var items = new ArrayList<>(List.of(
                 table("disks", "df -P -k", folders),
                 table("inodes", "df -P -i", folders),
