@@ -58,7 +58,7 @@ rolled() {
       said=$(echo "$pod" && system logs --tail 3 "${pod%% *}" 2>&1)
       return 1
     fi
-    [ $SECONDS -lt $end ] || return 1
+    [ $SECONDS -lt $end ] || { said+=$'\n'$(system get pods -l "k8s-app=$2" -o wide 2>&1 | grep -vE '([0-9]+)/\1 +Running' | head -n 6); return 1; }
     sleep 1
   done
 }
