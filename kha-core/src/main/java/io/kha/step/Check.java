@@ -19,6 +19,11 @@ public interface Check {
     /** What the check reads from each of its hosts. */
     List<Read<?>> reads(Scope scope);
 
+    /** What the check reads from the Kubernetes API in one further batch, when the answers to {@link #reads} are known. None by default. */
+    default List<Read<?>> furtherReads(Fleet fleet) {
+        return List.of();
+    }
+
     /**
      * Returns the problems; empty if there are none. A missing answer throws {@link UnknownRead}. Let it pass: every exception becomes a
      * finding.

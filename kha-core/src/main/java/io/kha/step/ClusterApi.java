@@ -5,6 +5,7 @@ import io.kha.Secret;
 import io.kha.internal.model.KubeProxyFlags;
 import io.kha.internal.model.ObjectConditions;
 import io.kha.internal.model.PodSubnetPlaced;
+import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.render.Flannel;
 import io.kha.transport.Connection;
 import io.kha.transport.Op;
@@ -12,6 +13,7 @@ import io.kha.transport.TransportException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * The client for the Kubernetes API, with the steps and checks that use it. The module kha-k8s contains one, which {@link io.kha.Kha} finds
@@ -40,6 +42,18 @@ public interface ClusterApi {
      */
     static Optional<List<String>> lacking(Op.AwaitCondition wait, String list) {
         return ObjectConditions.lacking(wait, list);
+    }
+
+    /**
+     * Adds the causes that pods and events give to the lines of {@link #lacking}, after a wait has failed.
+     *
+     * @param get returns the API's answer to a GET of a path, or an empty text
+     * @return empty if kha knows no causes for the wait's condition
+     */
+    static Optional<List<String>> explained(Op.AwaitCondition wait, List<String> lacking, UnaryOperator<String> get) {
+        return wait.condition().equals(ReadyWorkloads.CONDITION)
+                ? Optional.of(ReadyWorkloads.explained(lacking, get))
+                : Optional.empty();
     }
 
     /** Returns whether the API is reached through the hosts, which requires an sshd that allows forwarding. The default is {@code true}. */

@@ -17,6 +17,11 @@ final class ApiDefaults {
                 objects.put(ApiPath.of("/api/v1/namespaces/" + name), Json.object());
             }
         }
+        for (var namespace : objects.list("namespaces", "")) {
+            var next = namespace.deepCopy();
+            next.withObject("/metadata/labels").set("kubernetes.io/metadata.name", namespace.at("/metadata/name"));
+            put(objects, "v1", "namespaces", next);
+        }
         for (var kind : objects.list("customresourcedefinitions", "")) {
             var next = kind.deepCopy();
             var condition = next.withArray("/status/conditions").removeAll().addObject();

@@ -93,6 +93,10 @@ final class ApiVerbs {
 
     private ApiAnswer create(ApiPath list, ObjectNode object) {
         if (list.sub().equals("eviction")) {
+            var pod = objects.get(list);
+            if (pod != null && !Evictions.isAllowed(objects, pod)) {
+                return status(429, "TooManyRequests", Evictions.REFUSED);
+            }
             return objects.remove(list) ? status(201, "Created", "evicted") : absent(list);
         }
         if (!list.sub().isEmpty()) {
@@ -104,6 +108,10 @@ final class ApiVerbs {
         }
         var path = list.named(name);
         if (path.resource().equals("pods")) {
+            var refusal = new Admission(objects).refusal(path.namespace(), object);
+            if (refusal.isPresent()) {
+                return status(500, "InternalError", refusal.get());
+            }
             Credentials.mount(object);
         }
         if (objects.get(path) != null) {
@@ -165,7 +173,7 @@ final class ApiVerbs {
         return status(404, "NotFound", path.resource() + " \"" + path.name() + "\" not found");
     }
 
-    private static ApiAnswer status(int code, String reason, String message) {
+    static ApiAnswer status(int code, String reason, String message) {
         return answer(
                 code,
                 Json.object()

@@ -5,7 +5,9 @@ import io.kha.internal.recipe.base.Names;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** kha's scripts for settings and rotations, by the files and objects that they leave. Pods and Secrets stay as they are. Called with the fleet's lock held. */
 record ChangeScripts(SimulatedHost host) {
@@ -31,10 +33,6 @@ record ChangeScripts(SimulatedHost host) {
                 .filter(each -> each.path("kind").asText().equals(kind))
                 .findFirst()
                 .orElseThrow();
-    }
-
-    void setControlPlane(byte[] script) {
-        new KubeadmAddons(host).upload(document(printed(script, "documents").orElseThrow(), "ClusterConfiguration"));
     }
 
     void setKubeProxy(byte[] script) {
@@ -66,6 +64,49 @@ record ChangeScripts(SimulatedHost host) {
         var map = old == null ? Json.object() : old.deepCopy();
         map.withObject("/data").put(key, Json.yaml(document));
         objects.put(path, map);
+    }
+
+    private static ObjectNode document(byte[] script, String kind) {
+        return document(printed(script, "documents").orElseThrow(), kind);
+    }
+
+    /** {@code set-control-plane PROGRAM..} */
+    void setControlPlane(byte[] script, List<String> programs) {
+new KubeadmAddons(host).upload(document(script, "ClusterConfiguration"));
+        var node = new KubeadmNode(host, "init", document(script, "ClusterConfiguration"));
+        var local = document(script, "InitConfiguration").withObject("/localAPIEndpoint");
+        programs.forEach(program -> node.manifest(program, local));
+        host.parts().files.flush();
+    }
+
+    /** {@code set-kubelet upload|download|keep FORMER-FLAGS FLAG..} */
+    void setKubelet(byte[] script, List<String> arguments) {
+        var objects = HostScripts.objects(host);
+        if (arguments.get(0).equals("upload")) {
+            upload(script, "KubeletConfiguration", "kubelet-config", "kubelet");
+        }
+        var stored = objects.get("configmaps", "kube-system", "kubelet-config");
+        if (!arguments.get(0).equals("keep") && stored != null) {
+            var domain = document(script, "ClusterConfiguration")
+                    .at("/networking/dnsDomain")
+                    .asText();
+            host.write(
+                    Kubelet.CONFIG,
+                    Json.yaml(Json.read(stored.at("/data/kubelet").asText()).put("clusterDomain", domain)));
+        }
+        if (arguments.size() > 2) {
+            kubeletFlags(List.of(arguments.get(1).split(" ")), arguments.subList(2, arguments.size()));
+        }
+        host.parts().files.flush();
+        host.parts().units.restart("kubelet.service", false);
+    }
+
+    /** Takes the flags with these names from the kubelet's file, and sets others. */
+    void kubeletFlags(List<String> former, List<String> flags) {
+        UnaryOperator<String> name = flag -> flag.replaceFirst("=.*", "");
+        var replaced = Stream.concat(former.stream(), flags.stream().map(name)).toList();
+        var kept = KubeletOptions.stored(host).stream().filter(flag -> !replaced.contains(name.apply(flag)));
+        host.write(Kubelet.FLAGS, KubeletOptions.file(Stream.concat(kept, flags.stream())));
     }
 
     void endpoint(String hostPort) {

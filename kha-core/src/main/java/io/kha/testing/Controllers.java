@@ -43,8 +43,8 @@ final class Controllers {
         staticPods(pods);
         if (managers) {
             expire();
-            daemonSets(pods);
-            deployments(pods);
+            new Admission(objects).publishEndpoints();
+            new Replicas(objects, this::alive, pods).run();
             var gone = new TreeSet<String>();
             objects.list("pods", "").stream().filter(p -> !stays(p)).forEach(p -> gone.add(key(p)));
             gone.removeAll(pods.keySet());
@@ -52,6 +52,8 @@ final class Controllers {
         }
         pods.forEach((key, pod) -> objects.put(pod(key), pod));
         nodes();
+        new Admission(objects).publishEndpoints();
+        Evictions.countBudgets(objects);
         ApiDefaults.add(objects);
         new Credentials(fleet, objects).publish(managers);
     }
@@ -69,7 +71,7 @@ final class Controllers {
         return new ApiPath("v1", key.substring(0, slash), "pods", key.substring(slash + 1), "", Map.of());
     }
 
-    private static String key(ObjectNode pod) {
+    static String key(ObjectNode pod) {
         return pod.at("/metadata/namespace").asText() + "/"
                 + pod.at("/metadata/name").asText();
     }
@@ -82,11 +84,6 @@ final class Controllers {
                         && h.unit("kubelet.service").isActive()
                         && h.file(Kubelet.KUBECONFIG)
                                 .isFile())); // with less it asks for a certificate, and posts nothing
-    }
-
-    private boolean cordoned(String name) {
-        var node = objects.get("nodes", "", name);
-        return node != null && node.at("/spec/unschedulable").asBoolean();
     }
 
     /** Whether a host has a network for pods: its own configuration, or one that a DaemonSet puts there. */
@@ -108,7 +105,6 @@ final class Controllers {
         for (var host : fleet.hosts()) {
             if (alive(host.name())
                     && (host.parts().registers
-                            || Kubelet.isCertifiedByKha(host)
                             || KubernetesPrograms.minor(KubernetesPrograms.version(host, "kubelet")) < 12)) {
                 new KubeadmNode(host, "", Json.object()).register(objects);
                 host.parts().registers = false;
@@ -138,6 +134,10 @@ final class Controllers {
                 }
                 leases.beat(name);
                 next.withObject("/status").set("nodeInfo", nodeInfo(fleet.host(name)));
+                if (next.at("/status/addresses/0") instanceof ObjectNode address) {
+                    address.put(
+                            "address", fleet.host(name).parts().kubeletOptions.address(fleet.host(name)));
+                }
                 Kubelet.rotate(fleet.host(name));
             }
             objects.put(new ApiPath("v1", "", "nodes", name, "", Map.of()), next);
@@ -176,77 +176,20 @@ final class Controllers {
                             .filter(component -> !component.isEmpty())
                             .toList();
             for (var name : names) {
-                var labels = Map.of("component", name, "tier", "control-plane");
+
                 boolean up = !name.equals("kube-apiserver")
                         || fleet.world().apis.all().stream()
                                 .anyMatch(s -> s.host().name().equals(node));
-                var pod = Json.object();
+                var pod = Json.object().put("apiVersion", "v1").put("kind", "Pod");
+                pod.withObject("/metadata").put("name", name + "-" + node).put("namespace", "kube-system");
+                pod.withObject("/metadata/labels").put("component", name).put("tier", "control-plane");
                 pod.withObject("/metadata/annotations").put(MIRROR, digest(name + node, 32));
-                add(pods, "kube-system", name + "-" + node, node, pod, labels, up);
+                pods.put(key(pod), running(pod, node, up && alive(node)));
             }
         }
     }
 
-    private void daemonSets(Map<String, ObjectNode> pods) {
-        for (var set : objects.list("daemonsets", "")) {
-            var wanted = set.at("/spec/template/spec/nodeSelector").properties();
-            var nodes = names(objects.list("nodes", "").stream()
-                    .filter(node -> wanted.stream()
-                            .allMatch(label -> label.getKey().endsWith("kubernetes.io/os")
-                                    || label.getValue()
-                                            .equals(node.at("/metadata/labels").path(label.getKey()))))
-                    .toList());
-            int ready = 0;
-            for (var node : nodes) {
-                ready += alive(node) ? 1 : 0;
-                own(pods, set, node, node, false);
-            }
-            var next = set.deepCopy();
-            next.putObject("status")
-                    .put("observedGeneration", set.at("/metadata/generation").asLong())
-                    .put("desiredNumberScheduled", nodes.size())
-                    .put("currentNumberScheduled", nodes.size())
-                    .put("updatedNumberScheduled", nodes.size())
-                    .put("numberAvailable", ready)
-                    .put("numberReady", ready);
-            objects.put(path("apps/v1", "daemonsets", set), next);
-        }
-    }
-
-    private void deployments(Map<String, ObjectNode> pods) {
-        for (var deployment : objects.list("deployments", "")) {
-            var nodes = names(objects.list("nodes", "")).stream()
-                    .filter(node -> alive(node) && !cordoned(node))
-                    .toList();
-            int replicas = deployment.at("/spec/replicas").asInt(1);
-            int ready = 0;
-            for (int i = 0; i < replicas; i++) {
-                var there = objects.get(
-                        "pods",
-                        deployment.at("/metadata/namespace").asText(),
-                        podName(deployment, String.valueOf(i), true));
-                var node = there == null ? "" : there.at("/spec/nodeName").asText();
-                var stays = alive(node)
-                        && objects.get("nodes", "", node) != null; // also on a cordoned node, until it is evicted
-                if (stays || !nodes.isEmpty()) {
-                    own(pods, deployment, stays ? node : nodes.get(i % nodes.size()), String.valueOf(i), true);
-                    ready++;
-                }
-            }
-            var next = deployment.deepCopy();
-            next.putObject("status")
-                    .put(
-                            "observedGeneration",
-                            deployment.at("/metadata/generation").asLong())
-                    .put("replicas", replicas)
-                    .put("updatedReplicas", replicas)
-                    .put("readyReplicas", ready)
-                    .put("availableReplicas", ready);
-            objects.put(path("apps/v1", "deployments", deployment), next);
-        }
-    }
-
-    private static ApiPath path(String apiVersion, String resource, ObjectNode object) {
+    static ApiPath path(String apiVersion, String resource, ObjectNode object) {
         return new ApiPath(
                 apiVersion,
                 object.at("/metadata/namespace").asText(),
@@ -260,56 +203,16 @@ final class Controllers {
         return list.stream().map(o -> o.at("/metadata/name").asText()).toList();
     }
 
-    private static String digest(String text, int length) {
+    static String digest(String text, int length) {
         return Digests.sha256(text.getBytes(StandardCharsets.UTF_8)).substring(0, length);
     }
 
-    private static String podName(ObjectNode owner, String which, boolean replicas) {
-        var template = owner.at("/spec/template");
-        return owner.at("/metadata/name").asText() + "-"
-                + (replicas ? digest(template.toString(), 10) + "-" : "")
-                + digest(template + which, 5);
-    }
-
-    private void own(Map<String, ObjectNode> pods, ObjectNode owner, String node, String which, boolean replicas) {
-        var template = owner.at("/spec/template");
-        var name = podName(owner, which, replicas);
-        var from = template instanceof ObjectNode t ? t.deepCopy() : Json.object();
-        Credentials.mount(from);
-        var hash = replicas ? digest(template.toString(), 10) : "";
-        from.withArray("/metadata/ownerReferences")
-                .addObject()
-                .put("apiVersion", "apps/v1")
-                .put("kind", replicas ? "ReplicaSet" : "DaemonSet")
-                .put("name", owner.at("/metadata/name").asText() + (replicas ? "-" + hash : ""))
-                .put("uid", owner.at("/metadata/uid").asText())
-                .put("controller", true);
-        add(
-                pods,
-                owner.at("/metadata/namespace").asText(),
-                name,
-                node,
-                from,
-                replicas ? Map.of("pod-template-hash", hash) : Map.of(),
-                true);
-    }
-
-    private void add(
-            Map<String, ObjectNode> pods,
-            String namespace,
-            String name,
-            String node,
-            ObjectNode pod,
-            Map<String, String> labels,
-            boolean up) {
-        pod.put("apiVersion", "v1").put("kind", "Pod");
-        pod.withObject("/metadata").put("name", name).put("namespace", namespace);
-        labels.forEach((k, v) -> pod.withObject("/metadata/labels").put(k, v));
+    /** Puts a pod on a node. */
+    static ObjectNode running(ObjectNode pod, String node, boolean ready) {
         pod.withObject("/spec").put("nodeName", node);
-        boolean alive = up && alive(node);
         var status = pod.putObject("status").put("phase", "Running");
-        status.putArray("conditions").addObject().put("type", "Ready").put("status", alive ? "True" : "False");
-        pods.put(namespace + "/" + name, pod);
+        status.putArray("conditions").addObject().put("type", "Ready").put("status", ready ? "True" : "False");
+        return pod;
     }
 
     /** Tokens whose time is over go. */

@@ -43,6 +43,8 @@ final class HostParts {
     /** Whether the kubelet has started since the API was last looked at: only then does it register its node. */
     boolean registers;
 
+    KubeletOptions kubeletOptions = new KubeletOptions(List.of());
+
     int boots;
 
     HostParts(SimulatedHost host, Repository repository, Changes changes) {

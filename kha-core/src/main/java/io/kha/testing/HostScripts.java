@@ -2,6 +2,7 @@ package io.kha.testing;
 
 import io.kha.transport.CommandAnswer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -17,7 +18,7 @@ final class HostScripts implements Program {
         switch (argv.get(2)) {
             case "drain" -> {
                 cordon(host, true);
-                Evictions.drain(host);
+                Evictions.drain(host, Duration.ofSeconds(Long.parseLong(arguments.get(2))));
             }
             case "uncordon" -> cordon(host, false);
             case "upgrade" -> new KubeadmUpgrade(host).upgrade(arguments);
@@ -33,9 +34,8 @@ final class HostScripts implements Program {
             }
             case "renew-kubelet" -> Kubelet.renewed(host, arguments);
             case "leave-docker" -> {
-                host.write(
-                        Kubelet.FLAGS,
-                        "KUBELET_KUBEADM_ARGS=\"--container-runtime-endpoint=" + arguments.get(2) + "\"\n");
+                new ChangeScripts(host)
+                        .kubeletFlags(List.of(), List.of("--container-runtime-endpoint=" + arguments.get(2)));
                 host.parts().units.restart("kubelet.service", false);
             }
             case "restart-running" -> restartRunning(host, arguments.get(0));
@@ -59,11 +59,11 @@ final class HostScripts implements Program {
                     host.parts().units.restart("kubelet.service", false);
                 }
             }
-            case "set-control-plane" -> new ChangeScripts(host).setControlPlane(input);
+            case "set-control-plane" -> new ChangeScripts(host).setControlPlane(input, arguments);
             case "restore-addons" -> new ChangeScripts(host).restoreAddons();
             case "set-dns" -> new KubeadmAddons(host).setImage("coredns");
             case "set-kubelet" ->
-                new ChangeScripts(host).upload(input, "KubeletConfiguration", "kubelet-config", "kubelet");
+                new ChangeScripts(host).setKubelet(input, arguments);
             case "set-kube-proxy" -> new ChangeScripts(host).setKubeProxy(input);
             case "set-names" -> KubeadmCertificates.renew(host, List.of("renew", "apiserver"));
             case "set-endpoint" -> new ChangeScripts(host).endpoint(arguments.get(0));

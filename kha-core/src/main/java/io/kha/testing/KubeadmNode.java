@@ -1,11 +1,13 @@
 package io.kha.testing;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.render.KubeadmSettings;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The common part of kubeadm's init and join: files and objects that both make. Called with the fleet's lock held. */
 final class KubeadmNode {
@@ -82,20 +84,28 @@ final class KubeadmNode {
         if (instance) {
             write(Kubelet.INSTANCE, "0644", "containerRuntimeEndpoint: \"" + socket + "\"\n");
         }
-        var flags = instance ? "" : "--container-runtime-endpoint=" + socket;
-        write(Kubelet.FLAGS, "0644", "KUBELET_KUBEADM_ARGS=\"" + flags + "\"\n");
+        var own = instance ? Stream.<String>empty() : Stream.of("--container-runtime-endpoint=" + socket);
+        var extra = KubeadmSettings.arguments(registration.path("kubeletExtraArgs")).entrySet().stream()
+                .map(flag -> "--" + flag);
+        write(Kubelet.FLAGS, "0644", KubeletOptions.file(Stream.concat(own, extra)));
         host.parts().units.restart("kubelet.service", false);
     }
 
     /** The control plane's certificates, kubeconfigs and static pods. */
     void controlPlane(ObjectNode local) {
-        var address = local.at("/advertiseAddress").asText(host.address());
-        var port = local.at("/bindPort").asText("6443");
+
         new KubeadmCertificates(host).place();
         kubeconfig("/etc/kubernetes/admin.conf", "kubernetes-admin");
         kubeconfig("/etc/kubernetes/controller-manager.conf", "system:kube-controller-manager");
         kubeconfig("/etc/kubernetes/scheduler.conf", "system:kube-scheduler");
         phase("control-plane");
+        StaticPods.CONTROL_PLANE.forEach(pod -> manifest(pod, local));
+    }
+
+    /** Writes the static pod of a program of the control plane. */
+    void manifest(String pod, ObjectNode local) {
+        var address = local.at("/advertiseAddress").asText(host.address());
+        var port = local.at("/bindPort").asText("6443");
         var etcd = new KubeadmEtcd(host, cluster).client();
         var values = Map.of(
                 "address", address,
@@ -106,21 +116,20 @@ final class KubeadmNode {
                 "etcd-ca", etcd.path("caFile").asText(),
                 "etcd-cert", etcd.path("certFile").asText(),
                 "etcd-key", etcd.path("keyFile").asText());
-        for (var pod : StaticPods.CONTROL_PLANE) {
-            var section =
-                    switch (pod) {
-                        case "kube-apiserver" -> "apiServer";
-                        case "kube-scheduler" -> "scheduler";
-                        default -> "controllerManager";
-                    };
-            write(
-                    StaticPods.FOLDER + "/" + pod + ".yaml",
-                    "0600",
-                    Json.text(pod + ".yaml", values)
-                            + KubeadmConfig.networks(pod, cluster)
-                            + KubeadmConfig.extraArgs(cluster.path(section))
-                            + KubeadmConfig.extraVolumes(cluster.path(section)));
-        }
+
+        var section =
+                switch (pod) {
+                    case "kube-apiserver" -> "apiServer";
+                    case "kube-scheduler" -> "scheduler";
+                    default -> "controllerManager";
+                };
+        write(
+                StaticPods.FOLDER + "/" + pod + ".yaml",
+                "0600",
+                Json.text(pod + ".yaml", values)
+                        + KubeadmConfig.networks(pod, cluster)
+                        + KubeadmConfig.extraArgs(cluster.path(section))
+                        + KubeadmConfig.extraVolumes(cluster.path(section)));
     }
 
     /** Makes the node appear, unless it is there. */
@@ -132,7 +141,11 @@ final class KubeadmNode {
         var path = new ApiPath("v1", "", "nodes", host.name(), "", Map.of());
         if (objects.get(path) == null) {
             var values = Map.of("name", host.name(), "address", host.address());
-            objects.put(path, Json.template("node.yaml", values).get(0));
+            objects.put(
+                    path,
+                    host.parts()
+                            .kubeletOptions
+                            .registered(Json.template("node.yaml", values).get(0)));
         }
     }
 

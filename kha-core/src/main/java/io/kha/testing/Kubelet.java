@@ -1,6 +1,8 @@
 package io.kha.testing;
 
 import io.kha.internal.render.KubeletUnit;
+import io.kha.internal.util.Lists;
+import io.kha.transport.ApiAnswer;
 import io.kha.transport.Engine;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -29,6 +31,7 @@ final class Kubelet implements Daemon {
     @Override
     public void started(SimulatedHost host, Launch launch) {
         host.parts().registers = true;
+        host.parts().kubeletOptions = new KubeletOptions(Lists.concat(KubeletOptions.stored(host), launch.argv()));
     }
 
     @Override
@@ -104,6 +107,24 @@ final class Kubelet implements Daemon {
         var linked = host.text(KUBECONFIG).replaceAll("(client-(certificate|key))(-data)?: .*", "$1: " + CERTIFICATE);
         host.write(KUBECONFIG, "0600", "root:root", linked.getBytes(StandardCharsets.UTF_8));
         host.parts().files.flush();
+    }
+
+    /** What an apiserver answers when it is to ask the kubelet of a node. */
+    static ApiAnswer proxied(SimulatedFleet fleet, ApiObjects objects, String name) {
+        var node = objects.get("nodes", "", name);
+        if (node == null) {
+            return ApiVerbs.status(404, "NotFound", "nodes \"" + name + "\" not found");
+        }
+        var address = node.at("/status/addresses/0/address").asText();
+        return fleet.hosts().stream()
+                        .anyMatch(host -> host.address().equals(address)
+                                && host.reachable()
+                                && host.unit("kubelet.service").isActive())
+                ? new ApiAnswer(200, "ok")
+                : ApiVerbs.status(
+                        503,
+                        "ServiceUnavailable",
+                        "error trying to reach service: dial tcp " + address + ":10250: connect: no route to host");
     }
 
     /** Whether the kubelet is one of a cluster from binaries. */

@@ -19,10 +19,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** The Kubernetes API of the cluster that has come about on a fleet; unreachable while there is none, or none of its masters answers. */
 final class SimulatedApi implements Connection {
     private static final String NAME = Fleet.API.name();
+    private static final Pattern KUBELET = Pattern.compile("/api/v1/nodes/([^/]+)/proxy/healthz");
     private final SimulatedFleet fleet;
     private final List<SimulatedHost> masters;
     private String writer = "";
@@ -135,7 +137,8 @@ final class SimulatedApi implements Connection {
                 return new OpResult(0, "", "");
             }
             if (!fleet.clock().instant().isBefore(deadline)) {
-                return new OpResult(137, "", String.join("\n", lacking));
+                var explained = ClusterApi.explained(op, lacking, this::body);
+                return new OpResult(137, "", String.join("\n", explained.orElse(lacking)));
             }
             if (!watch.needless().isEmpty()) {
                 lacking.add("kha stopped waiting: " + watch.needless());
@@ -145,6 +148,10 @@ final class SimulatedApi implements Connection {
                 fleet.elapse(op.interval());
             }
         }
+    }
+
+    private String body(String path) {
+        return verbs().get(path).body();
     }
 
     private List<String> lacking(Op.AwaitCondition op) {
@@ -165,8 +172,7 @@ final class SimulatedApi implements Connection {
         if (path.matches(".*[?&](watch|follow)=(true|1).*")) {
             throw new IllegalStateException("the simulated API supports no watches: read the objects again instead");
         }
-        var verbs = verbs();
-        var answer = method.equals("GET") ? verbs.get(path) : verbs.change(method, path, contentType, body);
+        var answer = method.equals("GET") ? get(server(), path) : verbs().change(method, path, contentType, body);
         fleet.changed();
         return answer;
     }
@@ -190,7 +196,7 @@ final class SimulatedApi implements Connection {
                 if (!(read instanceof Read.Api api)) {
                     throw new IllegalArgumentException(read + " is not for the API");
                 }
-                all.put(read, api.path().startsWith("/") ? verbs().get(api.path()) : there(URI.create(api.path())));
+                all.put(read, api.path().startsWith("/") ? get(server(), api.path()) : there(URI.create(api.path())));
             }
             return all;
         }
@@ -202,10 +208,16 @@ final class SimulatedApi implements Connection {
             return new ApiAnswer(200, "ok");
         }
         var server = fleet.world().apis.at(url.getHost(), port);
-        return server.map(s ->
-                        verbs(s).get(url.getRawPath() + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery())))
+        return server.map(s -> get(s, url.getRawPath() + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery())))
                 .orElseGet(() ->
                         new ApiAnswer(0, "connect to " + url.getHost() + " port " + port + ": connection refused"));
+    }
+
+    private ApiAnswer get(ApiServer server, String path) {
+        var kubelet = KUBELET.matcher(path);
+        return kubelet.matches()
+                ? Kubelet.proxied(fleet, server.etcd().objects, kubelet.group(1))
+                : verbs(server).get(path);
     }
 
     private ApiServer server() {

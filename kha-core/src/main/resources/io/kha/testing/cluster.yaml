@@ -32,6 +32,9 @@ spec:
       labels:
         k8s-app: kube-dns
     spec:
+      tolerations:
+        - {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}
+        - {key: node-role.kubernetes.io/master, effect: NoSchedule}
       containers:
         - name: coredns
           image: ${coredns}
@@ -92,6 +95,8 @@ spec:
       labels:
         k8s-app: kube-proxy
     spec:
+      tolerations:
+        - operator: Exists
       containers:
         - name: kube-proxy
           image: ${repository}/kube-proxy:${version}

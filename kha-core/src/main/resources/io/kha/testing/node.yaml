@@ -5,6 +5,7 @@ metadata:
   labels:
     kubernetes.io/hostname: ${name}
     kubernetes.io/os: linux
+    beta.kubernetes.io/os: linux
 spec: {}
 status:
   addresses:

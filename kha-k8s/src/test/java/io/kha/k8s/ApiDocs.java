@@ -17,9 +17,11 @@ public final class ApiDocs {
     }
 
     public static String node(String name, String ready, String message, String version) {
+        var role = "node-role.kubernetes.io/control-plane";
+        var master = name.startsWith("m");
         return json(Map.of(
                 "metadata",
-                Map.of("name", name),
+                Map.of("name", name, "labels", master ? Map.of(role, "") : Map.of()),
                 "status",
                 Map.of(
                         "conditions",

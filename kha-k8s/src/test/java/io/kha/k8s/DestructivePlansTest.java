@@ -289,7 +289,7 @@ class DestructivePlansTest {
                 "/apis/apps/v1/namespaces/default/deployments",
                 "web",
                 "",
-                "spec: {replicas: 1, template: {spec: {" + SCRATCH + "}}}");
+                "spec: {replicas: 1, template: {spec: {tolerations: [{operator: Exists}], " + SCRATCH + "}}}");
         var plan = kha.plan(updated);
         assertEquals(List.of("empty-dir default/Deployment/web m1 upgrade/host"), named(plan));
         fleet.failAt(

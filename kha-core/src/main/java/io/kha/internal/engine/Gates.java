@@ -1,5 +1,8 @@
 package io.kha.internal.engine;
 
+import io.kha.Host;
+import io.kha.internal.step.MaintenanceStep;
+import io.kha.step.Fleet;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
@@ -14,6 +17,8 @@ final class Gates {
     private final Set<Graph.Node> asked = new HashSet<>();
     private final Set<Graph.Node> read = new HashSet<>();
 
+    /** The hosts of gates that were read after the last change had ended. The hosts of a batch share that read, and start together. */
+    private final Set<Host> readSinceChange = new HashSet<>();
     /** The ids of steps that have changed a host. */
     private final Set<String> changed = new HashSet<>();
 
@@ -23,7 +28,10 @@ final class Gates {
     }
 
     /** Whether a change has to wait for gates. Starts these gates. */
-    boolean hold(Graph.Node node) {
+    boolean hold(Graph.Node node, Fleet fleet) {
+        if (node.step() instanceof MaintenanceStep step && step.hasBegun(fleet.seen(node.host()))) {
+            return false;
+        }
         for (var gate : graph.remoteGates(node)) {
             if (!schedule.isDone(gate) && asked.add(gate)) {
                 schedule.wake(gate.host());
@@ -41,11 +49,12 @@ final class Gates {
     boolean outdated(Graph.Node node) {
         var late =
                 node.isGate() || graph.rollingStepsOf(node.step().id()).stream().anyMatch(changed::contains);
-        return late && read.add(node);
+        return late && read.add(node) && (readSinceChange.add(node.host()) || !node.isGate());
     }
 
     /** Notes that these steps have changed their hosts. */
     void changed(Collection<Graph.Node> nodes) {
+        readSinceChange.clear();
         nodes.forEach(node -> changed.add(node.step().id()));
     }
 }

@@ -155,6 +155,12 @@ final class Graph {
             var own = List.copyOf(at(id));
             int alone = placement.step() instanceof MaintenanceStep step ? step.alone(cluster) : 1;
             int atOnce = placement.step() instanceof MaintenanceStep step ? step.atOnce(cluster) : 1;
+            if (!own.isEmpty()
+                    && placement.step() instanceof MaintenanceStep step
+                    && step.gatesFirstHost()
+                    && !placement.gate().isEmpty()) {
+                repeat(placement.gate(), own.get(0));
+            }
             for (int i = 1; i < own.size(); i++) {
                 gate(own.get(Math.max(Math.min(i, alone) - 1, i - atOnce)), own.get(i), placement.gate());
             }
@@ -181,14 +187,19 @@ final class Graph {
             return;
         }
         hold(next, previous); // or one with nothing to do would be done at once, and let the one after it go too early
+        repeat(gate, next).forEach(again -> hold(again, previous));
+    }
+
+    /** Repeats a gate on its own hosts before a node changes something; returns these repeats. */
+    private List<Node> repeat(String gate, Node next) {
         rollingSteps.computeIfAbsent(gate, g -> new HashSet<>()).add(next.step().id());
         for (var own : at(gate)) {
             var again = new Node(own.step(), own.host(), true);
             repeats.computeIfAbsent(own, n -> new ArrayList<>()).add(again);
-            hold(again, previous);
             remoteGates.computeIfAbsent(next, n -> new ArrayList<>()).add(again);
             gated.computeIfAbsent(again, n -> new ArrayList<>()).add(next);
         }
+        return remoteGates(next);
     }
 
     private void hold(Node node, Node gate) {

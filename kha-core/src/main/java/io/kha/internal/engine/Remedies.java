@@ -1,6 +1,7 @@
 package io.kha.internal.engine;
 
 import io.kha.Host;
+import io.kha.internal.model.ReadyWorkloads;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
@@ -63,6 +64,9 @@ public final class Remedies {
         var said = result.err() + result.out();
         if (cause.sure() || !beside(said).equals(SHOWN)) {
             return beside(cause.sure() ? said + cause.text() : said);
+        }
+        if (op instanceof Op.AwaitCondition wait && wait.condition().equals(ReadyWorkloads.CONDITION)) {
+            return ReadyWorkloads.REMEDY;
         }
         if (op instanceof Op.Unit u) {
             return "look at `journalctl -u " + u.name() + "` on the host";

@@ -176,7 +176,7 @@ final class Runner {
                 return;
             }
             if (decision instanceof Decision.Change c) {
-                if (gates.hold(node)) {
+                if (gates.hold(node, fleet)) {
                     break;
                 }
                 var beyond = bounds.beyond(node.step().id(), host.name(), c.ops());

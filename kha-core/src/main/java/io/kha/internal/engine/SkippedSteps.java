@@ -26,7 +26,13 @@ final class SkippedSteps {
     }
 
     private static Recipe without(Recipe recipe, Predicate<Step> skipped) {
+        var ids = recipe.placements().stream()
+                .map(Placement::step)
+                .filter(skipped)
+                .map(Step::id)
+                .collect(Collectors.toSet());
         return Recipe.of(recipe.placements().stream()
+                .map(p -> ids.contains(p.gate()) ? p.rolling("") : p)
                 .map(p -> skipped.test(p.step()) ? Placement.on(cluster -> List.of(), p.step()) : p)
                 .toList());
     }

@@ -136,6 +136,7 @@ final class Verifier {
     private void ask(Check check, Fleet fleet, Set<String> silent, OneCause findings) throws InterruptedException {
         for (int round = 0; round < ROUNDS; round++) {
             try {
+                readFurther(check, fleet);
                 check.findings(fleet)
                         .forEach(finding ->
                                 findings.add(silent.contains(finding.host()) ? consequence(finding) : finding));
@@ -173,5 +174,15 @@ final class Verifier {
                 "",
                 "the check still asks for new reads after " + ROUNDS + " rounds",
                 "make the check announce its reads (Check.reads), and ask for the same reads each time"));
+    }
+
+    private void readFurther(Check check, Fleet fleet) throws InterruptedException {
+        var reads = check.furtherReads(fleet).stream()
+                .filter(read -> !facts.asked(Fleet.API).contains(read))
+                .toList();
+        if (!reads.isEmpty()) {
+            reads.forEach(read -> PlacementCheck.require(Fleet.API, read));
+            survey.read(Map.of(Fleet.API, reads));
+        }
     }
 }

@@ -32,12 +32,16 @@ public final class ObjectConditions {
     /** A line for each object that lacks the condition; empty for other conditions. Shows no content: the list may have Secrets. */
     public static Optional<List<String>> lacking(Op.AwaitCondition wait, String answer) {
         var condition = wait.condition();
-        if (!condition.equals(ROLLED_OUT) && !condition.equals(GONE) && !condition.startsWith(AUTHORITY)) {
+        if (!Set.of(ROLLED_OUT, GONE, ReadyWorkloads.CONDITION).contains(condition)
+                && !condition.startsWith(AUTHORITY)) {
             return Optional.empty();
         }
         var list = read(answer);
         if (!list.has("items")) {
             return Optional.of(List.of("GET " + wait.path() + " answered no list"));
+        }
+        if (condition.equals(ReadyWorkloads.CONDITION)) {
+            return Optional.of(ReadyWorkloads.lacking(wait, list));
         }
         var uids = Set.copyOf(wait.names());
         Function<JsonNode, String> lack = condition.equals(ROLLED_OUT)
@@ -61,7 +65,7 @@ public final class ObjectConditions {
                 + object.at("/metadata/name").asText();
     }
 
-    private static JsonNode read(String answer) {
+    static JsonNode read(String answer) {
         try {
             return JSON.readTree(answer);
         } catch (JsonProcessingException e) { // its message would quote the answer

@@ -198,6 +198,24 @@ public record Release(Version version) {
         return List.of("1.34.0", "1.34.1").contains(version.toString());
     }
 
+    /** The labels that kubeadm gives the node of a master. */
+    public List<String> masterLabels() {
+        var master = "node-role.kubernetes.io/master";
+        var controlPlane = "node-role.kubernetes.io/control-plane";
+        var noBalancers = "node.kubernetes.io/exclude-from-external-load-balancers";
+        if (since(24)) {
+            return List.of(controlPlane, noBalancers);
+        }
+        return since(21)
+                ? List.of(master, controlPlane, noBalancers)
+                : since(20) ? List.of(master, controlPlane) : List.of(master);
+    }
+
+    /** The key of the taint that keeps pods away from a master. */
+    public String masterTaint() {
+        return "node-role.kubernetes.io/" + (since(24) ? "control-plane" : "master");
+    }
+
     /** The release before, which apiservers may still have during an upgrade. */
     public Release previous() {
         return new Release(Version.parse("1." + (version.minor() - 1) + ".0"));

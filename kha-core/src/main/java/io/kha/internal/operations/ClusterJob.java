@@ -17,10 +17,12 @@ import io.kha.internal.recipe.host.ClosedPorts;
 import io.kha.internal.recipe.identity.FoundingAllowed;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.kubeadm.NodeAdopted;
+import io.kha.internal.recipe.node.NoWorkers;
 import io.kha.internal.recipe.node.PulledImages;
 import io.kha.internal.recipe.node.SandboxImage;
 import io.kha.internal.recipe.node.SigningKeys;
 import io.kha.internal.recipe.node.WorkersBehind;
+import io.kha.internal.recipe.removal.NodeMarks;
 import io.kha.internal.recipe.removal.RemovedHosts;
 import io.kha.internal.recipe.removal.ResetRecipe;
 import io.kha.internal.recipe.restore.Restore;
@@ -30,9 +32,13 @@ import io.kha.internal.recipe.state.ResetScope;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.recipe.upgrade.AddonsSpared;
 import io.kha.internal.recipe.upgrade.RemovedApis;
+import io.kha.internal.recipe.workloads.Webhooks;
+import io.kha.internal.step.Destructive;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
+import io.kha.step.Placement;
 import io.kha.step.Recipe;
+import io.kha.step.Step;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -42,6 +48,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** The jobs of the engine: to apply a definition, to reset, to rotate and to restore. */
 public record ClusterJob(
@@ -153,6 +160,11 @@ public record ClusterJob(
             problems.addAll(AddonsSpared.warnings(fleet));
             problems.addAll(WorkersBehind.warnings(fleet));
             problems.addAll(Outages.warnings(recipe, fleet, steps, ops));
+            problems.addAll(Webhooks.warnings(fleet, drained(steps)));
+            problems.addAll(NodeMarks.warnings(recipe, fleet));
+            if (has(recipe, "kubelet/runs")) {
+                problems.addAll(NoWorkers.warnings(fleet, steps));
+            }
             problems.addAll(NodeAdopted.warnings(fleet, steps));
             problems.addAll(ResetScope.warnings(fleet, steps));
             if (has(recipe, "kubernetes/packages")) {
@@ -162,6 +174,19 @@ public record ClusterJob(
         }
         problems.addAll(ClosedPorts.warnings(fleet));
         return problems;
+    }
+
+    /** The names of the hosts that a plan drains. */
+    private Set<String> drained(List<PlannedStep> steps) {
+        var ids = recipe.placements().stream()
+                .map(Placement::step)
+                .filter(step -> step instanceof Destructive destructive && destructive.drains())
+                .map(Step::id)
+                .toList();
+        return steps.stream()
+                .filter(step -> ids.contains(step.id()))
+                .map(PlannedStep::host)
+                .collect(Collectors.toSet());
     }
 
     @Override

@@ -90,7 +90,8 @@ import io.kha.internal.recipe.node.KubeletRuns;
 import io.kha.internal.recipe.node.KubernetesFiles;
 import io.kha.internal.recipe.node.KubernetesPackages;
 import io.kha.internal.recipe.node.KubernetesPresent;
-import io.kha.internal.recipe.node.WorkerRegistered;
+import io.kha.internal.recipe.node.MasterRoles;
+import io.kha.internal.recipe.node.NodeRegistered;
 import io.kha.internal.recipe.pki.ApiserverFilesPlaced;
 import io.kha.internal.recipe.pki.AuthoritiesPlaced;
 import io.kha.internal.recipe.pki.EtcdClientCertificate;
@@ -112,6 +113,7 @@ import io.kha.internal.recipe.settings.ControlPlaneSet;
 import io.kha.internal.recipe.settings.EncryptionStage;
 import io.kha.internal.recipe.settings.EndpointMoved;
 import io.kha.internal.recipe.settings.EtcdServersListed;
+import io.kha.internal.recipe.settings.KubeletMoved;
 import io.kha.internal.recipe.settings.KubeletSet;
 import io.kha.internal.recipe.settings.SettingsNoted;
 import io.kha.internal.recipe.settings.SettingsRecovered;
@@ -128,6 +130,8 @@ import io.kha.internal.recipe.upgrade.MaintenanceAllowed;
 import io.kha.internal.recipe.upgrade.MovedToContainerd;
 import io.kha.internal.recipe.upgrade.RollingHostUpdate;
 import io.kha.internal.recipe.upgrade.RuntimeAccessSet;
+import io.kha.internal.recipe.workloads.DrainsEnded;
+import io.kha.internal.recipe.workloads.DrainsPaced;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.render.UnitProgram;
 import io.kha.step.ClusterApi;
@@ -160,12 +164,13 @@ public final class StandardRecipe {
     private static final DrainingStep KUBELET = new KubeletUpgraded();
     private static final DrainingStep DOCKER_PROXY = new DockerProxyChanged();
     private static final DrainingStep HOST_UPDATE = new RollingHostUpdate();
+    private static final List<DrainingStep> DRAINS = List.of(RUNTIME, KUBELET, DOCKER_PROXY, HOST_UPDATE);
 
     // spotless:off
     /** After these steps etcd is healthy and accepts writes. */
     private static final String[] ETCD = {EtcdFlagsKnown.ID, "etcd/healthy", "stacked/flags", "etcd/defragmented", "etcd/writable", "stacked/flags-stored"};
     /** The steps that change settings or certificates. */
-    private static final String[] SETTINGS = {NodeBack.ID, "kubeadm/renewed", "settings/control-plane", "settings/endpoint", "settings/kubelet", "encryption/keys", "encryption/first"};
+    private static final String[] SETTINGS = {NodeBack.ID, "kubeadm/renewed", "settings/control-plane", "settings/endpoint", "settings/address", "settings/kubelet", "encryption/keys", "encryption/first"};
     /** After these steps the control plane is as defined, and hosts can join it. */
     private static final String[] CONTROL_PLANE = and(SETTINGS, "kubeadm/init", "kubeadm/etcd-servers", "upgrade/control-plane");
     /** After these steps the nodes that were there are as defined. */
@@ -176,6 +181,7 @@ public final class StandardRecipe {
     /** The given provider adds the steps on the API. */
     public static List<Placement> placements(@Nullable ClusterApi api) {
         var theApi = Where.when(cluster -> api != null, cluster -> List.of(Fleet.API));
+        var paced = api == null ? "" : "drains/paced";
         var flagChecks = Stream.of(UnitProgram.values()).map(program -> on(program::hosts, new FlagsKnown(program)).after("binaries/programs")).toList();
         return Stream.of(
             // An adoption comes first: all other steps would take its nodes for bare hosts.
@@ -187,7 +193,7 @@ public final class StandardRecipe {
             List.of(
                 on(Where.whileLeaving(MASTERS), new ClusterStays()),
                 on(MEMBERS, new RestoreFinished()),
-                on(theApi, new MaintenanceAllowed(List.of(RUNTIME, KUBELET, DOCKER_PROXY, HOST_UPDATE), Cluster::leaving)),
+                on(theApi, new MaintenanceAllowed(DRAINS, Cluster::leaving)),
                 on(Where.when(AddonsSpared::applies, theApi), new AddonsSpared()),
                 on(theApi, new DeadMastersDeleted()),
                 on(SettingNotes.on(Where.when(cluster -> api != null, NODES)), new SettingsRecovered()),
@@ -246,7 +252,8 @@ public final class StandardRecipe {
                 on(KubeadmRenewed::masters, new KubeadmExpired()),
                 on(KubeletExpired::nodes, new KubeletExpired()).after("pki/authorities"),
                 on(KUBEADM_NODES, new KubeletRuns()),
-                on(Where.when(cluster -> api != null && Release.of(cluster).isMaintained(), Cluster::workers), new WorkerRegistered()),
+                on(Where.when(cluster -> api != null && Release.of(cluster).isMaintained(), NODES), new NodeRegistered()),
+                on(Where.kubeadm(theApi), new MasterRoles()).after(NodeRegistered.ID),
                 on(Where::runtimes, new ImagesLoaded())),
             // etcd is formed, gets its new members, and then its new certificates and settings.
             List.of(
@@ -298,18 +305,20 @@ public final class StandardRecipe {
                 oneAtATime(Where.unlessStacked(KUBEADM_MASTERS), new EtcdServersListed()),
                 oneAtATime(SettingNotes.on(MASTERS), new ControlPlaneSet()),
                 oneAtATime(SettingNotes.on(NODES), new EndpointMoved()),
+                on(KubeletMoved::workers, new KubeletMoved()),
                 oneAtATime(SettingNotes.on(NODES), new KubeletSet()),
-                oneAtATime(DrainingStep::hosts, RUNTIME),
+                on(DrainingStep::hosts, RUNTIME).rolling(paced),
                 oneAtATime(Pending::upgradableMasters, new ControlPlaneUpgraded()),
                 oneAtATime(KubeadmRenewed::masters, new KubeadmRenewed()),
                 oneAtATime(EncryptionStage::masters, EncryptionStage.KEYS),
                 oneAtATime(EncryptionStage::masters, EncryptionStage.FIRST),
                 oneAtATime(EncryptionStage::masters, EncryptionStage.REWRITTEN),
                 oneAtATime(Pending::upgradableMasters, new AddonsUpgraded()),
-                oneAtATime(DrainingStep::hosts, KUBELET),
+                on(DrainingStep::hosts, KUBELET).rolling(paced),
                 oneAtATime(BINARIES_NODES, new UnitsRestarted("binaries/node-set", "the kubelet and kube-proxy have their settings", UnitProgram.NODE)),
-                oneAtATime(DrainingStep::hosts, DOCKER_PROXY),
-                oneAtATime(DrainingStep::hosts, HOST_UPDATE))),
+                on(DrainingStep::hosts, DOCKER_PROXY).rolling(paced),
+                on(DrainingStep::hosts, HOST_UPDATE).rolling(paced),
+                on(theApi, DrainsPaced.ofMaintenance("drains/paced", fleet -> DrainingStep.due(DRAINS, fleet))))),
             // New hosts join, with the new version. A stacked etcd takes one new member at a time.
             List.of(
                 on(SettingNotes.on(NODES), new SettingsNoted()).after(CONTROL_PLANE),
@@ -321,7 +330,8 @@ public final class StandardRecipe {
                 on(Where.kubeadm(Cluster::workers), KubeadmJoin.worker()).after(CONTROL_PLANE)),
             // Hosts leave after the new ones have joined.
             inTurn(List.of(and(NODES_CHANGED, Names.JOIN_MASTER_STEP, "kubeadm/join", Names.NODE_UNITS_STEP)), List.of(
-                oneAtATime(LEAVING, new NodeStopped("leaving/drained")),
+                on(LEAVING, new NodeStopped("leaving/drained")).rolling(api == null ? "" : "leaving/paced"),
+                on(Where.whileLeaving(theApi), NodeStopped.gate("leaving/paced", LEAVING)),
                 on(Where.whileLeaving(theApi), new NodesDeleted("leaving/nodes", Cluster::leaving)),
                 on(Where.whileLeaving(NODES), new RoutesRemoved()),
                 on(Where.whileLeaving(MEMBERS), new LeavingMembersRemoved()),
@@ -332,7 +342,8 @@ public final class StandardRecipe {
                 oneAtATime(SettingNotes.on(MASTERS), new AddonsSet()),
                 oneAtATime(MASTERS, new VipReleased()))),
             // Last come the steps on the API, which kha-k8s brings.
-            Stream.ofNullable(api).flatMap(provider -> provider.placements().stream()).map(StandardRecipe::afterHosts).toList())
+            Stream.ofNullable(api).flatMap(provider -> provider.placements().stream()).map(StandardRecipe::afterHosts).toList(),
+            List.of(on(theApi, new DrainsEnded(fleet -> DrainingStep.due(DRAINS, fleet))).after(NODES_CHANGED).after(RUNTIME.id())))
         .flatMap(List::stream).toList();
     }
     // spotless:on

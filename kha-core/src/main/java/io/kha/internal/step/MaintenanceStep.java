@@ -1,6 +1,7 @@
 package io.kha.internal.step;
 
 import io.kha.Cluster;
+import io.kha.step.Seen;
 import io.kha.step.Step;
 
 /**
@@ -16,6 +17,16 @@ public interface MaintenanceStep extends Step {
     /** For a rolling step: how many of the other hosts are changed at once. */
     default int atOnce(Cluster cluster) {
         return 1;
+    }
+
+    /** For a rolling step whose gate is on other hosts: whether the gate also runs before the first host. */
+    default boolean gatesFirstHost() {
+        return false;
+    }
+
+    /** Whether an earlier run has begun the work on a host. Then no gate on other hosts holds it up: the gate may wait for its end. */
+    default boolean hasBegun(Seen seen) {
+        return false;
     }
 
     /** The id of the step that a plan must show, or this one is left out. */

@@ -12,12 +12,14 @@ import java.util.function.Function;
 public final class Order {
     private Order() {}
 
-    /** Makes each step wait for the given ones, and for those before it in the list. */
+    /** Makes each step wait for the given ones, and for those before it in the list. A gate runs in between, so it waits for none. */
     public static List<Placement> inTurn(List<String> first, List<Placement> placements) {
         var before = new ArrayList<>(first);
         var all = new ArrayList<Placement>();
         for (var placement : placements) {
-            all.add(placement.after(before.toArray(String[]::new)));
+            var isGate = all.stream()
+                    .anyMatch(earlier -> earlier.gate().equals(placement.step().id()));
+            all.add(isGate ? placement : placement.after(before.toArray(String[]::new)));
             before.add(placement.step().id());
         }
         return all;

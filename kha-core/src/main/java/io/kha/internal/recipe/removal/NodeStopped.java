@@ -16,6 +16,7 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.recipe.upgrade.DrainingStep;
+import io.kha.internal.recipe.workloads.DrainsPaced;
 import io.kha.internal.recipe.workloads.Workloads;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.MaintenanceStep;
@@ -24,11 +25,13 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
+import io.kha.step.Step;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Drains a node for good and switches its kubelet off, which would otherwise register the node again. */
 public record NodeStopped(String id) implements MaintenanceStep, Destructive, Disruptive {
@@ -84,6 +87,16 @@ public record NodeStopped(String id) implements MaintenanceStep, Destructive, Di
     /** Whether the node is drained. Otherwise its pods are deleted with the node. */
     static boolean evicts(Host host, Fleet fleet) {
         return Leaving.runsPods(host, fleet) && Release.of(fleet.cluster()).isMaintained();
+    }
+
+    /** The gate between the drains of hosts that are taken out. */
+    public static Step gate(String id, Function<Cluster, List<Host>> hosts) {
+        return DrainsPaced.ofRemoval(id, hosts, NodeStopped::evicts);
+    }
+
+    @Override
+    public boolean gatesFirstHost() {
+        return true;
     }
 
     @Override

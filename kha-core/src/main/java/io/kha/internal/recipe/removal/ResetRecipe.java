@@ -37,7 +37,8 @@ public final class ResetRecipe {
     public static Recipe ofHosts(List<Host> hosts) {
         return Recipe.of(List.of(
                 onApi(new MaintenanceAllowed(List.of(), cluster -> hosts)),
-                oneAtATime(cluster -> hosts, new NodeStopped("reset/drained")),
+                oneAtATime(cluster -> hosts, new NodeStopped("reset/drained")).rolling("reset/paced"),
+                onApi(NodeStopped.gate("reset/paced", cluster -> hosts)),
                 onApi(new NodesDeleted("reset/nodes", cluster -> hosts)).after("reset/drained"),
                 on(cluster -> hosts, new HostReset(HOST, "nothing of the cluster is on the host"))
                         .after("reset/nodes")));

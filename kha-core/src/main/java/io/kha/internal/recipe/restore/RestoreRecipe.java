@@ -18,7 +18,8 @@ import io.kha.internal.recipe.host.HostClaim;
 import io.kha.internal.recipe.identity.ClusterIdentity;
 import io.kha.internal.recipe.identity.FoundingAllowed;
 import io.kha.internal.recipe.identity.HostIdentity;
-import io.kha.internal.recipe.node.WorkerRegistered;
+import io.kha.internal.recipe.node.MasterRoles;
+import io.kha.internal.recipe.node.NodeRegistered;
 import io.kha.internal.recipe.restore.Restore.Stage;
 import io.kha.internal.util.Lists;
 import io.kha.step.Placement;
@@ -63,7 +64,7 @@ public final class RestoreRecipe {
         for (var placement : recipe.placements()) {
             all.addAll(
                     switch (placement.step().id()) {
-                        case "etcd/whole", WorkerRegistered.ID, KUBELET -> List.of();
+                        case "etcd/whole", NodeRegistered.ID, MasterRoles.ID, KUBELET -> List.of();
                         case FoundingAllowed.ID, EtcdUndivided.ID, EtcdQuorum.ID, "snapshot/upgrade-awaited" ->
                             restore.swaps() ? List.of() : List.of(placement);
                         case EtcdDataChecked.ID ->

@@ -62,6 +62,25 @@ public abstract class DrainingStep extends NamedStep implements BatchedStep, Des
         return unfinished.or(seen, reason(seen, fleet));
     }
 
+    /** The nodes that one of these steps still has to drain. */
+    public static List<Host> due(List<DrainingStep> steps, Fleet fleet) {
+        return fleet.answering(steps.isEmpty() ? List.of() : hosts(fleet.cluster())).stream()
+                .filter(host -> fleet.seen(host).get(Roles.KUBELET).exists())
+                .filter(host -> steps.stream()
+                        .anyMatch(step -> step.due(fleet.seen(host), fleet).isPresent()))
+                .toList();
+    }
+
+    @Override
+    public final boolean gatesFirstHost() {
+        return true;
+    }
+
+    @Override
+    public final boolean hasBegun(Seen seen) {
+        return seen.get(unfinished.read()).exists();
+    }
+
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var reason = due(seen, fleet);

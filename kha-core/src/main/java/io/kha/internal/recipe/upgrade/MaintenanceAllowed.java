@@ -9,6 +9,7 @@ import io.kha.internal.recipe.pki.EncryptionFile;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.workloads.Budgets;
+import io.kha.internal.recipe.workloads.Webhooks;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
@@ -58,11 +59,10 @@ public final class MaintenanceAllowed extends NamedStep implements MaintenanceSt
         }
         var drained = Stream.concat(
                         going.stream().filter(host -> Leaving.runsPods(host, fleet)),
-                        fleet.answering(DrainingStep.hosts(cluster)).stream()
-                                .filter(host -> steps.stream().anyMatch(step -> step.due(fleet.seen(host), fleet)
-                                        .isPresent())))
+                        DrainingStep.due(steps, fleet).stream())
                 .map(Host::name)
                 .collect(Collectors.toSet());
+        Webhooks.read(fleet, drained); // for the plan's warnings
         return (upgrade || (!steps.isEmpty() && EncryptionFile.isOutdated(fleet))
                         ? masterLeftBehind(fleet, upgrade ? "an upgrade" : "a change of encryption keys")
                         : Optional.<Decision>empty())

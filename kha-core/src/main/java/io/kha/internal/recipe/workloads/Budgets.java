@@ -53,12 +53,15 @@ public final class Budgets {
     }
 
     private static boolean covers(JsonNode budget, JsonNode pod) {
-        var labels = pod.at("/metadata/labels");
-        return namespace(budget).equals(namespace(pod))
-                && budget.at("/spec/selector/matchLabels").properties().stream()
+        return namespace(budget).equals(namespace(pod)) && selects(budget.at("/spec/selector"), pod);
+    }
+
+    /** Whether a label selector selects an object. */
+    public static boolean selects(JsonNode selector, JsonNode object) {
+        var labels = object.at("/metadata/labels");
+        return selector.path("matchLabels").properties().stream()
                         .allMatch(label -> label.getValue().equals(labels.path(label.getKey())))
-                && StreamSupport.stream(
-                                budget.at("/spec/selector/matchExpressions").spliterator(), false)
+                && StreamSupport.stream(selector.path("matchExpressions").spliterator(), false)
                         .allMatch(expression -> holds(
                                 expression, labels.path(expression.path("key").asText())));
     }

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -40,10 +41,7 @@ final class LocalVolumes {
                 index(byValue, name, name);
                 node.at("/metadata/labels").forEach(value -> index(byValue, value.asText(), name));
                 for (var pod : pods.apply(name)) {
-                    pod.at("/spec/volumes")
-                            .findValuesAsText("claimName")
-                            .forEach(claim ->
-                                    index(byClaim, pod.at("/metadata/namespace").asText() + "/" + claim, name));
+                    claims(pod).forEach(claim -> index(byClaim, claim, name));
                 }
             });
         }
@@ -53,8 +51,33 @@ final class LocalVolumes {
         index.computeIfAbsent(key, k -> new TreeSet<>()).add(node);
     }
 
+    /** The claims of a pod, as {@code namespace/name}. */
+    static Stream<String> claims(JsonNode pod) {
+        return pod.at("/spec/volumes").findValuesAsText("claimName").stream()
+                .map(claim -> pod.at("/metadata/namespace").asText() + "/" + claim);
+    }
+
+    /** The claims that lose their data. */
+    Set<String> claims() {
+        return lost().stream().map(Lost::claim).collect(Collectors.toSet());
+    }
+
     List<Loss> losses(String step) {
-        var losses = new ArrayList<Loss>();
+        return lost().stream()
+                .map(lost -> Loss.of(
+                        Loss.VOLUME,
+                        lost.node(),
+                        lost.volume(),
+                        step,
+                        "the claim " + lost.claim() + " loses the data that it has in " + lost.path()
+                                + " on this node"))
+                .toList();
+    }
+
+    private record Lost(String node, String volume, String claim, String path) {}
+
+    private List<Lost> lost() {
+        var losses = new ArrayList<Lost>();
         for (var volume : ApiLists.items(fleet, ALL)) {
             var spec = volume.path("spec");
             var source = spec.has("local") ? spec.path("local") : spec.path("hostPath");
@@ -65,13 +88,8 @@ final class LocalVolumes {
                     + spec.at("/claimRef/name").asText();
             var holders = new TreeSet<>(byClaim.getOrDefault(claim, Set.of()));
             spec.at("/nodeAffinity/required/nodeSelectorTerms").forEach(term -> holders.addAll(selected(term)));
-            holders.forEach(node -> losses.add(Loss.of(
-                    Loss.VOLUME,
-                    node,
-                    ApiLists.name(volume),
-                    step,
-                    "the claim " + claim + " loses the data that it has in "
-                            + source.path("path").asText() + " on this node")));
+            holders.forEach(node -> losses.add(new Lost(
+                    node, ApiLists.name(volume), claim, source.path("path").asText())));
         }
         return losses;
     }

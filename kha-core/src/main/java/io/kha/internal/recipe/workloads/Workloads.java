@@ -3,6 +3,7 @@ package io.kha.internal.recipe.workloads;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Host;
 import io.kha.Loss;
+import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.step.FleetCache;
 import io.kha.step.Fleet;
@@ -10,12 +11,12 @@ import io.kha.step.UnknownRead;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the pods and volumes that are lost with a node. Each list of the API is read once, for all nodes, and only when it is needed. */
 public final class Workloads {
@@ -33,7 +34,7 @@ public final class Workloads {
             var withData = new TreeMap<String, Set<String>>();
             for (var pod : pods(node.name())) {
                 var namespace = pod.at("/metadata/namespace").asText();
-                var controller = controller(pod);
+                var controller = ReadyWorkloads.controller(pod);
                 if (controller.isEmpty()) {
                     losses.add(Loss.of(
                             Loss.POD,
@@ -63,6 +64,13 @@ public final class Workloads {
         return nodes.isEmpty()
                 ? List.of()
                 : orUnknown(step, nodes, () -> new LocalVolumes(fleet, nodes, this::pods).losses(step));
+    }
+
+    /** The cluster's pods, without those that lose a volume when these nodes are removed. */
+    Stream<JsonNode> lasting(List<Host> removed) {
+        var lost = removed.isEmpty() ? Set.<String>of() : new LocalVolumes(fleet, removed, this::pods).claims();
+        return ApiLists.items(fleet, ApiLists.PODS).stream()
+                .filter(pod -> LocalVolumes.claims(pod).noneMatch(lost::contains));
     }
 
     private static List<Loss> orUnknown(String step, List<Host> nodes, Supplier<List<Loss>> losses) {
@@ -105,21 +113,5 @@ public final class Workloads {
 
     private static boolean hasEmptyDir(JsonNode pod) {
         return pod.at("/spec/volumes").findValue("emptyDir") != null;
-    }
-
-    /** The kind and name of a pod's controller, in a form that outlasts a rollout of a Deployment and the next run of a CronJob. */
-    private static Optional<String> controller(JsonNode pod) {
-        for (var owner : pod.at("/metadata/ownerReferences")) {
-            if (owner.path("controller").asBoolean()) {
-                var kind = owner.path("kind").asText();
-                var name = owner.path("name").asText();
-                var hash = "-" + pod.at("/metadata/labels/pod-template-hash").asText();
-                return Optional.of(
-                        kind.equals("ReplicaSet") && name.endsWith(hash)
-                                ? "Deployment/" + name.substring(0, name.length() - hash.length())
-                                : kind + "/" + (kind.equals("Job") ? name.replaceFirst("-\\d{8,}$", "-*") : name));
-            }
-        }
-        return Optional.empty();
     }
 }

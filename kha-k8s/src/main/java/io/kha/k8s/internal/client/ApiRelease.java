@@ -68,6 +68,11 @@ public record ApiRelease(Version version) {
         return "node-role.kubernetes.io/" + (since(20) ? "control-plane" : "master");
     }
 
+    /** The key of the taint that keeps pods away from a master. */
+    public String masterTaint() {
+        return "node-role.kubernetes.io/" + (since(24) ? "control-plane" : "master");
+    }
+
     /** Whether EndpointSlices have the version v1. */
     public boolean hasEndpointSlices() {
         return since(21);

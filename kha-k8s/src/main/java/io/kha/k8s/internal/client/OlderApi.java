@@ -169,6 +169,11 @@ public final class OlderApi {
         }
 
         @Override
+        public List<Read<?>> furtherReads(Fleet fleet) {
+            return OlderApi.reads(check.furtherReads(new FleetOfRelease(fleet)), fleet.cluster());
+        }
+
+        @Override
         public List<Finding> findings(Fleet fleet) {
             return check.findings(older(fleet.cluster()) ? new FleetOfRelease(fleet) : fleet);
         }

@@ -45,7 +45,10 @@ public final class Wait {
             var hopeless = watch.hopeless(Unready.nodes(op, look.lines(), look.items()));
             var left = end - System.nanoTime();
             if (left <= 0 || !hopeless.isEmpty()) {
-                var why = String.join("\n", new Unready(reach).explained(op, look.lines(), look.items()));
+                var own = ClusterApi.explained(op, look.lines(), this::body);
+                var why = String.join(
+                        "\n",
+                        own.isPresent() ? own.get() : new Unready(reach).explained(op, look.lines(), look.items()));
                 return hopeless.isEmpty() ? new OpResult(137, "", Change.end(why)) : stopped(why, hopeless);
             }
             var needless = pause(Math.min(left, op.interval().toNanos()), watch);
@@ -57,6 +60,18 @@ public final class Wait {
 
     private static OpResult stopped(String state, String why) {
         return new OpResult(1, "", Change.end(state + "\nkha stopped waiting: " + why));
+    }
+
+    /** The answer to a GET; empty if there is none, because the failure is told without its cause then. */
+    private String body(String path) {
+        try {
+            return reach.ask(Request.get(path)).body();
+        } catch (TransportException e) {
+            return "";
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return "";
+        }
     }
 
     /** Lets some time pass, unless or until there is no need to; says why. */

@@ -84,6 +84,8 @@ public final class ApiRecipe {
         var today = List.of(
                 new EndpointAnswers(),
                 new NodesHealthy(),
+                new NodesAsDefined(),
+                new KubeletsReached(),
                 new ControlPlanePods(),
                 new Leaders(),
                 new KubeProxyHealthy(),

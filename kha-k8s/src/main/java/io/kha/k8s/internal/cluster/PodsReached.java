@@ -75,7 +75,7 @@ final class PodsReached extends ApiCheck {
                 .orElse(port);
     }
 
-    private static String words(ApiAnswer answer) {
+    static String words(ApiAnswer answer) {
         var message = Doc.parse(answer.body()).text("message");
         return message.isEmpty() ? answer.body().strip() : message;
     }

@@ -76,6 +76,17 @@ class ChecksTest {
     }
 
     @Test
+    void aKubeletThatTheApiDoesNotReachIsNamedUnlessItsHostIsSilent() {
+        var given = healthy().answered(kubelet("w1"), 503, "{\"message\":\"no route to host\"}");
+        var found = found(new KubeletsReached(), given).toString();
+        assertTrue(
+                found.matches("\\[ERROR nodes/kubelets w1: .*: no route to host: .*TCP 10250[^,]*, read [^,]*"), found);
+        given.silent(Examples.ha().host("w1"));
+        assertEquals(3, new KubeletsReached().furtherReads(given).size());
+        assertEquals(List.of(), found(new KubeletsReached(), given));
+    }
+
+    @Test
     void controlPlanePodsThatAreMissingOrCrash() {
         var given = healthy()
                 .there(
@@ -379,7 +390,10 @@ class ChecksTest {
     private static Given healthy() {
         var given = new Given(Examples.ha())
                 .answered(SERVER + "/readyz", 200, "ok")
-                .there(NodesReady.NODES, ApiDocs.nodes("m1", "m2", "m3", "w1"))
+                .there(
+                        NodesReady.NODES,
+                        ApiDocs.list(
+                                master("m1"), master("m2"), master("m3"), ApiDocs.node("w1", "True", "", "v1.36.2")))
                 .there(Pods.PATH, ApiDocs.pods())
                 .there(Warnings.path(Pods.PATH), ApiDocs.list())
                 .there(NODE_LEASES, ApiDocs.list(ApiDocs.lease("m1", "m1", NOW)))
@@ -395,8 +409,18 @@ class ChecksTest {
                                 .map(node -> ApiDocs.pod("kube-flannel-ds-" + node, node, "", true))
                                 .toArray(String[]::new)))
                 .there(KubeProxyEndpoint.DAEMON_SET, ApiDocs.daemonSet(digest(KubeProxy.configMap(SERVER)), 2, 2));
+        Examples.ha().hosts().forEach(host -> given.answered(kubelet(host.name()), 200, "ok"));
         Examples.ha().masters().forEach(m -> given.answered("https://" + m.address() + ":6443/readyz", 200, "ok"));
         return given;
+    }
+
+    private static String master(String name) {
+        return "{\"spec\":{\"taints\":[{\"key\":\"node-role.kubernetes.io/control-plane\",\"effect\":\"NoSchedule\"}]},"
+                + ApiDocs.node(name, "True", "", "v1.36.2").substring(1);
+    }
+
+    private static String kubelet(String node) {
+        return "https://192.168.60.71:6443/api/v1/nodes/" + node + "/proxy/healthz";
     }
 
     private static String digest(String configMap) {

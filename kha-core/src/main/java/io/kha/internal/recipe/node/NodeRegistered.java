@@ -20,14 +20,14 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Restarts the kubelet of a worker whose node is gone, as after a restore that did not name the worker. A kubelet registers its node only
+ * Restarts the kubelet of a host whose node is gone, because somebody deleted it or a restore did not name the host. A kubelet registers its node only
  * when it starts.
  */
-public final class WorkerRegistered extends NamedStep implements Safeguard {
+public final class NodeRegistered extends NamedStep implements Safeguard {
     public static final String ID = "kubelet/registered";
 
-    public WorkerRegistered() {
-        super(ID, "the API has the worker's node");
+    public NodeRegistered() {
+        super(ID, "the API has the host's node");
     }
 
     @Override
@@ -56,7 +56,7 @@ public final class WorkerRegistered extends NamedStep implements Safeguard {
                 new Op.Await(host + " has registered its node", node, Duration.ofMinutes(3), Duration.ofSeconds(1)));
     }
 
-    /** Looks at the list's text, because parsing it for every worker would cost the square of their number. */
+    /** Looks at the list's text, because parsing it for every host would cost the square of their number. */
     private static boolean isListed(Host host, Fleet fleet) {
         var list = fleet.seen(Fleet.API).get(ApiLists.NODES);
         return list.status() != 200 || list.body().contains("\"" + host.name() + "\"");

@@ -1,0 +1,198 @@
+package io.kha.internal.model;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.kha.transport.Op;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The wait until workloads have as many ready pods as before a drain, and the reasons why they do not. */
+public final class ReadyWorkloads {
+    public static final String CONDITION = "io.kha/ReadyAsBefore";
+
+    /** The annotation of a node that is drained: {@code namespace/Kind/name=count} for each of its workloads, separated by blanks. */
+    public static final String NOTE = "io.kha/ready-before";
+
+    public static final String REMEDY =
+            "remove what keeps the pods from running, or raise maintenance.drainTimeout if they only need"
+                    + " more time, or give them up with `kubectl annotate nodes --all " + NOTE + "-`";
+
+    /** The kinds that keep a number of pods ready, with their lists. */
+    private static final Map<String, String> LISTS = Map.of(
+            "Deployment", "/apis/apps/v1/deployments",
+            "StatefulSet", "/apis/apps/v1/statefulsets",
+            "ReplicaSet", "/apis/apps/v1/replicasets",
+            "ReplicationController", "/api/v1/replicationcontrollers");
+
+    private static final Pattern ENTRY =
+            Pattern.compile("([a-z0-9-]+/(" + String.join("|", LISTS.keySet()) + ")/[a-z0-9.-]+)=(\\d{1,9})");
+    private static final int EXPLAINED = 5; // workloads; each costs two requests
+
+    private ReadyWorkloads() {}
+
+    /** The kind and name of a pod's controller, in a form that outlasts a rollout of a Deployment and the next run of a CronJob. */
+    public static Optional<String> controller(JsonNode pod) {
+        for (var owner : pod.at("/metadata/ownerReferences")) {
+            if (owner.path("controller").asBoolean()) {
+                var kind = owner.path("kind").asText();
+                var name = owner.path("name").asText();
+                var hash = "-" + pod.at("/metadata/labels/pod-template-hash").asText();
+                return Optional.of(
+                        kind.equals("ReplicaSet") && name.endsWith(hash)
+                                ? "Deployment/" + name.substring(0, name.length() - hash.length())
+                                : kind + "/" + (kind.equals("Job") ? name.replaceFirst("-\\d{8,}$", "-*") : name));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The workload of a pod as {@code namespace/Kind/name}; empty if its controller keeps no number of pods ready. */
+    public static Optional<String> workload(JsonNode pod) {
+        return controller(pod)
+                .map(controller -> pod.at("/metadata/namespace").asText() + "/" + controller)
+                .filter(workload -> ENTRY.matcher(workload + "=0").matches());
+    }
+
+    /** The counts in notes, the highest for each workload. Anybody can write an annotation, so other words are left out. */
+    public static SortedMap<String, Integer> counts(Stream<String> notes) {
+        var counts = new TreeMap<String, Integer>();
+        notes.flatMap(Pattern.compile("\\s+")::splitAsStream)
+                .map(ENTRY::matcher)
+                .filter(Matcher::matches)
+                .forEach(entry -> counts.merge(entry.group(1), Integer.parseInt(entry.group(3)), Math::max));
+        return counts;
+    }
+
+    public static String note(SortedMap<String, Integer> counts) {
+        return counts.entrySet().stream().map(Object::toString).collect(Collectors.joining(" "));
+    }
+
+    /** A wait for each kind of workload among the counts. */
+    public static List<Op.AwaitCondition> waits(SortedMap<String, Integer> counts, Duration limit) {
+        var byKind = new TreeMap<String, List<String>>();
+        counts.entrySet().forEach(entry -> byKind.computeIfAbsent(part(entry.getKey(), 1), kind -> new ArrayList<>())
+                .add(entry.toString()));
+        return byKind.entrySet().stream()
+                .map(kind -> new Op.AwaitCondition(
+                        "the " + kind.getKey() + "s of drained nodes are as ready as before",
+                        Objects.requireNonNull(LISTS.get(kind.getKey())),
+                        kind.getValue(),
+                        0,
+                        CONDITION,
+                        limit,
+                        Duration.ofSeconds(2)))
+                .toList();
+    }
+
+    /** A line for each workload with too few ready pods. One that was scaled down or deleted meanwhile needs fewer, or none. */
+    public static List<String> lacking(Op.AwaitCondition wait, JsonNode list) {
+        var objects = list.path("items")
+                .valueStream()
+                .collect(Collectors.toMap(ObjectConditions::name, object -> object, (a, b) -> a));
+        var lines = new ArrayList<String>();
+        counts(wait.names().stream()).forEach((workload, before) -> {
+            var object = objects.get(part(workload, 0) + "/" + part(workload, 2));
+            if (object == null || object.path("metadata").hasNonNull("deletionTimestamp")) {
+                return;
+            }
+            int wanted = Math.min(before, object.at("/spec/replicas").asInt(1));
+            int ready = object.at("/status/readyReplicas").asInt();
+            if (ready < wanted) {
+                var failure = condition(object, "ReplicaFailure");
+                lines.add(workload + ": " + ready + " of " + wanted + " pods are ready"
+                        + (failure.isMissingNode() ? "" : "; " + said(failure)));
+            }
+        });
+        return lines;
+    }
+
+    /**
+     * The lines of {@link #lacking} with the reasons that pods and events give.
+     *
+     * @param get answers a GET of a path
+     */
+    public static List<String> explained(List<String> lines, UnaryOperator<String> get) {
+        var explained = new ArrayList<>(lines);
+        for (int i = 0; i < Math.min(EXPLAINED, lines.size()); i++) {
+            var line = lines.get(i);
+            var workload = line.replaceFirst("(?s): .*", "");
+            if (ENTRY.matcher(workload + "=0").matches() && !line.contains("FailedCreate")) {
+                explained.set(
+                        i,
+                        line
+                                + cause(workload, path -> ObjectConditions.read(get.apply(path))
+                                                .path("items")
+                                                .valueStream())
+                                        .map("; "::concat)
+                                        .orElse(""));
+            }
+        }
+        return explained;
+    }
+
+    private static Optional<String> cause(String workload, Function<String, Stream<JsonNode>> list) {
+        var namespace = "/api/v1/namespaces/" + part(workload, 0);
+        return list.apply(namespace + "/pods")
+                .filter(pod -> workload(pod).equals(Optional.of(workload)) && !isReady(pod))
+                .filter(pod -> !pod.at("/status/phase").asText().matches("Succeeded|Failed"))
+                .findFirst()
+                .map(pod -> "the pod " + pod.at("/metadata/name").asText() + " " + trouble(pod))
+                .or(() -> list.apply(namespace + "/events?fieldSelector=reason%3DFailedCreate,involvedObject.name%3D"
+                                + part(workload, 2))
+                        .max(Comparator.comparing(
+                                event -> event.path("lastTimestamp").asText()))
+                        .map(ReadyWorkloads::said)); // a StatefulSet has no condition for it
+    }
+
+    private static String trouble(JsonNode pod) {
+        var scheduled = condition(pod, "PodScheduled");
+        if (scheduled.path("status").asText().equals("False")) {
+            return "has no node: " + said(scheduled);
+        }
+        var waiting = Stream.of("initContainerStatuses", "containerStatuses")
+                .flatMap(containers -> pod.path("status").path(containers).valueStream())
+                .map(container -> container.at("/state/waiting"))
+                .filter(state -> state.has("reason"))
+                .findFirst();
+        var why = said(waiting.orElseGet(() -> condition(pod, "Ready")));
+        return "on " + pod.at("/spec/nodeName").asText() + " is not ready" + (why.isEmpty() ? "" : ": " + why);
+    }
+
+    /** Whether a pod is ready and is not being deleted. */
+    public static boolean isReady(JsonNode pod) {
+        return !pod.path("metadata").hasNonNull("deletionTimestamp")
+                && condition(pod, "Ready").path("status").asText().equals("True");
+    }
+
+    private static JsonNode condition(JsonNode object, String type) {
+        return object.at("/status/conditions")
+                .valueStream()
+                .filter(condition -> condition.path("type").asText().equals(type))
+                .findFirst()
+                .orElse(MissingNode.getInstance());
+    }
+
+    private static String said(JsonNode state) {
+        return Stream.of("reason", "message")
+                .map(field -> state.path(field).asText())
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining(": "));
+    }
+
+    private static String part(String workload, int index) {
+        return workload.split("/", -1)[index];
+    }
+}

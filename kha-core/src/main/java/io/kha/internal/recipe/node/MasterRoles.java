@@ -1,0 +1,101 @@
+package io.kha.internal.recipe.node;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.internal.model.Release;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.NodeRoles;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Safeguard;
+import io.kha.step.Cells;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Gives a master its role again after its node was deleted: kubeadm marks a node only when it joins. A master that has the label and no
+ * taint stays so, because that is how users let masters run pods. Decides on the cluster as it is now, also in a plan.
+ */
+public final class MasterRoles extends NamedStep implements Safeguard {
+    public static final String ID = "nodes/roles";
+
+    public MasterRoles() {
+        super(ID, "the masters' nodes have their role");
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of(ApiLists.NODES);
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet planned) {
+        var fleet = PlannedFleet.unchanged(planned);
+        var nodes = ApiLists.items(fleet, ApiLists.NODES);
+        var marked = nodes.stream().filter(ApiLists::isMaster).toList();
+        var tainting =
+                marked.isEmpty() || marked.stream().anyMatch(NodeRoles::isTaintedMaster); // as the other masters are
+        var release = Release.of(fleet.cluster());
+        var ops = new ArrayList<Op>();
+        for (var master : Apiservers.existing(fleet)) {
+            var node = nodes.stream()
+                    .filter(each -> ApiLists.name(each).equals(master.name()))
+                    .findFirst();
+            if (node.isPresent() ? ApiLists.isMaster(node.get()) : !release.isMaintained()) {
+                continue;
+            }
+            if (node.isEmpty()) {
+                ops.add(new Op.AwaitCondition(
+                        master + " is a node again",
+                        ApiLists.NODES.path(),
+                        List.of(master.name()),
+                        0,
+                        "Ready",
+                        Duration.ofMinutes(5),
+                        Duration.ofSeconds(1)));
+            }
+            // The patch replaces all taints, and those of a new node change from moment to moment.
+            var patch = new Cells.Cell<>(
+                    ID + "/" + master, "the node's other taints", making -> patch(node, tainting, release));
+            ops.add(ApiLists.merge(
+                    "give " + master + " the label " + (tainting ? "and the taint " : "") + "of a master",
+                    ApiLists.node(master).path(),
+                    fleet.cells().content(patch, content -> content),
+                    ApiLists.NODES));
+        }
+        return Decision.of("the node was made anew, without its role", ops);
+    }
+
+    /** Without an API nothing is known of the nodes; the next plan tells. */
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        return Decision.satisfied();
+    }
+
+    private static Content patch(Optional<JsonNode> node, boolean tainting, Release release) {
+        var labels = new TreeMap<String, String>();
+        release.masterLabels().forEach(label -> labels.put(label, ""));
+        var patch = new TreeMap<String, Object>(Map.of("metadata", Map.of("labels", labels)));
+        if (tainting && node.filter(NodeRoles::isTaintedMaster).isEmpty()) {
+            var others = node.stream().flatMap(found -> found.at("/spec/taints").valueStream());
+            var own = Map.of("key", release.masterTaint(), "effect", "NoSchedule");
+            patch.put(
+                    "spec",
+                    Map.of("taints", Stream.concat(others, Stream.of(own)).toList()));
+        }
+        return ApiLists.json(patch);
+    }
+}

@@ -1,0 +1,40 @@
+package io.kha.internal.recipe.node;
+
+import io.kha.Host;
+import io.kha.PlannedStep;
+import io.kha.Problem;
+import io.kha.internal.model.Release;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.NodeRoles;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.step.Fleet;
+import io.kha.step.UnknownRead;
+import java.util.List;
+
+/** Warns of a cluster in which no node takes ordinary pods. */
+public final class NoWorkers {
+    private NoWorkers() {}
+
+    /** For a plan that changes something. Uses what other steps have read, and reads nothing itself. */
+    public static List<Problem> warnings(Fleet fleet, List<PlannedStep> steps) {
+        var cluster = fleet.cluster();
+        return steps.isEmpty() || !cluster.workers().isEmpty() || !isClosed(fleet)
+                ? List.of()
+                : List.of(Problem.warning(
+                        cluster.name(),
+                        "no node takes ordinary pods: the cluster has no workers, and masters have a taint",
+                        "add a worker, or let the masters run pods after the apply: `kubectl taint nodes --all "
+                                + Release.of(cluster).masterTaint() + "-`"));
+    }
+
+    private static boolean isClosed(Fleet fleet) {
+        var leaving = fleet.cluster().leaving().stream().map(Host::name).toList();
+        try {
+            return Apiservers.existing(fleet).isEmpty()
+                    || ApiLists.items(fleet, ApiLists.NODES).stream()
+                            .allMatch(node -> leaving.contains(ApiLists.name(node)) || NodeRoles.isTaintedMaster(node));
+        } catch (UnknownRead u) {
+            return false; // the user may have removed the taints
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package io.kha.internal.recipe.removal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.Kubeadm;
+import io.kha.Problem;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.step.Fleet;
+import io.kha.step.Recipe;
+import io.kha.step.UnknownRead;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Warns of the labels and taints that are deleted with a node, and that a new join does not bring back. */
+public final class NodeMarks {
+    /** What kubelets, kubeadm and Kubernetes' controllers put on a node. */
+    private static final Pattern AUTOMATIC = Pattern.compile(
+            "(beta\\.)?kubernetes\\.io/(hostname|os|arch)|node-role\\.kubernetes\\.io/(control-plane|master)"
+                    + "|node\\.kubernetes\\.io/(not-ready|unreachable|unschedulable|network-unavailable|\\w+-pressure)");
+
+    private static final String NO_BALANCERS = "node.kubernetes.io/exclude-from-external-load-balancers";
+
+    private NodeMarks() {}
+
+    /** Uses what {@link NodesDeleted} has read, and reads nothing itself. */
+    public static List<Problem> warnings(Recipe recipe, Fleet fleet) {
+        var warnings = new ArrayList<Problem>();
+        for (var placement : recipe.placements()) {
+            if (placement.step() instanceof NodesDeleted step) {
+                step.hosts().apply(fleet.cluster()).forEach(host -> node(host, fleet)
+                        .flatMap(node -> warning(node, fleet.cluster()))
+                        .ifPresent(warnings::add));
+            }
+        }
+        return warnings;
+    }
+
+    private static Optional<JsonNode> node(Host host, Fleet fleet) {
+        try {
+            return ApiLists.object(fleet, ApiLists.node(host));
+        } catch (UnknownRead u) {
+            return Optional.empty(); // the plan's losses say that the API does not answer
+        }
+    }
+
+    private static Optional<Problem> warning(JsonNode node, Cluster cluster) {
+        var flags = cluster.kubeadm().extraArgs(Kubeadm.Component.KUBELET);
+        var labels = node.at("/metadata/labels").properties().stream()
+                .filter(label -> !AUTOMATIC.matcher(label.getKey()).matches())
+                .filter(label -> !label.getKey().equals(NO_BALANCERS) || !ApiLists.isMaster(node))
+                .map(label -> label.getKey() + "=" + label.getValue().asText())
+                .filter(Predicate.not(
+                        List.of(flags.getOrDefault("node-labels", "").split(","))::contains))
+                .collect(Collectors.joining(" "));
+        var taints = node.at("/spec/taints")
+                .valueStream()
+                .filter(taint -> !AUTOMATIC.matcher(taint.path("key").asText()).matches())
+                .map(taint ->
+                        taint.path("key").asText() + "=" + taint.path("value").asText() + ":"
+                                + taint.path("effect").asText())
+                .filter(Predicate.not(
+                        List.of(flags.getOrDefault("register-with-taints", "").split(","))::contains))
+                .collect(Collectors.joining(" "));
+        var name = ApiLists.name(node);
+        var lost = new ArrayList<String>();
+        var commands = new ArrayList<String>();
+        new TreeMap<>(Map.of("label", labels, "taint", taints)).forEach((kind, marks) -> {
+            if (!marks.isEmpty()) {
+                lost.add("the " + kind + (marks.contains(" ") ? "s " : " ") + marks.replace(" ", ", "));
+                commands.add("`kubectl " + kind + " node " + name + " " + marks + "`");
+            }
+        });
+        return lost.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Problem.warning(
+                        name,
+                        "the node is deleted with " + String.join(" and ", lost),
+                        "if the host joins again, run " + String.join(" and ", commands)));
+    }
+}

@@ -1,0 +1,68 @@
+package io.kha.internal.recipe.workloads;
+
+import io.kha.Host;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Safeguard;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Waits for the workloads of the last drained node, then removes the notes of {@link DrainsPaced}. It ends an apply, so that it holds up
+ * nothing that the workloads may need.
+ */
+public final class DrainsEnded extends NamedStep implements Safeguard {
+    private final Function<Fleet, List<Host>> due;
+
+    /** @param due the nodes that are still to be drained and come back */
+    public DrainsEnded(Function<Fleet, List<Host>> due) {
+        super("drains/ended", "all evicted workloads are as ready as before");
+        this.due = due;
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of(ApiLists.NODES);
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet planned) {
+        var fleet = PlannedFleet.unchanged(planned);
+        var noted = ApiLists.items(fleet, ApiLists.NODES).stream()
+                .filter(node -> !DrainsPaced.note(node).isEmpty())
+                .toList();
+        var missing = DrainsPaced.Missing.of(noted.stream(), fleet);
+        var ops = new ArrayList<>(missing.waits());
+        ops.addAll(removals(Stream.concat(
+                noted.stream().map(ApiLists::name), due.apply(fleet).stream().map(Host::name))));
+        return Decision.of(missing.reason("drains have not ended"), ops);
+    }
+
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        return Decision.of(
+                "drains have not ended",
+                removals(due.apply(PlannedFleet.unchanged(fleet)).stream().map(Host::name)));
+    }
+
+    private static List<Op> removals(Stream<String> nodes) {
+        return nodes.distinct()
+                .sorted()
+                .map(node -> ApiLists.merge(
+                        "remove kha's note from " + node,
+                        ApiLists.NODES.path() + "/" + node,
+                        DrainsPaced.patch(""),
+                        ApiLists.NODES))
+                .toList();
+    }
+}

@@ -1,0 +1,180 @@
+package io.kha.internal.recipe.workloads;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.model.ReadyWorkloads;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.NodeRoles;
+import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Safeguard;
+import io.kha.step.Cells;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The gate before each drain: it waits until the workloads of drained nodes are as ready as before. How ready that was is noted on the
+ * nodes before the first drain, so that an apply that is run again stops at the same place. Decides on the cluster as it is now, also in a
+ * plan.
+ */
+public final class DrainsPaced extends NamedStep implements Safeguard {
+    private static final String CORDONED = "io.kha/cordoned";
+
+    private final Function<Fleet, List<Host>> due;
+    private final Function<Cluster, List<Host>> going;
+
+    private DrainsPaced(String id, Function<Fleet, List<Host>> due, Function<Cluster, List<Host>> going) {
+        super(id, "after each drain, the evicted workloads are as ready as before");
+        this.due = due;
+        this.going = going;
+    }
+
+    /** For nodes that come back. {@link DrainsEnded} waits after the last one. */
+    public static DrainsPaced ofMaintenance(String id, Function<Fleet, List<Host>> due) {
+        return new DrainsPaced(id, due, cluster -> List.of());
+    }
+
+    /** For nodes that go. Also waits after the last one, because the notes are deleted with the nodes. */
+    public static DrainsPaced ofRemoval(
+            String id, Function<Cluster, List<Host>> going, BiPredicate<Host, Fleet> drained) {
+        return new DrainsPaced(
+                id,
+                fleet -> going.apply(fleet.cluster()).stream()
+                        .filter(host -> drained.test(host, fleet))
+                        .toList(),
+                going);
+    }
+
+    /** None: most plans drain nothing. */
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of();
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet planned) {
+        var fleet = PlannedFleet.unchanged(planned);
+        var hosts = due.apply(fleet);
+        var removed = going.apply(fleet.cluster()).stream().map(Host::name).collect(Collectors.toSet());
+        if (hosts.isEmpty() && removed.isEmpty()) {
+            return Decision.satisfied();
+        }
+        var nodes = ApiLists.items(fleet, ApiLists.NODES);
+        // What a node of the same batch has evicted may have to wait for that node.
+        var awaited = nodes.stream()
+                .filter(node -> removed.isEmpty()
+                        ? !node.at("/metadata/annotations").has(CORDONED)
+                        : removed.contains(ApiLists.name(node)));
+        var missing = Missing.of(awaited, fleet);
+        var ops = new ArrayList<>(missing.waits());
+        var notes = nodes.stream().collect(Collectors.toMap(ApiLists::name, DrainsPaced::note, (a, b) -> a));
+        var counted =
+                new Cells.Cell<>(id(), "the workloads' numbers of ready pods", making -> count(fleet, nodes, removed));
+        for (var host : hosts) {
+            var old = notes.getOrDefault(host.name(), "");
+            var patch = fleet.cells()
+                    .content(
+                            counted,
+                            now -> patch(ReadyWorkloads.note(
+                                    ReadyWorkloads.counts(Stream.of(old, now.getOrDefault(host.name(), ""))))));
+            if (!patch.equals(patch(old))) {
+                ops.add(noting(host, patch));
+            }
+        }
+        return Decision.of(missing.reason("nodes are to be drained"), ops);
+    }
+
+    /** The same plan may bring the API back. */
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        var later = new Content.Later("the workloads' numbers of ready pods");
+        return Decision.of(
+                "nodes are to be drained",
+                due.apply(PlannedFleet.unchanged(fleet)).stream()
+                        .map(host -> noting(host, later))
+                        .toList());
+    }
+
+    private static Op noting(Host host, Content patch) {
+        return ApiLists.merge(
+                "note on " + host + " how ready its workloads are",
+                ApiLists.node(host).path(),
+                patch,
+                ApiLists.NODES);
+    }
+
+    /** The workloads that are less ready than nodes' notes say, and the waits for them. */
+    record Missing(List<String> workloads, List<Op> waits) {
+        static Missing of(Stream<JsonNode> nodes, Fleet fleet) {
+            var counts = ReadyWorkloads.counts(nodes.map(DrainsPaced::note));
+            var workloads = new ArrayList<String>();
+            var waits = new ArrayList<Op>();
+            for (var wait :
+                    ReadyWorkloads.waits(counts, fleet.cluster().maintenance().drainTimeout())) {
+                var lacking = ApiLists.object(fleet, new Read.Api(wait.path()))
+                        .map(list -> ReadyWorkloads.lacking(wait, list));
+                if (workloads.addAll(lacking.orElse(List.of()))) {
+                    waits.add(wait);
+                }
+            }
+            return new Missing(workloads, waits);
+        }
+
+        String reason(String otherwise) {
+            return workloads.isEmpty() ? otherwise : String.join("; ", workloads);
+        }
+    }
+
+    static String note(JsonNode node) {
+        return node.at("/metadata/annotations").path(ReadyWorkloads.NOTE).asText();
+    }
+
+    /** The patch that gives a node a note, or removes it if it is empty. */
+    static Content patch(String note) {
+        var annotation = Collections.singletonMap(ReadyWorkloads.NOTE, note.isEmpty() ? null : note);
+        return ApiLists.json(Map.of("metadata", Map.of("annotations", annotation)));
+    }
+
+    /** The note for each node. Pods do not count if the plan has said that they lose their last worker or their volume. */
+    private Map<String, String> count(Fleet fleet, List<JsonNode> nodes, Set<String> removed) {
+        if (!removed.isEmpty()
+                && nodes.stream()
+                        .allMatch(node -> removed.contains(ApiLists.name(node)) || NodeRoles.isTaintedMaster(node))) {
+            return Map.of();
+        }
+        var lasting = new Workloads(fleet).lasting(going.apply(fleet.cluster()));
+        var ready = new HashMap<String, Integer>();
+        var byNode = new HashMap<String, Set<String>>();
+        lasting.filter(ReadyWorkloads::isReady)
+                .forEach(pod -> ReadyWorkloads.workload(pod).ifPresent(workload -> {
+                    ready.merge(workload, 1, Integer::sum);
+                    byNode.computeIfAbsent(pod.at("/spec/nodeName").asText(), node -> new HashSet<>())
+                            .add(workload);
+                }));
+        var notes = new HashMap<String, String>();
+        byNode.forEach((node, workloads) -> notes.put(
+                node,
+                workloads.stream()
+                        .map(workload -> workload + "=" + ready.get(workload))
+                        .collect(Collectors.joining(" "))));
+        return notes;
+    }
+}

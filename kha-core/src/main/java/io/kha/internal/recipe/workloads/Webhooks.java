@@ -1,0 +1,112 @@
+package io.kha.internal.recipe.workloads;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Problem;
+import io.kha.internal.model.ObjectConditions;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.step.Fleet;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds admission webhooks that would keep evicted pods from being created again. */
+public final class Webhooks {
+    private static final List<Read.Api> CONFIGURATIONS = Stream.of("validating", "mutating")
+            .map(kind -> new Read.Api("/apis/admissionregistration.k8s.io/v1/" + kind + "webhookconfigurations"))
+            .toList();
+    private static final Read.Api ENDPOINTS = new Read.Api("/api/v1/endpoints");
+    private static final Read.Api NAMESPACES = new Read.Api("/api/v1/namespaces");
+
+    private Webhooks() {}
+
+    /** Has a plan read what {@link #warnings} needs, which cannot ask for anything itself. */
+    public static void read(Fleet fleet, Set<String> drained) {
+        try {
+            find(fleet, drained);
+        } catch (UnknownRead u) {
+            if (u.why() == UnknownRead.Why.UNASKED) {
+                throw u;
+            }
+        }
+    }
+
+    /** The warnings for a plan that drains these nodes. */
+    public static List<Problem> warnings(Fleet fleet, Set<String> drained) {
+        try {
+            return find(fleet, drained);
+        } catch (UnknownRead u) {
+            return List.of(); // the plan's losses say that the API does not answer
+        }
+    }
+
+    private static List<Problem> find(Fleet fleet, Set<String> drained) {
+        var warnings = new ArrayList<Problem>();
+        for (var list : drained.isEmpty() ? List.<Read.Api>of() : CONFIGURATIONS) {
+            for (var configuration : ApiLists.object(fleet, list).stream()
+                    .flatMap(found -> found.path("items").valueStream())
+                    .toList()) {
+                configuration
+                        .path("webhooks")
+                        .valueStream()
+                        .filter(Webhooks::guardsPods)
+                        .forEach(
+                                hook -> trouble(hook, fleet, drained)
+                                        .ifPresent(
+                                                trouble -> warnings.add(
+                                                        Problem.warning(
+                                                                fleet.cluster().name(),
+                                                                "evicted pods may not be created again: the webhook "
+                                                                        + hook.path("name")
+                                                                                .asText() + " of "
+                                                                        + ApiLists.name(configuration)
+                                                                        + " has to admit them, and " + trouble,
+                                                                "before the apply, have the webhook answer from more than one node, or set its failurePolicy to Ignore"))));
+            }
+        }
+        return warnings;
+    }
+
+    /** Whether no pod is created while a webhook in the cluster does not answer. */
+    private static boolean guardsPods(JsonNode hook) {
+        return !hook.path("failurePolicy").asText().equals("Ignore")
+                && hook.path("clientConfig").has("service")
+                && hook.path("rules")
+                        .valueStream()
+                        .anyMatch(rule -> has(rule.path("operations"), "CREATE", "*")
+                                && has(rule.path("apiGroups"), "", "*")
+                                && has(rule.path("resources"), "pods", "pods/*", "*", "*/*"));
+    }
+
+    private static boolean has(JsonNode list, String... any) {
+        return list.valueStream().map(JsonNode::asText).anyMatch(List.of(any)::contains);
+    }
+
+    private static Optional<String> trouble(JsonNode hook, Fleet fleet, Set<String> drained) {
+        var namespace = hook.at("/clientConfig/service/namespace").asText();
+        var service = namespace + "/" + hook.at("/clientConfig/service/name").asText();
+        var nodes = ApiLists.items(fleet, ENDPOINTS).stream()
+                .filter(endpoints -> ObjectConditions.name(endpoints).equals(service))
+                .flatMap(endpoints -> endpoints.path("subsets").valueStream())
+                .flatMap(subset -> subset.path("addresses").valueStream())
+                .map(address -> address.path("nodeName").asText())
+                .distinct()
+                .toList();
+        if (nodes.isEmpty()) {
+            return Optional.of("its service " + service + " has no ready pod");
+        }
+        var guardsItself = nodes.size() == 1
+                && drained.contains(nodes.get(0))
+                && hook.path("objectSelector").isEmpty()
+                && hook.path("matchConditions").isEmpty()
+                && ApiLists.items(fleet, NAMESPACES).stream()
+                        .anyMatch(own -> ApiLists.name(own).equals(namespace)
+                                && Budgets.selects(hook.path("namespaceSelector"), own));
+        return guardsItself
+                ? Optional.of("it runs only on " + nodes.get(0) + " and has to admit its own pods too")
+                : Optional.empty();
+    }
+}

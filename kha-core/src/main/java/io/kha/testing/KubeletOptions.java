@@ -1,0 +1,50 @@
+package io.kha.testing;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The flags with which a kubelet has started, and what they make of its node. */
+record KubeletOptions(List<String> words) {
+    /** The flags in kubeadm's file. */
+    static List<String> stored(SimulatedHost host) {
+        return Stream.of(host.text(Kubelet.FLAGS)
+                        .replaceAll("KUBELET_KUBEADM_ARGS=|\"", "")
+                        .split("\\s+"))
+                .filter(word -> !word.isEmpty())
+                .toList();
+    }
+
+    /** The text of kubeadm's file. */
+    static String file(Stream<String> flags) {
+        return flags.collect(Collectors.joining(" ", "KUBELET_KUBEADM_ARGS=\"", "\"\n"));
+    }
+
+    String address(SimulatedHost host) {
+        return list("--node-ip")
+                .filter(address -> !List.of("0.0.0.0", "::").contains(address))
+                .findFirst()
+                .orElse(host.address());
+    }
+
+    /** Gives a new node the labels and taints of the flags. */
+    ObjectNode registered(ObjectNode node) {
+        list("--node-labels").map(label -> label.split("=", 2)).forEach(label -> node.withObject("/metadata/labels")
+                .put(label[0], label.length > 1 ? label[1] : ""));
+        list("--register-with-taints").map(taint -> taint.split("[=:]", -1)).forEach(taint -> {
+            var added = node.withArray("/spec/taints")
+                    .addObject()
+                    .put("key", taint[0])
+                    .put("effect", taint[taint.length - 1]);
+            if (taint.length > 2 && !taint[1].isEmpty()) {
+                added.put("value", taint[1]);
+            }
+        });
+        return node;
+    }
+
+    private Stream<String> list(String flag) {
+        return Stream.of(Flags.value(words, flag).split(",")).filter(item -> !item.isEmpty());
+    }
+}

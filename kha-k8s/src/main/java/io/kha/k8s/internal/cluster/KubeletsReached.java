@@ -1,0 +1,68 @@
+package io.kha.k8s.internal.cluster;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** {@code nodes/kubelets}: an apiserver reaches each kubelet, as it must for logs and exec. A node is Ready without that. */
+final class KubeletsReached extends ApiCheck {
+    @Override
+    public String id() {
+        return "nodes/kubelets";
+    }
+
+    @Override
+    List<String> paths(Cluster cluster) {
+        return List.of(NodesReady.NODES);
+    }
+
+    @Override
+    public List<Read<?>> furtherReads(Fleet fleet) {
+        return fleet.seen(Fleet.API).api(NodesReady.NODES).found()
+                ? List.copyOf(questions(fleet).values())
+                : List.of();
+    }
+
+    @Override
+    void find(Seen api, Fleet fleet, Findings findings) {
+        for (var question : questions(fleet).entrySet()) {
+            var answer = api.get(question.getValue());
+            if (!answer.found()) {
+                findings.error(
+                        question.getKey().name(),
+                        "the API does not reach the kubelet, so `kubectl logs` and `exec` fail for its pods: "
+                                + PodsReached.words(answer),
+                        "let the masters connect to the kubelet's port on this host (TCP 10250); if they can, read `journalctl -u kubelet` there");
+            }
+            if (answer.status() == 0) {
+                return; // after a timeout, the other kubelets were not asked
+            }
+        }
+    }
+
+    /** Leaves out the nodes whose trouble other checks tell: a question to a dead one would only wait. */
+    private static Map<Host, Read.Api> questions(Fleet fleet) {
+        var cluster = fleet.cluster();
+        var api = fleet.seen(Fleet.API);
+        var questions = new LinkedHashMap<Host, Read.Api>();
+        fleet.answering(cluster.masters()).stream()
+                .filter(master -> api.api(EndpointAnswers.own(master, cluster)).found())
+                .findFirst()
+                .ifPresent(master -> NodesAsDefined.nodes(api, cluster).forEach((host, node) -> {
+                    if (fleet.answers(host)
+                            && node.is("Ready")
+                            && !NodesAsDefined.hasOtherAddress(node, host, cluster)) {
+                        questions.put(
+                                host,
+                                new Read.Api(EndpointAnswers.server(master, cluster) + NodesReady.NODES + "/"
+                                        + host.name() + "/proxy/healthz"));
+                    }
+                }));
+        return questions;
+    }
+}

@@ -1,0 +1,123 @@
+package io.kha.k8s.internal.cluster;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.Kubeadm;
+import io.kha.k8s.internal.client.ApiRelease;
+import io.kha.k8s.internal.json.Doc;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** {@code nodes/defined}: each node has its host's address and role, and no drain still waits for what it evicted. */
+final class NodesAsDefined extends ApiCheck {
+    private static final List<String> ROLES =
+            List.of("node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master");
+    private static final String RUNS_PODS = "io.kha/runs-pods";
+
+    @Override
+    public String id() {
+        return "nodes/defined";
+    }
+
+    @Override
+    List<String> paths(Cluster cluster) {
+        return List.of(NodesReady.NODES);
+    }
+
+    @Override
+    void find(Seen api, Fleet fleet, Findings findings) {
+        var cluster = fleet.cluster();
+        var nodes = nodes(api, cluster);
+        nodes.forEach((host, node) -> {
+            var master = cluster.masters().contains(host);
+            if (hasOtherAddress(node, host, cluster)) {
+                findings.error(
+                        host.name(),
+                        "the node has the address " + String.join(", ", addresses(node)) + ", but the definition has "
+                                + host.address(),
+                        master
+                                ? "a master cannot change its address: give the host and the definition the node's address, or replace the master"
+                                : "apply the cluster; if the plan has no changes, start the kubelet with --node-ip="
+                                        + host.address());
+            }
+            var roles = ROLES.stream()
+                    .filter(node.at("metadata", "labels").texts()::containsKey)
+                    .toList();
+            if (master && roles.isEmpty()) {
+                findings.error(
+                        host.name(),
+                        "the master's node lacks the label "
+                                + ApiRelease.of(cluster).masterLabel()
+                                + (isTainted(node) ? "" : " and the taint, so it takes ordinary pods"),
+                        "apply the cluster, which gives the node its role again");
+            } else if (master) {
+                taint(node, cluster, findings);
+            } else if (!roles.isEmpty()) {
+                findings.warning(
+                        host.name(),
+                        "the worker's node has the label of a master",
+                        "kubectl label node " + host + " " + String.join("- ", roles) + "-");
+            }
+        });
+        if (nodes.values().stream().anyMatch(node -> !node.text("metadata", "annotations", "io.kha/ready-before")
+                .isEmpty())) {
+            findings.warning(
+                    "",
+                    "an apply that drains nodes has not ended, so evicted pods may be missing",
+                    "if it has stopped, plan again: the plan names the workloads that are less ready than before");
+        }
+    }
+
+    /** Only a warning, and none without workers: users remove the taint on purpose, and no apply puts it back. */
+    private static void taint(Doc node, Cluster cluster, Findings findings) {
+        if (!isTainted(node)
+                && !cluster.workers().isEmpty()
+                && !node.text("metadata", "annotations", RUNS_PODS).equals("true")) {
+            findings.warning(
+                    node.name(),
+                    "the master's node has no taint, so it takes ordinary pods",
+                    "kubectl taint node " + node.name() + " "
+                            + ApiRelease.of(cluster).masterTaint()
+                            + ":NoSchedule; or if it is meant to: kubectl annotate node " + node.name() + " "
+                            + RUNS_PODS + "=true");
+        }
+    }
+
+    /** Whether a taint other than Kubernetes' passing ones keeps pods away. */
+    private static boolean isTainted(Doc node) {
+        return node.at("spec", "taints").items().stream()
+                .anyMatch(taint -> !taint.text("key").startsWith("node.kubernetes.io/"));
+    }
+
+    /** The nodes that the definition's hosts have. */
+    static Map<Host, Doc> nodes(Seen api, Cluster cluster) {
+        var byName = Doc.list(api, NodesReady.NODES).stream()
+                .collect(Collectors.toMap(Doc::name, node -> node, (a, b) -> a));
+        var nodes = new LinkedHashMap<Host, Doc>();
+        NodesReady.nodes(cluster)
+                .forEach(host -> Optional.ofNullable(byName.get(host.name())).ifPresent(node -> nodes.put(host, node)));
+        return nodes;
+    }
+
+    /** False if the definition lets kubelets or a cloud choose the address. Both sides write an address in its canonical form. */
+    static boolean hasOtherAddress(Doc node, Host host, Cluster cluster) {
+        var flags = cluster.kubeadm().extraArgs(Kubeadm.Component.KUBELET);
+        var addresses = addresses(node);
+        return !flags.containsKey("node-ip")
+                && !flags.containsKey("cloud-provider")
+                && !addresses.isEmpty()
+                && !addresses.contains(host.address());
+    }
+
+    private static List<String> addresses(Doc node) {
+        return node.at("status", "addresses").items().stream()
+                .filter(address -> address.text("type").equals("InternalIP"))
+                .map(address -> address.text("address"))
+                .toList();
+    }
+}
