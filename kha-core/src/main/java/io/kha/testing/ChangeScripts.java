@@ -72,7 +72,7 @@ record ChangeScripts(SimulatedHost host) {
 
     /** {@code set-control-plane PROGRAM..} */
     void setControlPlane(byte[] script, List<String> programs) {
-new KubeadmAddons(host).upload(document(script, "ClusterConfiguration"));
+        new KubeadmAddons(host).upload(document(script, "ClusterConfiguration"));
         var node = new KubeadmNode(host, "init", document(script, "ClusterConfiguration"));
         var local = document(script, "InitConfiguration").withObject("/localAPIEndpoint");
         programs.forEach(program -> node.manifest(program, local));

@@ -62,8 +62,7 @@ final class HostScripts implements Program {
             case "set-control-plane" -> new ChangeScripts(host).setControlPlane(input, arguments);
             case "restore-addons" -> new ChangeScripts(host).restoreAddons();
             case "set-dns" -> new KubeadmAddons(host).setImage("coredns");
-            case "set-kubelet" ->
-                new ChangeScripts(host).setKubelet(input, arguments);
+            case "set-kubelet" -> new ChangeScripts(host).setKubelet(input, arguments);
             case "set-kube-proxy" -> new ChangeScripts(host).setKubeProxy(input);
             case "set-names" -> KubeadmCertificates.renew(host, List.of("renew", "apiserver"));
             case "set-endpoint" -> new ChangeScripts(host).endpoint(arguments.get(0));
