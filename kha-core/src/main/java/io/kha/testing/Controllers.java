@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
@@ -95,9 +96,16 @@ final class Controllers {
         var daemonSet = objects.list("daemonsets", "").stream()
                 .map(d -> d.at("/metadata/name").asText())
                 .filter(name -> NETWORK.matcher(name).find())
-                .findFirst();
+                .findFirst()
+                .or(() -> hasCalicosOperator() ? Optional.of("calico") : Optional.empty());
         daemonSet.ifPresent(name -> host.write(NETWORKS + "/10-" + name + ".conflist", "{}\n"));
         return daemonSet.isPresent();
+    }
+
+    /** The operator makes Calico's DaemonSet once it has an Installation. */
+    private boolean hasCalicosOperator() {
+        return names(objects.list("deployments", "")).contains("tigera-operator")
+                && !objects.list("installations", "").isEmpty();
     }
 
     /** Kubelets register their nodes. Those that kubeadm joins are there already. */

@@ -330,6 +330,11 @@ public record Release(Version version) {
         return since(19);
     }
 
+    /** Whether kubelets speak version 1 of the CRI, the only one of containerd 2. */
+    public boolean worksWithContainerd2() {
+        return since(23);
+    }
+
     /** Whether kubelets refuse cgroups of version 1, unless their configuration allows them. */
     public boolean refusesCgroups1() {
         return since(35);

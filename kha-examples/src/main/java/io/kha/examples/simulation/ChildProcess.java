@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A JVM with this class path and these -XX options, which ends when its parent ends. */
@@ -17,7 +16,7 @@ final class ChildProcess implements AutoCloseable {
     private final Path log;
     private @Nullable Long greeting;
 
-    ChildProcess(Path log, List<String> options, Class<?> main, int... arguments) throws IOException {
+    ChildProcess(Path log, List<String> options, Class<?> main, String... arguments) throws IOException {
         var command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:-UsePerfData",
@@ -31,7 +30,7 @@ final class ChildProcess implements AutoCloseable {
                 .forEach(command::add);
         command.addAll(options);
         command.add(main.getName());
-        IntStream.of(arguments).mapToObj(String::valueOf).forEach(command::add);
+        command.addAll(List.of(arguments));
         this.log = log;
         this.process = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))

@@ -11,17 +11,21 @@ import java.util.concurrent.TimeUnit;
 public final class FleetSimulation {
     private FleetSimulation() {}
 
-    /** Takes the log file, the number of clusters, the seconds between kills and between nights, and whether the lab takes part. */
+    /** Takes the log file, the number of clusters, the seconds between kills and between nights, whether the lab takes part, and Temporal's address (empty for the test server). */
     public static void main(String[] args) throws Exception {
         var log = Files.writeString(Path.of(args[0]), "");
         var names = Definitions.names(Integer.parseInt(args[1]));
         var background = Executors.newSingleThreadExecutor();
-        System.out.println(
-                "== Temporal's test server, a process of hosts, " + WorkerPool.SIZE + " workers; their log is " + log);
-        try (var temporal = new LocalTemporal();
+        try (TemporalServer temporal = args[5].isEmpty() ? new LocalTemporal() : RunningTemporal.at(args[5]);
                 var hosts = new ChildProcess(log, List.of("-XX:TieredStopAtLevel=4"), HostServer.class)) {
+            var server = args[5].isEmpty()
+                    ? "Temporal's test server"
+                    : "Temporal at " + args[5] + ", namespace "
+                            + temporal.client().getOptions().getNamespace();
+            System.out.println(
+                    "== " + server + ", a process of hosts, " + WorkerPool.SIZE + " workers; their log is " + log);
             var hostsPort = (int) hosts.greeting();
-            try (var workers = new WorkerPool(log, temporal.port(), hostsPort)) {
+            try (var workers = new WorkerPool(log, temporal.client(), hostsPort)) {
                 // The test server's queues are not fair: the first cluster can be the last to end.
                 var patience = Duration.ofMinutes(15).plusSeconds(5L * names.size());
                 var testbed = new Testbed(new Workflows(temporal.client(), patience), workers, hostsPort);

@@ -3,16 +3,13 @@ package io.kha.examples.simulation;
 import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.temporal.client.WorkflowClient;
-import io.temporal.client.WorkflowClientOptions;
 import io.temporal.internal.testservice.TestServicesStarter;
-import io.temporal.serviceclient.WorkflowServiceStubs;
-import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 
 /** Temporal's test server on the loopback address, without time skipping. */
-final class LocalTemporal implements AutoCloseable {
+final class LocalTemporal implements TemporalServer {
     // TestServer.createPortBoundServer would listen on every address.
     private final TestServicesStarter services = new TestServicesStarter(/* lockTimeSkipping= */ true, 0);
     private final Server server;
@@ -25,22 +22,11 @@ final class LocalTemporal implements AutoCloseable {
                 .permitKeepAliveWithoutCalls(true);
         services.getServices().forEach(builder::addService);
         server = builder.build().start();
-        client = connect(server.getPort());
+        client = TemporalServer.connect("127.0.0.1:" + server.getPort(), "default");
     }
 
-    /** A client whose identity is the id of this process. */
-    static WorkflowClient connect(int port) {
-        var service = WorkflowServiceStubsOptions.newBuilder().setTarget("127.0.0.1:" + port);
-        var options = WorkflowClientOptions.newBuilder()
-                .setIdentity(String.valueOf(ProcessHandle.current().pid()));
-        return WorkflowClient.newInstance(WorkflowServiceStubs.newServiceStubs(service.build()), options.build());
-    }
-
-    int port() {
-        return server.getPort();
-    }
-
-    WorkflowClient client() {
+    @Override
+    public WorkflowClient client() {
         return client;
     }
 

@@ -1,5 +1,6 @@
 package io.kha.examples.simulation;
 
+import io.temporal.client.WorkflowClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,13 +17,17 @@ final class WorkerPool implements AutoCloseable {
 
     private final List<ChildProcess> workers = new ArrayList<>();
     private final Path log;
-    private final int[] ports;
+    private final String[] arguments;
     private Duration cpuOfKilled = Duration.ZERO;
     private int kills;
 
-    WorkerPool(Path log, int temporalPort, int hostsPort) throws IOException {
+    WorkerPool(Path log, WorkflowClient temporal, int hostsPort) throws IOException {
         this.log = log;
-        this.ports = new int[] {temporalPort, hostsPort};
+        this.arguments = new String[] {
+            temporal.getWorkflowServiceStubs().getOptions().getTarget(),
+            temporal.getOptions().getNamespace(),
+            String.valueOf(hostsPort)
+        };
         while (workers.size() < SIZE) {
             start();
         }
@@ -32,7 +37,7 @@ final class WorkerPool implements AutoCloseable {
     }
 
     private void start() throws IOException {
-        workers.add(new ChildProcess(log, JVM, WorkerProcess.class, ports));
+        workers.add(new ChildProcess(log, JVM, WorkerProcess.class, arguments));
     }
 
     synchronized void killOldest() throws IOException {

@@ -1,6 +1,7 @@
 package io.kha.examples.simulation;
 
 import io.kha.examples.temporal.FleetWorker;
+import java.time.Duration;
 
 /** The process of one worker. */
 public final class WorkerProcess {
@@ -8,10 +9,12 @@ public final class WorkerProcess {
 
     private WorkerProcess() {}
 
-    /** Takes the ports of Temporal and of the hosts. */
+    /** Takes Temporal's address and namespace, and the port of the hosts. */
     public static void main(String[] args) {
-        var temporal = LocalTemporal.connect(Integer.parseInt(args[0]));
-        var hosts = Integer.parseInt(args[1]);
+        var temporal = TemporalServer.connect(args[0], args[1]);
+        temporal.getWorkflowServiceStubs()
+                .connect(Duration.ofMinutes(1)); // a new JVM on a busy machine misses the deadline of a first call
+        var hosts = Integer.parseInt(args[2]);
         try (var worker =
                 new FleetWorker(temporal, login -> Definitions.login(hosts, login), Definitions::secret, AT_ONCE)) {
             ChildProcess.serve(ProcessHandle.current().pid());

@@ -23,8 +23,10 @@ public final class FleetClient {
      * Starts the workflow of a cluster, or gives the running workflow a new definition.
      *
      * @throws io.kha.InvalidClusterException if the definition has errors or contains a private key; then nothing is sent
+     * @throws io.kha.KhaException if the definition is too large for Temporal
      */
     public ClusterWorkflow define(ClusterSpec spec) {
+        PayloadLimit.require("the definition", spec);
         var name = Definition.parse(spec.definition(), secrets).name();
         var workflow = temporal.newWorkflowStub(ClusterWorkflow.class, options(ClusterWorkflow.id(name)));
         var request = temporal.newSignalWithStartRequest();

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Definition;
 import io.kha.FileCache;
 import io.kha.InterruptedRunException;
+import io.kha.InvalidClusterException;
 import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Outcome;
@@ -105,6 +106,12 @@ final class KhaActivities implements ClusterActivities {
         } catch (InterruptedRunException e) {
             throw e; // this worker shuts down, and another goes on
         } catch (KhaException e) {
+            if (e instanceof InvalidClusterException invalid
+                    && invalid.problems().stream()
+                            .anyMatch(problem -> problem.where().endsWith("network.manifest"))) {
+                // The manifest was good when the cluster was defined, so its server may answer next time.
+                throw ApplicationFailure.newFailure(e.getMessage(), "ManifestUnavailable");
+            }
             throw ApplicationFailure.newNonRetryableFailure(
                     e.getMessage(), e.getClass().getSimpleName());
         }

@@ -47,8 +47,10 @@ public record Proposal(String id, Kind kind, String summary, String document) {
         }
         var id = Digests.sha256((definition + json).getBytes(StandardCharsets.UTF_8))
                 .substring(0, 32);
-        return new Proposal(
+        var proposal = new Proposal(
                 id, kindOf(plan), plan.summary(), Base64.getEncoder().encodeToString(packed.toByteArray()));
+        PayloadLimit.require("the definition and its plan", definition, proposal);
+        return proposal;
     }
 
     private static Kind kindOf(Plan plan) {

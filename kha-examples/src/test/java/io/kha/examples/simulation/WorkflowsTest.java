@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpServer;
+import io.kha.Cni;
 import io.kha.Definition;
 import io.kha.Host;
 import io.kha.InvalidClusterException;
@@ -32,11 +34,16 @@ import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
 import io.temporal.failure.CanceledFailure;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -275,6 +282,48 @@ class WorkflowsTest {
         assertTrue(result.failed.get("c0001").contains("no result"));
         assertTrue(result.failed.get("c0050").contains("no running workflow"));
         assertTrue(temporal.client().fetchHistory("upgrade/long").getEvents().size() < 200);
+    }
+
+    @Test
+    void aFailedDownloadOfTheManifestIsTriedAgain() throws IOException, InterruptedException {
+        var manifest = "{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: calico-node, namespace: kube-system}}"
+                .getBytes(StandardCharsets.UTF_8);
+        var refuse = new AtomicBoolean();
+        var web = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        web.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(refuse.getAndSet(false) ? 503 : 200, manifest.length);
+            exchange.getResponseBody().write(manifest);
+            exchange.close();
+        });
+        web.start();
+        try {
+            var url = URI.create("http://localhost:" + web.getAddress().getPort() + "/calico.yaml");
+            var cluster = Definitions.cluster("url").with(c -> c.network(Cni.manifest("10.244.0.0/16", url)));
+            hosts.put("url", SimulatedFleet.of(cluster));
+            fleet.define(ClusterSpec.of(Definition.toYaml(cluster), "url"));
+            workflows.await("url", Phase.WAITING);
+            refuse.set(true);
+            fleet.cluster("url").approve(workflows.state("url").proposal.id());
+            workflows.await("url", Phase.HEALTHY);
+            assertFalse(refuse.get());
+        } finally {
+            web.stop(0);
+        }
+    }
+
+    @Test
+    void whatIsTooLargeForTemporalIsRefusedAtOnce() throws InterruptedException {
+        var spec = Definitions.spec("large");
+        var comment = "# " + "x".repeat(997) + "\n";
+        var refused = assertThrows(
+                KhaException.class, () -> fleet.define(spec.withDefinition(comment.repeat(1900) + spec.definition())));
+        assertTrue(refused.getMessage().startsWith("the definition would take 1,90"), refused::getMessage);
+
+        hosts.put("large", SimulatedFleet.of(Definitions.cluster("large")));
+        fleet.define(spec.withDefinition(comment.repeat(1895) + spec.definition()));
+        workflows.await("large", Phase.FAILED);
+        var problem = workflows.state("large").problem;
+        assertTrue(problem.startsWith("the definition and its plan would take 1,9"), problem);
     }
 
     @Test

@@ -109,10 +109,20 @@ public record Distribution(List<String> ids, int version) {
                 || Stream.concat(files.stream(), defined.stream()).anyMatch(YumRepository::isDocker)) {
             return List.of();
         }
-        var docker = ids.get(0).equals("fedora")
-                ? YumRepository.docker("fedora", version)
-                : YumRepository.docker("centos", Math.max(version, 8)); // some count their releases in another way
+        var docker = dockerRepository();
         return List.of(NeededOps.written(docker.path(), "0644", Content.of(docker.text())));
+    }
+
+    /** Docker's repository for this host. That of CentOS 8 is frozen, and some distributions count their releases lower than RHEL. */
+    public YumRepository dockerRepository() {
+        return ids.get(0).equals("fedora")
+                ? YumRepository.docker("fedora", version)
+                : version > 8 ? YumRepository.docker("centos", version) : YumRepository.docker("rhel", 8);
+    }
+
+    /** Whether the distribution's own containerd is known to be 2.0 or later. */
+    public boolean hasContainerd2() {
+        return (isDebianItself() && version >= 14) || (ids.indexOf("ubuntu") == 0 && version >= 22);
     }
 
     /** The name of a package here, given as in Debian; empty if the family does not need the package. */

@@ -14,6 +14,9 @@ import java.util.List;
  * @param excluded packages that updates of the host leave alone
  */
 public record YumRepository(String id, String title, String uri, boolean verified, String key, List<String> excluded) {
+    /** What earlier versions of kha gave to release 8. It has had no update since May 2024. */
+    public static final YumRepository DOCKER_FROZEN = docker("centos", 8);
+
     /** Docker's packages of containerd and Docker, which RHEL and its rebuilds do not have. */
     static YumRepository docker(String distribution, int release) {
         return new YumRepository(

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.runtime;
 
 import io.kha.Cluster;
+import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.recipe.base.Where;
@@ -109,13 +110,25 @@ public final class RuntimeCheck {
                             + " needs",
                     "install containerd 2.0 or later on the host, and plan again"));
         }
-        if (!kubernetes.atLeast(1, 23) && isVersion2(seen)) {
+        if (!Release.of(cluster).worksWithContainerd2() && isVersion2(seen)) {
             return Optional.of(Decision.refused(
                     seen.host().name(),
                     "containerd is 2.0 or later, which kubelets up to 1.22 cannot use",
                     "install containerd 1.7 on the host, or use Kubernetes 1.23 or later"));
         }
         return Optional.empty();
+    }
+
+    /** Refuses to install a containerd that the kubelet could not use. Docker's repository has version 2 as well. */
+    static Optional<Decision> tooNewToInstall(Seen seen, Cluster cluster, boolean fromDocker) {
+        return Where.nodes(cluster).contains(seen.host())
+                        && !Release.of(cluster).worksWithContainerd2()
+                        && (fromDocker || Distribution.of(seen).hasContainerd2())
+                ? Optional.of(Decision.refused(
+                        seen.host().name(),
+                        "the host's package manager would install containerd 2, which kubelets up to 1.22 cannot use",
+                        "install containerd 1.7 on the host and plan again, or use Kubernetes 1.23 or later"))
+                : Optional.empty();
     }
 
     /**

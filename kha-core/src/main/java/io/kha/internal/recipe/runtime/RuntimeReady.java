@@ -12,6 +12,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -33,6 +34,8 @@ public final class RuntimeReady extends NamedStep {
     public static final Read.Command DOCKER_DRIVER = Read.command("docker", "info", "--format", "{{.CgroupDriver}}");
     /** A drop-in that makes Docker 29 and later accept the kubelet, which uses an older API. */
     private static final String OLD_CLIENTS = "/etc/systemd/system/docker.service.d/kha-old-clients.conf";
+
+    private static final String OLDEST_API = "[Service]\nEnvironment=DOCKER_MIN_API_VERSION=1.24\n";
 
     /** The package of the program docker, on distributions where docker.io does not contain it. */
     private static final Read.Package CLIENT = new Read.Package("docker-cli");
@@ -167,6 +170,13 @@ public final class RuntimeReady extends NamedStep {
                 : List.of("ca-certificates");
     }
 
+    /** Prepares a Docker that kha did not install for an update, after which it would refuse the kubelet. Restarts nothing. */
+    public static List<Op> keepOldClients(Seen seen) {
+        var unit = "docker.service";
+        var ops = seen.unit(unit).exists() ? NeededOps.text(seen, OLD_CLIENTS, OLDEST_API) : List.<Op>of();
+        return ops.isEmpty() ? ops : Lists.with(ops, new Op.Unit(unit, Op.Unit.Action.RELOAD));
+    }
+
     /** The packages that are missing, as Debian calls them. */
     private static Set<String> packages(Seen seen, Cluster cluster) {
         var docker = cluster.runtime().engine() == Engine.DOCKER;
@@ -206,13 +216,20 @@ public final class RuntimeReady extends NamedStep {
             ops.add(NeededOps.written(ContainerdConfig.PATH, "0644", Content.of(text)));
         }
         if (!unit.exists() && runtime.engine() == Engine.DOCKER) {
-            ops.addAll(NeededOps.text(seen, OLD_CLIENTS, "[Service]\nEnvironment=DOCKER_MIN_API_VERSION=1.24\n"));
+            ops.addAll(NeededOps.text(seen, OLD_CLIENTS, OLDEST_API));
         }
         if (!packages.isEmpty()) {
             var distribution = Distribution.of(seen);
-            ops.addAll(distribution.containerRepository(
+            var repository = distribution.containerRepository(
                     HostFiles.of(seen).keySet(),
-                    fleet.cluster().system().repositories().keySet()));
+                    fleet.cluster().system().repositories().keySet());
+            var tooNew = packages.contains("containerd")
+                    ? RuntimeCheck.tooNewToInstall(seen, fleet.cluster(), !repository.isEmpty())
+                    : Optional.<Decision>empty();
+            if (tooNew.isPresent()) {
+                return tooNew.get();
+            }
+            ops.addAll(repository);
             ops.add(distribution.install(packages));
         }
         ops.addAll(NeededOps.unmasked(seen, runtime.unit()));

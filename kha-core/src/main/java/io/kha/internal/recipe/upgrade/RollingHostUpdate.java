@@ -51,7 +51,7 @@ public final class RollingHostUpdate extends DrainingStep {
         if (name.isPresent()) {
             var others = votes ? member.awaitOthers(seen) : List.<Op>of();
             ops.addAll(others); // an update of Docker restarts a member too
-            ops.add(NewHostUpdated.update(seen));
+            ops.addAll(NewHostUpdated.update(seen, cluster));
             ops.addAll(others);
             ops.add(HostScript.of(Reboot.SCRIPT, name.get()).attached(Duration.ofMinutes(3), Map.of()));
             ops.addAll(Pending.hostUpdateDone(cluster));

@@ -1,4 +1,5 @@
-# plan: install all updates with $1
+# plan: install all updates with $1..
+# After apt or yum come options for yum.
 if [ -f /etc/kha/proxy.env ]; then
   set -a
   . /etc/kha/proxy.env
@@ -6,7 +7,7 @@ if [ -f /etc/kha/proxy.env ]; then
   set +a
 fi
 if [ "$1" = yum ]; then
-  yum -y update
+  yum -y "${@:2}" update
   # Cloud images of RHEL 10 lack br_netfilter, also for the new kernel that runs after the next reboot.
   modprobe -nq br_netfilter || yum -y install kernel-modules-extra
 else

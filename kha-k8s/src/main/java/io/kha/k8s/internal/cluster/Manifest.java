@@ -5,6 +5,7 @@ import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.Desired;
 import io.kha.k8s.internal.objects.Kinds;
+import io.kha.k8s.internal.objects.NodeAddresses;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +48,16 @@ final class Manifest extends ApiStep {
 
     @Override
     Decision decideOnAnswers(Seen seen, Fleet fleet) {
-        var changes = changes(desired(fleet.cluster()), seen, fleet.cluster());
+        var addresses = addresses(fleet.cluster());
+        var objects = addresses.manifest().stream()
+                .map(object -> addresses
+                        .added(object)
+                        .filter(added -> Doc.object(seen, object.path())
+                                .map(NodeAddresses::isIn)
+                                .orElse(true))
+                        .orElse(object))
+                .toList();
+        var changes = changes(objects, seen, fleet.cluster());
         return changes instanceof Decision.Change change
                 ? Decision.change(
                         origin(fleet.cluster()) + change.reason() + overwritten(seen, fleet.cluster()), change.ops())
@@ -92,9 +103,17 @@ final class Manifest extends ApiStep {
 
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        var addresses = addresses(fleet.cluster());
+        var objects = addresses.manifest().stream() // which of the two forms it is depends on what the cluster has
+                .flatMap(object -> Stream.concat(Stream.of(object), addresses.added(object).stream()))
+                .toList();
         return Decision.change(
-                origin(fleet.cluster()) + OPEN,
-                Kinds.inOrder(desired(fleet.cluster()), d -> op(fleet.cluster(), d, false)));
+                origin(fleet.cluster()) + OPEN, Kinds.inOrder(objects, d -> op(fleet.cluster(), d, false)));
+    }
+
+    private NodeAddresses addresses(Cluster cluster) {
+        return new NodeAddresses(
+                desired(cluster), cluster.masters().get(0).address().contains(":"));
     }
 
     /** Where a given manifest came from, and its digest; empty for kha's own. */

@@ -1,0 +1,110 @@
+package io.kha.k8s.internal.objects;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.kha.k8s.internal.json.Doc;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Makes Calico and flannel use each node's address of the definition. By themselves they choose a network card, on a host with several
+ * often another one.
+ *
+ * @param manifest all objects of the network
+ * @param v6 whether the nodes' addresses are IPv6
+ */
+public record NodeAddresses(List<Desired> manifest, boolean v6) {
+    private static final String VARIABLE = "KHA_NODE_ADDRESS";
+    private static final String ADDRESS = "$(" + VARIABLE + ")";
+    private static final String OPERATORS_METHOD = "NodeInternalIP";
+
+    /** The object with the addition; empty if it is none that chooses an address, or if the manifest says how. Its digest stays. */
+    public Optional<Desired> added(Desired desired) {
+        boolean daemonSet = desired.list().endsWith("/daemonsets");
+        if (!daemonSet && !desired.list().equals("/apis/operator.tigera.io/v1/installations")) {
+            return Optional.empty();
+        }
+        var object = Doc.parse(desired.body());
+        boolean changed = !daemonSet && operator(object);
+        for (var container : object.at("spec", "template", "spec", "containers").items()) {
+            changed |= calico(container) || flannel(container);
+        }
+        return changed
+                ? Optional.of(new Desired(
+                        desired.name() + " with the nodes' addresses of the definition",
+                        desired.list(),
+                        desired.path(),
+                        desired.digest(),
+                        object.toString()))
+                : Optional.empty();
+    }
+
+    /** Whether an object of the cluster has the addition. Another keeps its way of choosing, which its user may have set. */
+    public static boolean isIn(Doc there) {
+        var spec = there.at("spec").toString();
+        return spec.contains(ADDRESS) || spec.contains(OPERATORS_METHOD);
+    }
+
+    private boolean mentions(String word) {
+        return manifest.stream().anyMatch(object -> object.body().contains('"' + word + '"'));
+    }
+
+    /** Every version has can-reach, which takes the card with the address; kubernetes-internal-ip came with 3.22. */
+    private boolean calico(Doc container) {
+        var ip = v6 ? "IP6" : "IP";
+        var method = ip + "_AUTODETECTION_METHOD";
+        if (container.at("env").items().stream()
+                        .noneMatch(e ->
+                                e.text("name").equals(ip) && e.text("value").equals("autodetect"))
+                || mentions(method)) {
+            return false;
+        }
+        variables(container).add(json(Map.of("name", method, "value", "can-reach=" + ADDRESS)));
+        return true;
+    }
+
+    private static boolean flannel(Doc container) {
+        var text = container.toString();
+        if (!container.text("name").equals("kube-flannel")
+                || !(container.at("args").json() instanceof JsonArray arguments)
+                || !arguments.toString().contains("\"--kube-subnet-mgr")
+                || text.contains("-iface")
+                || text.contains("FLANNELD_IFACE")) {
+            return false;
+        }
+        variables(container);
+        arguments.add("--iface=" + ADDRESS);
+        return true;
+    }
+
+    /** The operator's own definition of the kind tells whether its version has the method. */
+    private boolean operator(Doc installation) {
+        var field = v6 ? "nodeAddressAutodetectionV6" : "nodeAddressAutodetectionV4";
+        if (!(installation.at("spec", "calicoNetwork").json() instanceof JsonObject network)
+                || network.has(field)
+                || !mentions(OPERATORS_METHOD)) {
+            return false;
+        }
+        network.add(field, json(Map.of("kubernetes", OPERATORS_METHOD)));
+        return true;
+    }
+
+    /** Gives a container the node's address in a variable, and returns its variables. */
+    private static JsonArray variables(Doc container) {
+        var all = container.at("env").json() instanceof JsonArray given ? given : new JsonArray();
+        var variable = new JsonObject();
+        variable.addProperty("name", VARIABLE);
+        variable.add("valueFrom", json(Map.of("fieldRef", Map.of("fieldPath", "status.hostIP"))));
+        all.add(variable);
+        container.json().getAsJsonObject().add("env", all);
+        return all;
+    }
+
+    /** Sorted, so that every process writes the same text. */
+    private static JsonElement json(Map<String, ?> fields) {
+        return Doc.of(new TreeMap<>(fields)).json();
+    }
+}
