@@ -49,7 +49,9 @@ record ChangeScripts(SimulatedHost host) {
         var documents = host.text(Names.INIT_DOCUMENT);
         new KubeadmAddons(host).upload(document(documents, "ClusterConfiguration"));
         setKubeProxy(documents);
-        new KubeadmAddons(host).setImage("coredns");
+        if (new KubeadmAddons(host).setImage("coredns")) {
+            new KubeadmAddons(host).forgetSpread();
+        }
     }
 
     /** Stores a document of the script's in kubeadm's ConfigMap. */

@@ -3,6 +3,7 @@ package io.kha.testing;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** kube-proxy and CoreDNS, as kubeadm writes them and as kha's scripts change them. Called with the fleet's lock held. */
@@ -67,6 +68,13 @@ record KubeadmAddons(SimulatedHost host, ApiObjects objects) {
             }
         }
         return false;
+    }
+
+    void forgetSpread() {
+        var path = ApiPath.of("/apis/apps/v1/namespaces/kube-system/deployments/coredns");
+        var next = Objects.requireNonNull(objects.get(path)).deepCopy();
+        next.withObject("/spec/template/metadata/labels").remove("io.kha/spread-over");
+        objects.put(path, next);
     }
 
     /** Writes kubeadm-config. An add-on that is disabled there stays so. */

@@ -135,6 +135,8 @@ final class SampleOperations {
         try (var kha = over(fleet)) {
             apply(kha, kha.plan(packaged));
             add(kha.plan(packaged.with(c -> c.kubernetes("1.37.0"))));
+            fleet.host(WORKER.name()).write("/etc/default/kubelet", "KUBELET_EXTRA_ARGS=--max-pods=50\n");
+            add(kha.plan(packaged.with(c -> c.kubernetes("1.37.0").programs(Programs.folder(folder)))));
             add(kha.plan(packaged.with(c -> c.maintenance(m -> m.hostUpdate("first")))));
             add(kha.plan(packaged.with(c -> c.endpoint(Endpoint.vip("10.0.0.9")))));
             add(kha.plan(packaged.with(c -> c.workers(SPARE).leaving(List.of(WORKER)))));

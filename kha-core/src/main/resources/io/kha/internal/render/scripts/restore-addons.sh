@@ -5,5 +5,9 @@ if addon daemonset/kube-proxy; then
   within 60 'kube-proxy cannot be given its settings' configure_kube_proxy
   set_image daemonset/kube-proxy "$wanted"
 fi
-# Another version than kubeadm's is the user's choice.
-if addon deployment/coredns && [ "${has##*:}" = "${wanted##*:}" ]; then set_image deployment/coredns "$wanted"; fi
+if addon deployment/coredns; then
+  [ "${has##*:}" != "${wanted##*:}" ] || set_image deployment/coredns "$wanted" # another version than kubeadm's is the user's choice
+  # Its pods start while there is one node. Without this label they are spread again when the others have joined.
+  within 60 'coredns cannot be changed' system patch deployment coredns \
+    -p '{"spec": {"template": {"metadata": {"labels": {"io.kha/spread-over": null}}}}}'
+fi
