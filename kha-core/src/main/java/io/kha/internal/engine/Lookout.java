@@ -36,6 +36,8 @@ final class Lookout {
     /** A wait on the API may be for all nodes, and one cause is enough. */
     private static final int NODES = 3;
 
+    private static final String WHY = "a program keeps failing";
+
     private final Cluster cluster;
     private final Job job;
     private final Connections connections;
@@ -130,8 +132,11 @@ final class Lookout {
         private String giveUp(String lasting) throws InterruptedException {
             var run = op() instanceof Op.Exec exec ? exec.run() : null;
             var stopped = run != null && job.suspects(op(), cluster).stoppable() && stop(run);
-            found = new Cause(lasting, true, run == null || stopped ? "" : HostLogs.unit(run));
-            return stopped ? "" : "a program fails for good";
+            found = new Cause(
+                    (stopped ? "kha stopped the command: " + WHY + "\n" : "") + lasting,
+                    true,
+                    run == null || stopped ? "" : HostLogs.unit(run));
+            return stopped ? "" : WHY;
         }
 
         private boolean stop(String run) throws InterruptedException {

@@ -13,7 +13,11 @@ import java.util.regex.Pattern;
 record Breakdown(String program, boolean started, String attempt, boolean sure, String words) {
     /** Errors that pass when another program comes up. */
     private static final Pattern OF_OTHERS = Pattern.compile("(?i)dial tcp|deadline exceeded|i/o timeout|timed out"
-            + "|connection reset|leader ?election lost|is forbidden|unauthorized|from (the given|peer) urls");
+            + "|connection reset|leader ?election lost|is forbidden|unauthorized|from (the given|peer) urls"
+            + "|PostStartHook|etcdserver: (no leader|leader changed)");
+
+    /** Pods fail with this until the programs of their network run, whose images may take minutes. */
+    private static final Pattern OF_NETWORK = Pattern.compile("failed to set ?up (network|sandbox container)");
 
     static boolean isOfOthers(String words) {
         return OF_OTHERS.matcher(words).find();
@@ -21,7 +25,7 @@ record Breakdown(String program, boolean started, String attempt, boolean sure, 
 
     /** Whether waiting does not mend it. A registry that does not answer is not a program that comes up. */
     boolean isOwn() {
-        return !started || !isOfOthers(words);
+        return started ? !isOfOthers(words) : !OF_NETWORK.matcher(words).find();
     }
 
     boolean isCause() {

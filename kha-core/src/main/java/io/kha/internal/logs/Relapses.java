@@ -16,6 +16,9 @@ public final class Relapses {
     private static final int TIMES = 3;
     private static final Duration LASTING = Duration.ofSeconds(20);
 
+    /** kubeadm pulls its images beforehand. The kubelet pulls those of other pods, and a registry may fail it once or twice. */
+    private static final Duration PULLING = Duration.ofMinutes(1);
+
     private record Series(Instant first, Set<String> attempts) {}
 
     private final String host;
@@ -38,7 +41,7 @@ public final class Relapses {
             var series = byKind.computeIfAbsent(breakdown.kind(), kind -> new Series(now, new HashSet<>()));
             var anew = series.attempts().add(breakdown.attempt().isEmpty() ? now.toString() : breakdown.attempt());
             var often = series.attempts().size() >= TIMES
-                    && !now.isBefore(series.first().plus(LASTING));
+                    && !now.isBefore(series.first().plus(settled && !breakdown.started() ? PULLING : LASTING));
             if (anew && breakdown.isOwn() && (often || (settled && breakdown.sure() && breakdown.isThirdOrLater()))) {
                 lasting.add(breakdown);
             }

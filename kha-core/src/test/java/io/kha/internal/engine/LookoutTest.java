@@ -73,7 +73,7 @@ class LookoutTest implements Transport {
         logs = ends("etcd", "write wal: no space left on device");
         var failure = failure(await("etcd has a quorum"));
         assertEquals(
-                "kha stopped waiting: a program fails for good\netcd on m1 ends again and again:\n"
+                "kha stopped waiting: a program keeps failing\netcd on m1 ends again and again:\n"
                         + "  write wal: no space left on device",
                 failure.said().strip());
         assertEquals("free space on the host" + AGAIN, failure.remedy());
@@ -106,7 +106,7 @@ class LookoutTest implements Transport {
         var failure = failure(INIT);
         assertEquals(List.of("kha-kubeadm-init.service"), stopped);
         assertEquals(
-                "Terminated\nkubelet on m1 ends again and again:\n  Error: unknown flag: --nope",
+                "3\n4\n5\n6\n7\nkha stopped the command: a program keeps failing\nkubelet on m1 ends again and again:\n  Error: unknown flag: --nope",
                 failure.said().strip());
         assertEquals("fix the cause shown above" + AGAIN, failure.remedy());
     }
@@ -232,7 +232,7 @@ class LookoutTest implements Transport {
                 bench.fleet.advance(Duration.ofSeconds(5));
                 var why = watch.hopeless(Map.of());
                 if (!why.isEmpty() || !stopped.isEmpty()) {
-                    return new OpResult(1, "", why.isEmpty() ? "Terminated" : "kha stopped waiting: " + why);
+                    return new OpResult(1, "", why.isEmpty() ? "1\n2\n3\n4\n5\n6\n7\n" : "kha stopped waiting: " + why);
                 }
             }
             return new OpResult(137, "", "");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -118,6 +119,15 @@ class LastErrorsTest {
         assertEquals(4, ending(false, pod(0, NO_FILE) + pod(1, NO_FILE), pod(2, NO_FILE), "", pod(3, NO_FILE)));
         var sandbox = noSandbox("kube-apiserver-m1");
         assertEquals(4, ending(false, sandbox, "", sandbox, sandbox));
+    }
+
+    @Test
+    void aWaitOnTheApiGivesARegistryAMinute_andThePodsNetworkAllItsTime() {
+        var looks = new String[9];
+        Arrays.fill(looks, noSandbox("kube-apiserver-m1"));
+        assertEquals(7, ending(true, looks));
+        Arrays.fill(looks, looks[0].replace("failed to get sandbox image", "failed to setup network for sandbox"));
+        assertEquals(0, ending(true, looks));
     }
 
     @Test
