@@ -2,6 +2,7 @@ package io.kha.testing;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Notes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -97,7 +98,16 @@ record ChangeScripts(SimulatedHost host) {
                     Json.yaml(Json.read(stored.at("/data/kubelet").asText()).put("clusterDomain", domain)));
         }
         if (arguments.size() > 2) {
-            kubeletFlags(List.of(arguments.get(1).split(" ")), arguments.subList(2, arguments.size()));
+            var note = Notes.SETTINGS + "kubelet-flag-names"; // whatever a definition has ever named is replaced
+            var flags = arguments.subList(2, arguments.size());
+            var names = Stream.of(
+                            host.file(note).exists() ? host.text(note).lines() : Stream.<String>empty(),
+                            Stream.of(arguments.get(1).split(" ")),
+                            flags.stream().map(flag -> flag.replaceFirst("=.*", "")))
+                    .flatMap(some -> some)
+                    .toList();
+            host.write(note, String.join("\n", names) + "\n");
+            kubeletFlags(names, flags);
         }
         host.parts().files.flush();
         host.parts().units.restart("kubelet.service", false);

@@ -299,6 +299,17 @@ class NodesTest {
     }
 
     @Test
+    void aKubeletKeepsItsOtherFlagsWithANewAddress() {
+        var flagged = cluster.with(c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.KUBELET, Map.of("v", "3"))));
+        kha.apply(kha.plan(flagged)).orThrow();
+        var flags = "/var/lib/kubelet/kubeadm-flags.env";
+        var host = fleet.host("w1");
+        host.write(flags, host.text(flags).replace("10.0.0.11", "10.0.0.99"));
+        kha.apply(kha.plan(flagged)).orThrow();
+        has(host.text(flags), "--v=3", "--node-ip=10.0.0.11");
+    }
+
+    @Test
     void changedSettingsReachTheSimulatedFiles() {
         Converged.to(
                 kha,

@@ -61,14 +61,16 @@ public final class KubeletMoved extends NamedStep implements Safeguard {
                 .reduce((first, last) -> last)
                 .filter(flag -> Stream.of(flag.split(",")).allMatch(address -> isOther(address, host)))
                 .map("the kubelet has the address "::concat);
+        // All flags: the script removes each one that a definition has ever named.
+        var flags = KubeletSet.flags(host, fleet.cluster());
         return UNFINISHED
                 .or(seen, other)
                 .map(reason -> Decision.change(
                         reason,
-                        UNFINISHED.around(
-                                List.of(HostScript.of("set-kubelet", "keep", "", "--node-ip=" + host.address())
-                                        .restarting(host, fleet.cluster())
-                                        .detached(Duration.ofMinutes(15), ApiLists.DISTURBED)))))
+                        UNFINISHED.around(List.of(HostScript.of("set-kubelet", "keep", "")
+                                .with(flags)
+                                .restarting(host, fleet.cluster())
+                                .detached(Duration.ofMinutes(15), ApiLists.DISTURBED)))))
                 .orElseGet(Decision::satisfied);
     }
 

@@ -1,5 +1,7 @@
 package io.kha.internal.recipe.settings;
 
+import io.kha.Cluster;
+import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.BatchedStep;
@@ -55,13 +57,17 @@ public final class KubeletSet extends SettingsStep implements BatchedStep {
                 .map(SettingLines::name)
                 .sorted()
                 .collect(Collectors.joining(" "));
-        var flags = KubeadmDocuments.flags(cluster, seen.host(), Kubeadm.Component.KUBELET).entrySet().stream()
-                .filter(flag -> due.contains(SettingGroup.KUBELET_FLAGS))
-                .map(flag -> "--" + flag)
-                .toList();
+        var flags = due.contains(SettingGroup.KUBELET_FLAGS) ? flags(seen.host(), cluster) : List.<String>of();
         return List.of(script("set-kubelet", seen, cluster)
                 .with(List.of(fields, former))
                 .with(flags)
                 .detached(Duration.ofMinutes(15), ApiLists.DISTURBED));
+    }
+
+    /** The flags that kha gives a kubelet: the definition's, and the host's address. */
+    static List<String> flags(Host host, Cluster cluster) {
+        return KubeadmDocuments.flags(cluster, host, Kubeadm.Component.KUBELET).entrySet().stream()
+                .map(flag -> "--" + flag)
+                .toList();
     }
 }
