@@ -19,13 +19,19 @@ record Breakdown(String program, boolean started, String attempt, boolean sure, 
     /** Pods fail with this until the programs of their network run, whose images may take minutes. */
     private static final Pattern OF_NETWORK = Pattern.compile("failed to set ?up (network|sandbox container)");
 
+    /** On a slow disk the runtime is still at work on the kubelet's earlier request (containerd#4604). */
+    private static final Pattern OF_SLOWNESS = Pattern.compile("failed to reserve (container|sandbox) name");
+
     static boolean isOfOthers(String words) {
         return OF_OTHERS.matcher(words).find();
     }
 
     /** Whether waiting does not mend it. A registry that does not answer is not a program that comes up. */
     boolean isOwn() {
-        return started ? !isOfOthers(words) : !OF_NETWORK.matcher(words).find();
+        return started
+                ? !isOfOthers(words)
+                : !OF_NETWORK.matcher(words).find()
+                        && !OF_SLOWNESS.matcher(words).find();
     }
 
     boolean isCause() {

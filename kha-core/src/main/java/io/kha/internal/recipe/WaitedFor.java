@@ -6,6 +6,7 @@ import io.kha.Cluster;
 import io.kha.internal.logs.Suspects;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.render.Flannel;
 import io.kha.internal.util.Lists;
 import io.kha.transport.Op;
@@ -37,12 +38,17 @@ public final class WaitedFor {
             var upgrade = name.equals("upgrade");
             // New settings may be what mends a kubelet that fails, and their script soon tells the kubelet's errors
             // itself.
-            var restarts = HostScript.restarts(exec) && !name.equals("set-kubelet");
+            var restarts = HostScript.restarts(exec) && !name.equals("set-kubelet") && !renewsExpired(name, exec);
             if (upgrade || restarts || STARTING.contains(name)) {
                 return new Suspects(Lists.concat(CONTROL_PLANE, node), !upgrade);
             }
         }
         return Suspects.NONE;
+    }
+
+    /** That script waits for nothing. The kubelet's certificate has expired too, so it ends again and again until the next step. */
+    private static boolean renewsExpired(String script, Op.Exec exec) {
+        return script.equals("renew") && exec.argv().contains(StaticPods.AT_ONCE);
     }
 
     /** The programs that the words of a wait name, and for a pod those that run it. */

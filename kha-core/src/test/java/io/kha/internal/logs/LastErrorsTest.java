@@ -131,6 +131,13 @@ class LastErrorsTest {
     }
 
     @Test
+    void aRuntimeThatIsStillAtWorkEndsNoWait() {
+        var busy =
+                noSandbox("kube-apiserver-m1").replace("failed to get sandbox image", "failed to reserve sandbox name");
+        assertEquals(0, ending(false, busy, busy, busy, busy));
+    }
+
+    @Test
     void aContainerThatRunsAndComplainsEndsNoWait() {
         var complaint = pod(5, "cannot reach a webhook");
         assertEquals(0, ending(true, complaint, complaint, complaint, complaint));

@@ -29,6 +29,9 @@ import java.util.regex.Pattern;
 
 /** The programs of kubeadm's control plane, which the kubelet runs. Each script restarts them by {@code replace_pod} of restarts.sh. */
 public record StaticPods(Cluster cluster) implements Components {
+    /** Tells the script {@code renew} to wait for nothing. */
+    public static final String AT_ONCE = "at-once";
+
     private static final String MANAGER = UnitProgram.CONTROLLER_MANAGER.toString();
     private static final String KUBECONFIGS = "admin.conf controller-manager.conf scheduler.conf";
 
@@ -55,7 +58,7 @@ public record StaticPods(Cluster cluster) implements Components {
                 + (cluster.etcd().isStacked()
                         ? " etcd-server etcd-peer etcd-healthcheck-client apiserver-etcd-client"
                         : "");
-        return HostScript.of("renew", expired ? "at-once" : "in-turn", names)
+        return HostScript.of("renew", expired ? AT_ONCE : "in-turn", names)
                 .with(renewal())
                 .restarting(master, cluster);
     }

@@ -1,0 +1,31 @@
+package io.kha.internal.recipe;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.Programs;
+import io.kha.internal.logs.Suspects;
+import io.kha.internal.recipe.components.StaticPods;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class WaitedForTest {
+    private final Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
+            .masters("10.0.0.1")
+            .network(Cni.flannel("10.244.0.0/16"))
+            .programs(Programs.present()));
+
+    private Suspects ofRenewal(boolean expired) {
+        var script = new StaticPods(cluster).renew(cluster.masters().get(0), expired);
+        return WaitedFor.by(script.detached(Duration.ofMinutes(1), Map.of()), cluster);
+    }
+
+    @Test
+    void aFailingKubeletDoesNotStopTheRenewalOfExpiredCertificates() {
+        assertEquals(Suspects.NONE, ofRenewal(true));
+        assertTrue(ofRenewal(false).programs().contains("kubelet"));
+    }
+}
