@@ -81,6 +81,7 @@ class DefinitionTest {
                         "line 2, column 1: a colon followed by a space is missing"),
                 say("name: \"one\nkubernetes: 1.36.2\n", "line 1, column 7: the quote that begins here is not closed"),
                 say("name: one\nmasters: [a, b\nworkers: []\n", "line 2, column 10: the list that begins here"),
+                say("```yaml\n" + ONE + "```\n", "line 1, column 1: the text is fenced as in Markdown"),
                 say("name: a: b\n", "line 1, column 8: the value has a colon"),
                 say("name: \u0007\n", "line 1, column 1: the line has the control character \\u0007"),
                 say(
