@@ -83,7 +83,11 @@ final class SyntaxErrors {
                     "a web page is not a cluster definition",
                     "check that this is the right file");
         } else if (text.stripLeading().startsWith("```")) {
-            context.error(new Position(1, 1), "", "the text is fenced as in Markdown", "remove the lines that begin with ```");
+            context.error(
+                    new Position(1, 1),
+                    "",
+                    "the text is fenced as in Markdown",
+                    "remove the lines that begin with ```");
         } else if (comment.isPresent()) {
             context.error(
                     comment.get(),
