@@ -43,6 +43,9 @@ record KubeadmEtcd(SimulatedHost host, ObjectNode cluster) {
             return;
         }
         var peer = url() + ":2380";
+        if (etcd.members.values().stream().anyMatch(m -> m.learner && !m.peerUrl.equals(peer))) {
+            throw new OpFailure(1, "etcdserver: too many learner members in cluster");
+        }
         if (host.fleet().world().etcd.running(etcd).size() < etcd.voters()) {
             throw new OpFailure(1, "error execution phase check-etcd: etcd cluster is not healthy");
         }

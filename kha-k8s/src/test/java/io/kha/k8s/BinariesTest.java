@@ -131,6 +131,12 @@ class BinariesTest {
         assertTrue(plan.diff().contains("+    --profiling=false"), plan::diff);
     }
 
+    @Test
+    void aNodeIsNotRenamed() {
+        builtHosts();
+        refuses(cluster.with(c -> c.workers(Host.of("w1", "10.0.0.6"))), "is already the node ip-10-0-0-6");
+    }
+
     /** Applies a definition whose file the masters lose after the plan, which would refuse it otherwise. */
     private Outcome losing(String file, Cluster naming) {
         naming.masters().forEach(master -> fleet.host(master.name()).write(file, ""));

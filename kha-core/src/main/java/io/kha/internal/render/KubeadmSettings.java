@@ -69,6 +69,14 @@ public final class KubeadmSettings {
         return List.copyOf(settings.changed);
     }
 
+    /** The name under which the documents of init or join have made a host a node. */
+    public static Optional<String> nodeName(String documents) {
+        return byKind(documents).values().stream()
+                .map(document -> document.at("/nodeRegistration/name").asText())
+                .filter(name -> !name.isEmpty())
+                .findFirst();
+    }
+
     /** The documents of a text; none if the text is not YAML. */
     static Map<String, JsonNode> byKind(String text) {
         var documents = new LinkedHashMap<String, JsonNode>();

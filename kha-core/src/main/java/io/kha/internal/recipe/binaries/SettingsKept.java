@@ -6,6 +6,8 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.Flanneld;
+import io.kha.internal.render.UnitFiles;
+import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -17,17 +19,24 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Notes in a node's marker file the settings that a running cluster cannot change, and refuses others. kubeadm's nodes have an empty marker. */
 public final class SettingsKept extends NamedStep {
+    private static final Pattern NODE_NAME = Pattern.compile("--hostname-override=([\\w.-]+)");
+
     public SettingsKept() {
         super("binaries/settings", "the host has noted its lasting settings");
     }
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return Lists.with(Roles.reads(), Read.text(Notes.MASTER), Read.text(Notes.WORKER));
+        return Lists.with(
+                Roles.reads(),
+                Read.text(Notes.MASTER),
+                Read.text(Notes.WORKER),
+                Read.text(UnitFiles.flagFile(UnitProgram.KUBELET, scope.cluster())));
     }
 
     private static Map<String, Object> settings(boolean master, Cluster cluster) {
@@ -88,7 +97,12 @@ public final class SettingsKept extends NamedStep {
                 .map(was -> was[0] + " (" + was[1] + " -> " + settings.get(was[0]) + ")")
                 .toList();
         return changed.isEmpty()
-                ? Decision.satisfied()
+                ? NODE_NAME
+                        .matcher(seen.text(UnitFiles.flagFile(UnitProgram.KUBELET, fleet.cluster())))
+                        .results()
+                        .findFirst()
+                        .flatMap(name -> Roles.renamed(seen.host(), name.group(1)))
+                        .orElseGet(Decision::satisfied)
                 : Decision.refused(
                         seen.host().name(),
                         "the definition changes lasting settings of the node: " + String.join(", ", changed),

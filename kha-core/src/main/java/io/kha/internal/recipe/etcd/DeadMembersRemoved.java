@@ -61,12 +61,9 @@ public final class DeadMembersRemoved extends NamedStep implements MaintenanceSt
                     "hosts are to join or leave, but etcd does not return its member list",
                     SurvivingMembers.remedy(fleet));
         }
-        if (!bare.isEmpty() && !list.forgotten(cluster).isEmpty()) {
-            return Decision.refused(
-                    "etcd",
-                    "a member is to be added, but etcd has members that are not in the definition: "
-                            + String.join(", ", list.forgotten(cluster)),
-                    "add them to the definition, or name them in .leaving(..)");
+        var refusal = list.joinRefusal(cluster);
+        if (!bare.isEmpty() && refusal.isPresent()) {
+            return refusal.get();
         }
         var dead = gone.stream().filter(host -> list.mayHave(host, cluster)).toList();
 

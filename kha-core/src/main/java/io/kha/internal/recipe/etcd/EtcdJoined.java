@@ -79,12 +79,9 @@ public final class EtcdJoined extends NamedStep implements MaintenanceStep {
                 .filter(m -> !m.equals(host) && !waiting.contains(m))
                 .toList();
         var list = membership(voters, fleet);
-        if (!list.forgotten(cluster).isEmpty()) {
-            return Decision.refused(
-                    "etcd",
-                    "a member is to be added, but etcd has members that are not in the definition: "
-                            + String.join(", ", list.forgotten(cluster)),
-                    "add them to the definition, or name them in .leaving(..)");
+        var refusal = list.joinRefusal(cluster);
+        if (refusal.isPresent()) {
+            return refusal.get();
         }
         var live = cluster.leaving().stream()
                 .filter(m -> EtcdMember.isLive(m, fleet) && list.mayHave(m, cluster))

@@ -13,6 +13,10 @@ public record EtcdInstructions(EtcdMember member) {
     public static final String STRANGERS =
             "add them to the definition; or name them in .leaving(..), and apply that before other changes of etcd";
 
+    /** What to do about a host that the definition keeps, but without a role that it has in the cluster. */
+    public static final String OTHER_ROLE =
+            "a host cannot give up only one of its roles: keep the role; or first apply a definition that has the host only in .leaving(..), and then add it again";
+
     /** What to do about a database that has reached its quota. */
     public static final String FULL =
             "apply a plan: it compacts etcd, defragments one member after the other, and lifts the alarm;"

@@ -281,7 +281,7 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
                         host.name(),
                         "etcd has members that are not in the definition: " + strangers.values()
                                 + "; they count for the quorum, which this change could break",
-                        EtcdInstructions.STRANGERS));
+                        membership(seen).wayOut(cluster, EtcdInstructions.STRANGERS)));
     }
 
     /** Refuses to restart a member with another address or port, because etcd keeps the URLs that the member was added with. */

@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.render.EtcdArguments;
+import io.kha.step.Decision;
 import io.kha.transport.CommandAnswer;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -19,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
@@ -94,6 +97,40 @@ public record EtcdMembership(
         var left = new TreeMap<>(strangers);
         cluster.leaving().forEach(host -> left.remove(peers.getOrDefault(peer(host, cluster), "")));
         return left.values();
+    }
+
+    /** What to do about the strangers. The definition cannot have a host and name it as leaving, so one that only lost this role needs two applies. */
+    public String wayOut(Cluster cluster, String usual) {
+        var stays = cluster.hosts().stream()
+                .anyMatch(host -> strangers.containsKey(peers.getOrDefault(peer(host, cluster), "")));
+        return stays ? EtcdInstructions.OTHER_ROLE : usual;
+    }
+
+    /** Refuses to add a member beside members that the definition has forgotten. etcd takes one learner at a time. */
+    public Optional<Decision> joinRefusal(Cluster cluster) {
+        if (!forgotten(cluster).isEmpty()) {
+            return Optional.of(Decision.refused(
+                    "etcd",
+                    "a member is to be added, but etcd has members that are not in the definition: "
+                            + String.join(", ", forgotten(cluster)),
+                    wayOut(cluster, "add them to the definition, or name them in .leaving(..)")));
+        }
+        var named = Stream.concat(cluster.etcdMembers().stream(), cluster.leaving().stream())
+                .map(host -> peer(host, cluster))
+                .toList();
+        return peers.entrySet().stream()
+                .filter(peer -> learners.contains(new BigInteger(peer.getValue(), 16).toString()))
+                .map(Map.Entry::getKey)
+                .filter(url -> !named.contains(url)
+                        && cluster.etcd().extraArgs().keySet().stream()
+                                .noneMatch(flag -> flag.endsWith("max-learners")))
+                .sorted()
+                .findFirst()
+                .map(url -> Decision.refused(
+                        "etcd",
+                        "a member is to be added, but the join of " + url
+                                + " has never ended, and etcd takes only one such learner",
+                        "name that host in .leaving(..), which removes its learner; or add it to the members again"));
     }
 
     /** The peer URL of a member according to the definition. */

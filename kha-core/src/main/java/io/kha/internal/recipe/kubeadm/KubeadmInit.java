@@ -93,7 +93,7 @@ public final class KubeadmInit extends NamedStep {
         if (!ControlPlane.firstMaster(fleet).filter(seen.host()::equals).isPresent()) {
             return Decision.satisfied();
         }
-        var roleChange = KubeadmRun.INIT.roleChange(seen, fleet.cluster());
+        var roleChange = KubeadmRun.INIT.roleChange(seen, fleet);
         if (roleChange.isPresent()) {
             return roleChange.get();
         }

@@ -84,7 +84,7 @@ public final class KubeadmJoin extends NamedStep {
             }
             return Decision.of("the temporary credentials for joining are still on the host", cleaning);
         }
-        var refusal = run.roleChange(seen, fleet.cluster());
+        var refusal = run.roleChange(seen, fleet);
         if (refusal.isEmpty() && !run.succeeded(seen)) {
             refusal = CaFiles.CLUSTER
                     .silentOwner(fleet)

@@ -9,8 +9,10 @@ import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.OlderDocuments;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
+import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -54,7 +56,9 @@ public record KubeadmRun(String verb, String mark) {
      */
     Optional<Decision> otherSettings(Seen seen, Cluster cluster) {
         var changed = KubeadmSettings.changed(seen.text(config()), cluster, seen.host());
-        return changed.isEmpty() ? Optional.empty() : Optional.of(settingsRefusal(seen, changed, config()));
+        return KubeadmSettings.nodeName(seen.text(config()))
+                .flatMap(name -> Roles.renamed(seen.host(), name))
+                .or(() -> changed.isEmpty() ? Optional.empty() : Optional.of(settingsRefusal(seen, changed, config())));
     }
 
     /** The refusal to change settings of a node. */
@@ -84,7 +88,8 @@ public record KubeadmRun(String verb, String mark) {
     }
 
     /** Refuses to turn a master into a worker or the reverse, which kubeadm does only after a reset. */
-    Optional<Decision> roleChange(Seen seen, Cluster cluster) {
+    Optional<Decision> roleChange(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
         if (!Roles.isNode(seen) || marked(seen)) {
             return Optional.empty();
         }
@@ -95,7 +100,10 @@ public record KubeadmRun(String verb, String mark) {
                 "the host is already a " + (master ? "worker" : "master") + ", but the definition makes it a "
                         + (master ? "master" : "worker"),
                 !cluster.etcdMembers().contains(seen.host())
-                                || !seen.file(Notes.ETCD_FORMED).exists()
+                                || !PlannedFleet.unchanged(fleet)
+                                        .seen(seen.host())
+                                        .file(Notes.ETCD_FORMED)
+                                        .exists()
                         ? "keep the host's role; or first apply a definition that names the host in .leaving(..), and then this one"
                         : "keep the host's role; or drain the node, run `kubectl delete node " + seen.host()
                                 + "`, and on the host "

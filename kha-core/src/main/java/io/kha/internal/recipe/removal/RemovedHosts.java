@@ -1,11 +1,13 @@
 package io.kha.internal.recipe.removal;
 
+import io.kha.Cluster;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.endpoint.KeepalivedRuns;
+import io.kha.internal.recipe.etcdmember.EtcdInstructions;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.host.HostNames;
 import io.kha.internal.recipe.state.Pending;
@@ -13,6 +15,7 @@ import io.kha.internal.render.Keepalived;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -75,7 +78,11 @@ public final class RemovedHosts {
             warnings.add(Problem.warning(
                     cluster.name(),
                     "these nodes are in the cluster but not in the definition: " + String.join(", ", names),
-                    WAY_OUT));
+                    wayOut(
+                            cluster,
+                            names.stream()
+                                    .map(name -> name.replace(" (control plane)", ""))
+                                    .toList())));
         }
         if (!joined.isEmpty() && Pending.upgrade(fleet)) {
             warnings.add(
@@ -91,14 +98,15 @@ public final class RemovedHosts {
         for (var host : fleet.answering(fleet.cluster().etcdMembers())) {
             var member = EtcdMember.of(host, fleet);
             var found = known(() -> {
-                var strangers = member.membership(fleet.seen(host)).forgotten(fleet.cluster());
+                var list = member.membership(fleet.seen(host));
+                var strangers = list.forgotten(fleet.cluster());
                 return strangers.isEmpty()
                         ? List.of()
                         : List.of(Problem.warning(
                                 fleet.cluster().name(),
                                 "these etcd members are not in the definition but count for the quorum: "
                                         + String.join(", ", strangers),
-                                WAY_OUT));
+                                list.wayOut(fleet.cluster(), WAY_OUT)));
             });
             if (!found.isEmpty()) {
                 return found;
@@ -126,7 +134,14 @@ public final class RemovedHosts {
                         fleet.cluster().name(),
                         "the VIP may be on a host that is no longer a master, because keepalived still has the peers "
                                 + String.join(", ", retired),
-                        WAY_OUT));
+                        wayOut(fleet.cluster(), retired)));
+    }
+
+    /** For hosts by their names or addresses. */
+    private static String wayOut(Cluster cluster, Collection<String> hosts) {
+        return cluster.hosts().stream().anyMatch(host -> hosts.contains(host.name()) || hosts.contains(host.address()))
+                ? EtcdInstructions.OTHER_ROLE
+                : WAY_OUT;
     }
 
     /** Gives no warnings if the answers they need are unknown. */

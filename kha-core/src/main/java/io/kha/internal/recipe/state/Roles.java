@@ -1,14 +1,17 @@
 package io.kha.internal.recipe.state;
 
+import io.kha.Host;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.render.Kubeconfig;
+import io.kha.step.Decision;
 import io.kha.step.Seen;
 import io.kha.transport.FileState;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Tells from its files whether a host is a node, and whether it is a master. It is the same with and without kubeadm. */
@@ -52,5 +55,17 @@ public final class Roles {
     /** Whether kha has made the host a master and the host was not reset since. */
     public static boolean isMaster(Seen seen) {
         return seen.file(Notes.MASTER).exists() && seen.get(KUBELET).exists();
+    }
+
+    /** Refuses a host whose node has joined under another name than the definition's. */
+    public static Optional<Decision> renamed(Host host, String node) {
+        return node.equals(host.name())
+                ? Optional.empty()
+                : Optional.of(
+                        Decision.refused(
+                                host.name(),
+                                "the host is already the node " + node + ", and a node cannot be renamed",
+                                "keep the name: Host.of(\"" + node + "\", \"" + host.address()
+                                        + "\"); or first apply a definition that has that host only in .leaving(..), and then this one"));
     }
 }
