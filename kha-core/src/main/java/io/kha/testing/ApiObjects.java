@@ -1,6 +1,7 @@
 package io.kha.testing;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,9 +54,17 @@ final class ApiObjects {
         if (old == null) {
             metadata.put("uid", "00000000-0000-4000-8000-" + String.format("%012d", version));
             metadata.put("generation", 1);
+            if (List.of("nodes", "pods").contains(path.resource())) {
+                // Only the order is true: the fleet's clock may stand still through a whole apply.
+                metadata.put(
+                        "creationTimestamp", Instant.EPOCH.plusMillis(version).toString());
+            }
         } else {
             boolean same = old.path("spec").equals(object.path("spec"));
             metadata.set("uid", old.at("/metadata/uid"));
+            if (old.path("metadata").has("creationTimestamp")) {
+                metadata.set("creationTimestamp", old.at("/metadata/creationTimestamp"));
+            }
             metadata.put("generation", old.at("/metadata/generation").asLong() + (same ? 0 : 1));
             if (old.equals(object)) {
                 return old;

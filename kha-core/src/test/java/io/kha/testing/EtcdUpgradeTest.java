@@ -24,6 +24,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An etcd that would not start is refused before a member gets it. */
 class EtcdUpgradeTest {
+    /** The header of a program for x86_64. */
+    private static final String ELF = "\177ELF\2\1" + "\0".repeat(12) + "\76\0";
+
     private static final String MANIFEST = "/etc/kubernetes/manifests/etcd.yaml";
 
     private Lab lab = new Lab(new Lab().cluster.with(c -> c.masters("10.0.0.1").workers(List.of())));
@@ -43,7 +46,7 @@ class EtcdUpgradeTest {
     private void send(String version, Map<String, String> flags) throws IOException {
         for (var name : List.of("etcd", "etcdctl")) {
             java.nio.file.Files.writeString(
-                    folder.resolve(name), "#!/bin/sh\ndep\tgo.etcd.io/etcd/api/v3\tv" + version + "\n");
+                    folder.resolve(name), ELF + "\ndep\tgo.etcd.io/etcd/api/v3\tv" + version + "\n");
         }
         define(c -> c.etcd(Etcd.external().programs(folder).extraArgs(flags)));
     }

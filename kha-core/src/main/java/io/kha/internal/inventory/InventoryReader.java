@@ -68,6 +68,11 @@ public final class InventoryReader implements AutoCloseable {
                 }
                 elf.machine().ifPresent(machine -> machines.put(program.getKey(), machine));
             }
+            var etcd = programs.get("etcd");
+            var etcdMachine = machines.get("etcd");
+            if (etcd != null && etcdMachine != null) {
+                cache.etcdRelease(etcd.path()).ifPresent(release -> machines.put("etcd " + release, etcdMachine));
+            }
             var archives = new ArrayList<Inventory.Archive>();
             var imagesFor = new TreeMap<String, String>();
             for (var path : archives(cluster)) {

@@ -19,6 +19,7 @@ public final class LocalFiles implements AutoCloseable {
 
     private final PerFile<String> digests = new PerFile<>(FILES, LocalFiles::sha256);
     private final PerFile<Optional<ImageArchive>> images = new PerFile<>(FILES, ImageArchive::of);
+    private final PerFile<Optional<String>> etcdReleases = new PerFile<>(FILES, LocalFiles::readEtcdRelease);
     private final UnpackedArchives archives = new UnpackedArchives();
     private volatile boolean closed;
 
@@ -29,6 +30,19 @@ public final class LocalFiles implements AutoCloseable {
 
     Optional<ImageArchive> images(Path path) throws IOException {
         return images.get(FileVersion.of(path));
+    }
+
+    Optional<String> etcdRelease(Path program) throws IOException {
+        return etcdReleases.get(FileVersion.of(program));
+    }
+
+    /** From 3.5 on, each release of etcd is built with the module of its API in the same version. */
+    private static Optional<String> readEtcdRelease(Path program) {
+        try (var in = Files.newInputStream(program)) {
+            return GoModules.release(in, "go.etcd.io/etcd/api/v3");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     synchronized Path unpacked(Path archive, InventoryReader reader) throws IOException {

@@ -1,7 +1,5 @@
 package io.kha.internal.recipe;
 
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -17,7 +15,6 @@ import io.kha.step.Inventory;
 import io.kha.transport.Content;
 import io.kha.transport.Digests;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -161,7 +158,6 @@ final class GivenCluster {
     }
 
     private Content.Local local(String name) {
-        var file = assertDoesNotThrow(() -> Files.write(folder.resolve("file"), new byte[1]));
-        return new Content.Local(file, 1, Digests.sha256(name.getBytes(StandardCharsets.UTF_8)));
+        return new Content.Local(folder.resolve("file"), 1, Digests.sha256(name.getBytes(StandardCharsets.UTF_8)));
     }
 }

@@ -113,9 +113,6 @@ public final class EtcdFlagsKnown extends NamedStep {
     private static Optional<Decision> removed(Seen seen, Fleet fleet) {
         var flags = EtcdArguments.further(fleet.cluster());
         var stacked = fleet.cluster().etcd().isStacked();
-        if (flags.keySet().stream().noneMatch(flag -> isGone(flag, 7, flags, stacked))) {
-            return Optional.empty(); // spares the search for the version in the program's file
-        }
         return EtcdVersions.wanted(seen, fleet).flatMap(version -> {
             var gone = flags.keySet().stream()
                     .filter(flag -> isGone(flag, version.getMinor(), flags, stacked))

@@ -1,16 +1,11 @@
 package io.kha.internal.recipe.etcdmember;
 
-import io.kha.KhaException;
-import io.kha.internal.util.GoModules;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.CommandAnswer;
-import io.kha.transport.Content;
 import io.kha.transport.Read;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -48,20 +43,10 @@ public final class EtcdVersions {
         if (cluster.etcd().containers(cluster.runtime())) {
             return EtcdImage.version(new EtcdContainer(cluster, seen.host(), fleet.inventory()).image(seen));
         }
-        var sent = fleet.inventory().programs().get("etcd");
-        return sent == null
+        return !fleet.inventory().programs().containsKey("etcd")
                 ? Optional.ofNullable(
                         Semver.coerce(EtcdProgram.version(seen, fleet).replaceAll("[^0-9.].*", "")))
-                : builtAs(sent);
-    }
-
-    /** From 3.5 on, each release of etcd is built with the module of its API in the same version. */
-    private static Optional<Semver> builtAs(Content.Local program) {
-        try (var in = Files.newInputStream(program.path())) {
-            return GoModules.release(in, "go.etcd.io/etcd/api/v3").map(Semver::new);
-        } catch (IOException e) {
-            throw new KhaException(program.path() + " cannot be read any more (" + e + "): put the file back", e);
-        }
+                : fleet.inventory().release("etcd").map(Semver::new);
     }
 
     /**

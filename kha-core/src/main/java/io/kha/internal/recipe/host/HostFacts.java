@@ -75,6 +75,7 @@ public final class HostFacts extends NamedStep {
         }
         var machine = CommandOutput.of(seen, MACHINE).strip();
         var others = new TreeMap<>(fleet.inventory().machines());
+        fleet.inventory().release("etcd").ifPresent(release -> others.remove("etcd " + release));
         others.entrySet()
                 .removeIf(p -> p.getValue().equals(machine) || !sent(p.getKey(), seen.host(), fleet.cluster()));
         if (!others.isEmpty()) {

@@ -1,4 +1,4 @@
-package io.kha.internal.util;
+package io.kha.internal.inventory;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Reads the list of modules that Go writes into a program, as {@code go version -m} prints it. The program does not run. */
-public final class GoModules {
+final class GoModules {
     static final int PIECE = 1 << 16;
 
     /** Longer than a module's line up to its version. */
@@ -16,7 +16,7 @@ public final class GoModules {
     private GoModules() {}
 
     /** The release of a module that a program was built with, such as {@code 3.6.14}; empty if it names none, as Debian's builds do. */
-    public static Optional<String> release(InputStream program, String module) throws IOException {
+    static Optional<String> release(InputStream program, String module) throws IOException {
         var start = "\ndep\t" + module + "\tv";
         var line = Pattern.compile(Pattern.quote(start) + "(\\d{1,4}\\.\\d{1,4}\\.\\d{1,4})[\t\n]");
         var text = "";

@@ -1,4 +1,4 @@
-package io.kha.internal.util;
+package io.kha.internal.inventory;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
