@@ -212,9 +212,10 @@ public final class Kha implements AutoCloseable {
     public synchronized Cluster adopt(Host master) {
         return calls.run(() -> {
             requireApi();
-            // Not validated: it only serves to reach the master, and any network could collide with that address.
+            // Not validated: it only serves to reach the master, whose address may lie in any network.
             var entry = Cluster.builder("unknown")
                     .kubernetes("1.22.0")
+                    .network(Cni.bridge("10.244.0.0/16"))
                     .masters(Objects.requireNonNull(master, "master"))
                     .draft();
             var found = new AdoptionRun(engine, new Cluster(entry, List.of())).run();
