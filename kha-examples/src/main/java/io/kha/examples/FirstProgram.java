@@ -120,6 +120,12 @@ final class FirstProgram {
         // end::held[]
     }
 
+    static void ticket(Kha kha, Cluster cluster) {
+        // tag::diagnose[]
+        System.out.println(kha.diagnose(cluster, Path.of("diagnosis.zip")));
+        // end::diagnose[]
+    }
+
     static Kha own(Ssh ssh, Step step) {
         // spotless:off
         // tag::recipe[]
