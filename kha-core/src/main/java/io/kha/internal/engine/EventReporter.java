@@ -62,10 +62,10 @@ final class EventReporter implements Consumer<Event> {
     /** The command of a caller's step may have a secret. */
     private Event clean(Event event) {
         if (event instanceof Event.Began it) {
-            return new Event.Began(it.host(), it.step(), redactor.clean(it.operation()));
+            return new Event.Began(it.host(), it.step(), redactor.masked(it.operation()));
         }
         return event instanceof Event.Ended it
-                ? new Event.Ended(it.host(), it.step(), redactor.clean(it.operation()), it.exit(), it.took())
+                ? new Event.Ended(it.host(), it.step(), redactor.masked(it.operation()), it.exit(), it.took())
                 : event;
     }
 }

@@ -100,7 +100,7 @@ final class Facts {
     /** Notes that a host does not answer. */
     void silent(Host host, String why) {
         var facts = of(host);
-        facts.silent = redactor.clean(why);
+        facts.silent = redactor.masked(why);
         facts.kind = null;
     }
 
@@ -158,7 +158,7 @@ final class Facts {
             throw new UnknownRead(host, read, UnknownRead.Why.UNASKED);
         }
         if (answer.value() == NONE) {
-            throw new UnknownRead(host, read, UnknownRead.Why.UNANSWERED, redactor.clean(readErrors.words(host, read)));
+            throw new UnknownRead(host, read, UnknownRead.Why.UNANSWERED, redactor.masked(readErrors.words(host, read)));
         }
         return answer;
     }

@@ -100,7 +100,7 @@ final class FirstFailure {
     /** Removes the secrets first, because escaping the text could hide them. */
     private void of(String host, String step, String operation, int exit, String said, String remedy) {
         if (failure == null) {
-            var first = new Failure(host, step, clean(operation), exit, clean(said), clean(remedy));
+            var first = new Failure(host, step, clean(operation), exit, clean(said), redactor.masked(remedy));
             failure = first;
             listener.accept(new Event.Failed(host, step, first.said()));
         }

@@ -255,7 +255,7 @@ final class Planner {
                     node.step().id(),
                     node.step().title(),
                     node.host().name(),
-                    facts.redactor().clean(c.reason()),
+                    facts.redactor().masked(c.reason()),
                     PlannedOps.of(c.ops()),
                     open,
                     diff,

@@ -168,12 +168,16 @@ public final class Redactor {
     }
 
     /** Returns the text without secrets and without control characters other than line feeds and tabs. */
-    public String clean(String given) {
+    public String clean(String text) {
+        return Shown.lines(masked(CONTROL.matcher(text).replaceAll("")));
+    }
+
+    /** Returns the text without secrets, for callers that escape its control characters. */
+    String masked(String text) {
         if (unread != null) {
             learn(unread);
             unread = null;
         }
-        var text = CONTROL.matcher(given).replaceAll("");
         var secret = known.in(text);
         for (var escapes : Escapes.values()) {
             secret.or(escapes.search(text, known::in));
@@ -185,7 +189,7 @@ public final class Redactor {
             clean.append(text, done, start).append(MASK);
             done = secret.nextClearBit(start);
         }
-        return Shown.lines(clean.append(text, done, text.length()).toString());
+        return clean.append(text, done, text.length()).toString();
     }
 
     Problem clean(Problem it) {

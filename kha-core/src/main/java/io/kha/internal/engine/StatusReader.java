@@ -88,7 +88,7 @@ final class StatusReader {
             } else if (silence != null) {
                 status.unknown(FROM_API + silence);
             }
-            failures.stream().map(facts.redactor()::clean).forEach(status::unknown);
+            failures.stream().map(facts.redactor()::masked).forEach(status::unknown);
             for (var each : placed) {
                 for (var host : each.hosts()) {
                     if (facts.silence(host) == null) {
@@ -106,7 +106,7 @@ final class StatusReader {
             status.unknown(u.host() + ": " + Shown.plain(ReadName.of(u.read())) + " is unknown: "
                     + (u.words().isEmpty() ? ReadName.reason(u.why()) : u.words()));
         } catch (RuntimeException e) {
-            status.unknown(redactor.clean(failed(part, e)));
+            status.unknown(redactor.masked(failed(part, e)));
         }
     }
 
