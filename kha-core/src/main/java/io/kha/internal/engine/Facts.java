@@ -158,7 +158,8 @@ final class Facts {
             throw new UnknownRead(host, read, UnknownRead.Why.UNASKED);
         }
         if (answer.value() == NONE) {
-            throw new UnknownRead(host, read, UnknownRead.Why.UNANSWERED, redactor.masked(readErrors.words(host, read)));
+            throw new UnknownRead(
+                    host, read, UnknownRead.Why.UNANSWERED, redactor.masked(readErrors.words(host, read)));
         }
         return answer;
     }
