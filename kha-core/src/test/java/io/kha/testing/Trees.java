@@ -13,7 +13,7 @@ final class Trees {
     private static final Pattern GIVEN = Pattern.compile(
             ".*/(bootID|kernelVersion|machineID|osImage|systemUUID|uid|resourceVersion|generation|observedGeneration"
                     + "|creationTimestamp|renewTime|acquireTime|leaseTransitions|holderIdentity|message|reason|startTime|podIP|hash|pod-template-hash)"
-                    + "|.*/spec/volumes|.*/config\\.mirror|.*/ownerReferences\\[[^]]*-\\*]/name"
+                    + "|.*/spec/volumes|.*/spec/tolerations|.*]/resources|.*/config\\.mirror|.*/ownerReferences\\[[^]]*-\\*]/name"
                     + "|/items\\[coredns-[^]]*]/spec/nodeName|/items\\[[^]]*]/metadata/name");
 
     /** The end of a pod's name. */

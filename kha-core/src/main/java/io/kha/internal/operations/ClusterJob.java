@@ -162,9 +162,7 @@ public record ClusterJob(
             problems.addAll(Outages.warnings(recipe, fleet, steps, ops));
             problems.addAll(Webhooks.warnings(fleet, drained(steps)));
             problems.addAll(NodeMarks.warnings(recipe, fleet));
-            if (has(recipe, "kubelet/runs")) {
-                problems.addAll(NoWorkers.warnings(fleet, steps));
-            }
+            problems.addAll(NoWorkers.warnings(fleet, steps));
             problems.addAll(NodeAdopted.warnings(fleet, steps));
             problems.addAll(ResetScope.warnings(fleet, steps));
             if (has(recipe, "kubernetes/packages")) {
