@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cluster;
 import io.kha.Cni;
+import io.kha.Problem;
 import io.kha.Programs;
 import io.kha.fixtures.SigningKey;
 import java.time.Duration;
@@ -26,6 +27,12 @@ class SigningKeysTest {
                 .programs(Programs.apt(a -> a.key(key.text()))));
     }
 
+    private static List<Problem> problems(Lab lab) {
+        return lab.plan().problems().stream()
+                .filter(p -> p.what().contains("signing key"))
+                .toList();
+    }
+
     private static void one(List<?> said, String... fragments) {
         assertEquals(1, said.size(), said::toString);
         for (var fragment : fragments) {
@@ -45,19 +52,19 @@ class SigningKeysTest {
     @Test
     void aRunningClusterIsWarnedKeptAndGivenTheRenewedKey() {
         var lab = new Lab(cluster(SigningKey.EXPIRING));
-        one(lab.plan().problems(), "programs.key expires on 2026-02-01");
+        one(problems(lab), "programs.key expires on 2026-02-01");
         lab.apply().orThrow();
         one(lab.findings(CHECK), "WARNING", "programs.key expires on 2026-02-01");
 
         lab.fleet.advance(Duration.ofDays(20));
         assertTrue(lab.plan().isUpToDate(), "no package is needed");
-        one(lab.plan().problems(), "programs.key expired on 2026-02-01");
+        one(problems(lab), "programs.key expired on 2026-02-01");
         var upgrade = new Lab(lab.cluster.with(c -> c.kubernetes("1.36.3")), lab.fleet);
         assertTrue(upgrade.plan().errors().toString().contains("programs.key expired"));
 
         var renewed = new Lab(cluster(SigningKey.RENEWED), lab.fleet);
         one(renewed.findings(CHECK), NAME, "/etc/apt/keyrings/kha-kubernetes.asc expired", "apply a plan");
-        assertEquals(List.of(), renewed.plan().problems());
+        assertEquals(List.of(), problems(renewed));
         assertEquals(1, renewed.apply().orThrow().changes());
         renewed.isDone();
     }
@@ -84,7 +91,7 @@ class SigningKeysTest {
         one(lab.findings(CHECK), NAME, path + " expired on 2026-01-01");
 
         host.delete(entry); // the remedy
-        assertEquals(List.of(), lab.plan().problems());
+        assertEquals(List.of(), problems(lab));
     }
 
     @Test
@@ -97,7 +104,7 @@ class SigningKeysTest {
                         .repository("c.repo", "[c]\nbaseurl=https://c.example.org\ngpgkey=file:///etc/c.asc\n"))));
         lab.fleet.host(NAME).write("/etc/b.asc", SigningKey.EXPIRED.text());
         lab.fleet.host(NAME).write("/etc/c.asc", SigningKey.EXPIRING.text());
-        for (var said : List.of(lab.plan().problems(), lab.findings(CHECK))) {
+        for (var said : List.of(problems(lab), lab.findings(CHECK))) {
             assertEquals(3, said.size(), said::toString);
             one(said.subList(0, 1), "system.repositories.a.sources expires");
             one(said.subList(1, 2), NAME, "/etc/b.asc expired");

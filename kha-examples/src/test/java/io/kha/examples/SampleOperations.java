@@ -97,6 +97,11 @@ final class SampleOperations {
                         .etcd(Etcd.external())),
                 host -> {});
         planOn(packaged.with(c -> c.etcd(Etcd.stacked())), host -> {});
+        planOn(
+                packaged.with(c -> c.kubernetes("1.22.17")
+                        .runtime(ContainerRuntime.containerd())
+                        .system(s -> s.update())),
+                host -> {});
         planOn(packaged.with(c -> c.programs(Programs.folder(folder)).binaries(Binaries.units())), host -> {});
         for (var version : List.of("1.7.0", "1.36.2")) {
             planOn(
