@@ -9,6 +9,7 @@ image=$(sed -n "s|^ *image: *\(.*\):.*|\1:$version|p" "/etc/kubernetes/manifests
 if [ "$runtime" = docker ]; then
   run=(docker run --rm --network none --entrypoint "$program" "$image")
 else
+  case ${image%%/*} in *[.:]* | localhost) ;; *) image=docker.io/$image ;; esac # ctr knows only full names
   has() { [ -n "$(ctr -n k8s.io images ls -q "name==$image")" ]; }
   # kubeadm has containerd pull, which knows the proxy and the logins. A later image that is missing does not matter here.
   has || said=$(kubeadm config images pull --kubernetes-version "$version" --image-repository "${image%/*}" \
