@@ -242,6 +242,21 @@ class NodesTest {
     }
 
     @Test
+    void aHostUpdateDoesNotExpectPodsWhoseVolumeLeavesInTheSameApply() {
+        deploy("db", 2, "volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]");
+        deploy("web", 2, "");
+        post(
+                "/api/v1/persistentvolumes",
+                "{metadata: {name: disk}, spec: {local: {path: /data}, claimRef: {namespace: default, name: data}}}");
+        fleet.failAt(
+                point -> point.op() != null && point.op().describe().contains("script drain"), Fault.exit(1, "cut"));
+        stops(kha.plan(updated.with(c -> c.workers(w2).leaving(List.of(w1)))), "cut");
+        var note = get("/api/v1/nodes/w2").text("metadata", "annotations", "io.kha/ready-before");
+        has(note, "default/Deployment/web=2");
+        assertFalse(note.contains("/db="), note);
+    }
+
+    @Test
     void aBudgetBlocksADrainWhosePodsFindNoOtherNode() {
         deploy("web", 2, "nodeSelector: {kubernetes.io/hostname: w1}");
         post(

@@ -160,7 +160,9 @@ public final class DrainsPaced extends NamedStep implements Safeguard {
                         .allMatch(node -> removed.contains(ApiLists.name(node)) || NodeRoles.isTaintedMaster(node))) {
             return Map.of();
         }
-        var lasting = new Workloads(fleet).lasting(going.apply(fleet.cluster()));
+        // The last wait of an upgrade comes after the leaving hosts have gone.
+        var gone = removed.isEmpty() ? fleet.cluster().leaving() : going.apply(fleet.cluster());
+        var lasting = new Workloads(fleet).lasting(gone);
         var ready = new HashMap<String, Integer>();
         var byNode = new HashMap<String, Set<String>>();
         lasting.filter(ReadyWorkloads::isReady)
