@@ -13,6 +13,10 @@ if [ "$1" = yum ]; then
 else
   export DEBIAN_FRONTEND=noninteractive
   dpkg --force-confold --configure -a || true # after a power cut; apt waits for a lock and reports the rest
-  apt-get -q update || true                   # a dead repository of somebody else's keeps no other updates out
+  lists=$(apt-get -q update 2>&1) || true     # a dead repository of somebody else's keeps no other updates out
+  echo "$lists"
+  if grep -q '^Err:' <<<"$lists" && ! grep -qE '^(Hit|Get):' <<<"$lists"; then
+    fail "none of the host's repositories answered, so it got no updates: $(grep -m 3 '^[WE]:' <<<"$lists")"
+  fi
   apt-get -q -y -o DPkg::Lock::Timeout=600 -o Dpkg::Options::=--force-confold --with-new-pkgs upgrade
 fi
