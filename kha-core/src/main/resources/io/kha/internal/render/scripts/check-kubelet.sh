@@ -1,5 +1,5 @@
 # plan: ask the kubelet $1 whether it has the node's flags
-# The new kubelet lies beside the one that runs: kha has sent it, or it comes out of its package. Nothing is installed.
+# The new kubelet lies beside the one that runs: kha has sent it, or it comes out of its package. That is not installed.
 version=$1 source=$2 package=$3
 shift 3
 new=/usr/bin/kubelet.next folder=/var/cache/kha-kubelet
@@ -21,6 +21,7 @@ case $source in
     ;;
   dnf)
     dnf -qy '--setopt=*.skip_if_unavailable=1' --setopt=disable_excludes=all "--setopt=destdir=$folder" install --downloadonly "kubelet-$package"
+    command -v cpio >/dev/null || dnf -qy install cpio
     file=$(find /var/cache -name "kubelet-$package*.rpm" -print -quit) # in the folder or in dnf's cache
     rpm2cpio "$file" | cpio -i --quiet --to-stdout ./usr/bin/kubelet >"$folder/kubelet"
     install "$folder/kubelet" $new

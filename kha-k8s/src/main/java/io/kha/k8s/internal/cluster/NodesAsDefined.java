@@ -41,7 +41,8 @@ final class NodesAsDefined extends ApiCheck {
                         "the node has the address " + String.join(", ", addresses(node)) + ", but the definition has "
                                 + host.address(),
                         master
-                                ? "a master cannot change its address: give the host and the definition the node's address, or replace the master"
+                                ? "if the master has both addresses, start its kubelet with --node-ip=" + host.address()
+                                        + "; a master cannot move to another address, so otherwise give it the former one again, or replace it"
                                 : "apply the cluster; if the plan has no changes, start the kubelet with --node-ip="
                                         + host.address());
             }
