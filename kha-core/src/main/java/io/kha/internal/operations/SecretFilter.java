@@ -19,7 +19,7 @@ final class SecretFilter {
 
     /** How the name of a secret ends. Paths, {@code --token-auth-file} and {@code --anonymous-auth} do not, and etcd's cluster token is only a name. */
     private static final String NAME = "(?=[-_ackpstACKPST][aceopruACEOPRU])" // only for speed
-            + "(?<!/)(?i:passw(?:or)?d|passphrase|[_-]pass|secret|(?<!cluster[_-])token|authorization"
+            + "(?<!/)(?i:passw(?:or)?d|passphrase|[_-]pass|(?<=,)pass(?==)|secret|(?<!cluster[_-])token|authorization"
             + "|(?:certificate|private|secret|access|api)[_-]?key|key-data|(?<![\\w-])auth)";
 
     private static final String IS = "\\\\{0,7}[\"']?[ \\t]*+[=:][ \\t]*+";
@@ -28,14 +28,19 @@ final class SecretFilter {
     private static final String PUBLIC =
             "(?!(?:true|false|null|nil)\\b|[{|>][-+]?\\n|\\{(?:}|file: )|\\[?\\\\*(?:\"\\\\*\"|''))";
 
-    /** Errors say "cannot fetch token: unexpected status". */
-    private static final String SENTENCE = "(?<=token: |secret: )[A-Za-z][a-z]*+[: \\n]";
+    /** Errors say "cannot fetch token: unexpected status", and "may require authorization: server message: ..". */
+    private static final String SENTENCE = "(?<=token: |secret: )[A-Za-z][a-z]*+[: \\n]|server message:";
+
+    /** What comes before the secret in an HTTP header. */
+    private static final String SCHEME = "(?i:Basic |Bearer |Token )";
 
     /** The last group of each is a secret, in any text. */
     private static final List<Pattern> NAMED = List.of(
             Pattern.compile(NAME + IS + PUBLIC + "\\[?(\\\\{0,7}[\"'])(.{1,4096}?)(?<!\\\\)\\1"),
             Pattern.compile(NAME + IS + PUBLIC + "(?!" + SENTENCE
-                    + ")\\[?+(?:Basic |Bearer )?+([^\\s\"'\\\\](?:\\S*[^\\s\"'\\\\,\\]}])?)"),
+                    + ")\\[?+" + SCHEME + "?+([^\\s\"'\\\\](?:\\S*[^\\s\"'\\\\,\\]}])?)"),
+            // Go and curl take a proxy without http:// too.
+            Pattern.compile("(?<!no_|NO_|no|No)(?:proxy|Proxy|PROXY)" + IS + "[\"']?+[^\\s\"'/:@]{1,80}+:([^\\s\"'/]{1,200})@"),
             Pattern.compile(
                     "(?=[aB-])(?:auth_pass|--certificate-key|--password|--token|Bearer)[ \\t]++(?!token\\b)([^\\s\"\\\\]++)"),
             Pattern.compile(
@@ -73,7 +78,7 @@ final class SecretFilter {
     }
 
     private void learn(MatchResult found) {
-        var secret = found.group(found.groupCount()).replaceFirst("^(Basic|Bearer) ", "");
+        var secret = found.group(found.groupCount()).replaceFirst("^" + SCHEME, "");
         redactor.learn(Secret.of(secret));
         if (secret.length() % 4 == 0
                 && BASE64.matcher(secret).matches()) { // a registry's login is USER:PASSWORD in base64

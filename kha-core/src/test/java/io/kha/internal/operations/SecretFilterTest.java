@@ -42,6 +42,11 @@ class SecretFilterTest {
                 "Environment=\"AWS_SECRET_ACCESS_KEY=#\"",
                 "Environment=HTTP_PROXY=http://me:#@proxy:3128",
                 "-H \"Authorization: Bearer #\"",
+                "Environment=\"HTTPS_PROXY=me:#@proxy:3128\"",
+                "authorization: bearer #",
+                "Authorization: Token #",
+                "  authorization = \"token #\"",
+                "//nas/a /mnt cifs user=me,pass=# 0 0",
                 "auth_pass #",
                 "passphrase=# db_pass=# apiKey=# private_key=#",
                 "//nas/a /mnt cifs username=me,password=# 0 0",
@@ -73,6 +78,8 @@ class SecretFilterTest {
                 "automountServiceAccountToken: false\nauthorization:\n  mode: Webhook",
                 "  password = \"\"\n  auth = ''\n  password: {file: system.proxy.password}",
                 "E1226 failed to authorize: failed to fetch anonymous token: Get \"https://auth.docker.io/token\": timeout",
+                "E1226 repository does not exist or may require authorization: server message: insufficient_scope",
+                "Environment=HTTP_PROXY=proxy:3128 NO_PROXY=fd00::1,a@b",
                 "E1226 open /etc/passwd: no such file; invalid bearer token, Token has expired",
                 "id=0b8f3c1d5e7a9b2c4d6e8f0a1b3c5d7e9f2a4b6c8d0e1f3a5b7c9d2e4f6a8b0c image=registry.k8s.io/pause:3.10"
             })
