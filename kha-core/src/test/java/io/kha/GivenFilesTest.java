@@ -11,6 +11,8 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -119,6 +121,29 @@ class GivenFilesTest {
         assertEquals(
                 "the password begins or ends with a blank",
                 read(PASSWORD, "word \n".getBytes(UTF_8)).warnings().get(0).what());
+    }
+
+    @Test
+    void aJsonPasswordMayBeInBase64WithLineBreaks() throws IOException {
+        var json = "{\n  \"type\": \"service_account\",\n  \"private_key\": \"" + "k".repeat(100) + "\"\n}";
+        var wrapped = Base64.getMimeEncoder(76, new byte[] {'\n'}).encodeToString(json.getBytes(UTF_8));
+
+        var logins = read(PASSWORD, (wrapped + "\n").getBytes(UTF_8)).images().logins();
+
+        assertEquals(wrapped, logins.get("r.example.org").password().revealText());
+    }
+
+    @Test
+    void aManifestMayHaveTabsBetweenItsTokens_butNotAsIndentation() throws IOException {
+        var text = "kind:\tA\nnote: \"a\tb\"\t# {podSubnet}\nplain: a\tb\n";
+        var inline = Definition.parse(ONE + "network:\n  podSubnet: 10.244.0.0/16\n  manifest: |\n" + text.indent(4));
+
+        for (var cluster : List.of(inline, read(MANIFEST, text.getBytes(UTF_8)))) {
+            assertEquals(
+                    "kind: A\nnote: \"a\tb\" # {podSubnet}\nplain: a\tb\n",
+                    cluster.network().manifest().orElseThrow());
+        }
+        refused("line 2", () -> read(MANIFEST, "data:\n\tkey: value\n".getBytes(UTF_8)));
     }
 
     @Test

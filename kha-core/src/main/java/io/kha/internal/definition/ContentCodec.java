@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * Reads certificates and keys from a file, an environment variable or the caller's secrets. Only public ones may be in the document itself.
@@ -39,6 +40,7 @@ record ContentCodec<T>(
     }
 
     private static final Map<String, String> KINDS = kinds();
+    private static final Pattern JSON_FILE = Pattern.compile("\\s*\\{|e[wy][A-Za-z0-9+/]{58,}\\R");
 
     /** A certificate, in PEM form or as a DER file. */
     static final Codec<String> CERTIFICATE = new ContentCodec<>(false, b -> GivenText.of(DerText.pem(b)), text -> text);
@@ -60,9 +62,9 @@ record ContentCodec<T>(
         return lines.size() == 1 ? lines.get(0) : text.stripTrailing();
     }
 
-    /** Google's registries take a whole JSON file as the password. */
+    /** Google's registries take a whole JSON file as the password, also as {@code base64} prints it. */
     private static Optional<Flaw> severalLines(String password) {
-        return password.lines().count() > 1 && !password.startsWith("{")
+        return password.lines().count() > 1 && !JSON_FILE.matcher(password).lookingAt()
                 ? Optional.of(new Flaw("the password has several lines", "leave only the line with the password"))
                 : Optional.empty();
     }

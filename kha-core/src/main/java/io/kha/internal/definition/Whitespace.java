@@ -1,14 +1,10 @@
 package io.kha.internal.definition;
 
 import io.kha.internal.model.GivenText;
+import io.kha.internal.model.Tabs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.reader.StreamReader;
-import org.yaml.snakeyaml.scanner.ScannerImpl;
-import org.yaml.snakeyaml.tokens.ScalarToken;
-import org.yaml.snakeyaml.tokens.Token;
 
 /** Replaces tabs and non-breaking spaces, which YAML refuses. */
 final class Whitespace {
@@ -48,31 +44,7 @@ final class Whitespace {
                     "a tab indents this line" + others(tabbed.subList(1, tabbed.size())),
                     "use two spaces for each level");
         }
-        return keptInValues(plain.toString());
-    }
-
-    /** Replaces the tabs between tokens. In quotes, and in a text of several lines, a tab is part of the value. */
-    private static String keptInValues(String text) {
-        var blank = text.replace('\t', ' ');
-        var result = new StringBuilder(blank);
-        var limits = new LoaderOptions();
-        limits.setCodePointLimit(YamlReader.LONGEST);
-        var tokens = new ScannerImpl(new StreamReader(blank), limits);
-        int end = 0;
-        int endInCodePoints = 0;
-        while (!tokens.checkToken(Token.ID.StreamEnd)) {
-            if (tokens.getToken() instanceof ScalarToken scalar && !scalar.getPlain()) {
-                int start = text.offsetByCodePoints(end, scalar.getStartMark().getIndex() - endInCodePoints);
-                endInCodePoints = scalar.getEndMark().getIndex();
-                end = text.offsetByCodePoints(
-                        start, endInCodePoints - scalar.getStartMark().getIndex());
-                boolean block = "|>".indexOf(text.charAt(start)) >= 0;
-                for (int i = block ? text.indexOf('\n', start) : start; i < end; i++) {
-                    result.setCharAt(i, text.charAt(i));
-                }
-            }
-        }
-        return result.toString();
+        return Tabs.blanked(plain.toString(), scalar -> !scalar.getPlain());
     }
 
     private static String others(List<Integer> lines) {

@@ -6,6 +6,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
+import org.yaml.snakeyaml.error.YAMLException;
 
 /**
  * A manifest, read or downloaded when the definition named it: a plan and its apply have the same text.
@@ -24,8 +25,7 @@ public record GivenManifest(String source, String text, String trouble) {
         if (Objects.requireNonNull(text, "manifest").length() > LIMIT) {
             return new GivenManifest("", "", "the manifest has more than " + LIMIT + " characters");
         }
-        var whole = GivenText.unmarked(text.endsWith("\n") ? text : text + "\n");
-        return new GivenManifest("", whole, ManifestShape.trouble(whole));
+        return checked("", GivenText.unmarked(text.endsWith("\n") ? text : text + "\n"));
     }
 
     public static GivenManifest read(Path file) {
@@ -64,7 +64,20 @@ public record GivenManifest(String source, String text, String trouble) {
         if (unreadable.isPresent()) {
             return new GivenManifest(source, "", unreadable.get());
         }
-        var text = GivenText.of(bytes);
-        return new GivenManifest(source, text, ManifestShape.trouble(text));
+        return checked(source, GivenText.of(bytes));
+    }
+
+    /** kubectl takes tabs between tokens. A text that can be read as it is keeps its digest. */
+    private static GivenManifest checked(String source, String text) {
+        var given = new GivenManifest(source, text, ManifestShape.trouble(text));
+        if (given.trouble().isEmpty() || text.indexOf('\t') < 0) {
+            return given;
+        }
+        try {
+            var blanked = Tabs.blanked(text, scalar -> true);
+            return new GivenManifest(source, blanked, ManifestShape.trouble(blanked));
+        } catch (YAMLException e) {
+            return given; // it has its own trouble to tell
+        }
     }
 }

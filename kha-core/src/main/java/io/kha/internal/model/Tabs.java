@@ -1,0 +1,49 @@
+package io.kha.internal.model;
+
+import java.util.function.Predicate;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.reader.StreamReader;
+import org.yaml.snakeyaml.scanner.ScannerImpl;
+import org.yaml.snakeyaml.tokens.ScalarToken;
+import org.yaml.snakeyaml.tokens.Token;
+
+/** YAML allows tabs between the tokens of a line, but SnakeYAML does not. */
+public final class Tabs {
+    private Tabs() {}
+
+    /**
+     * Replaces tabs by blanks, except where they indent a line.
+     *
+     * @param keeps chooses the values whose tabs stay
+     * @throws org.yaml.snakeyaml.error.YAMLException if the text is not YAML
+     */
+    public static String blanked(String text, Predicate<ScalarToken> keeps) {
+        var result = new StringBuilder(text);
+        boolean indentation = true;
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            indentation = c == '\n' || c == '\r' || (indentation && (c == ' ' || c == '\t'));
+            if (c == '\t' && !indentation) {
+                result.setCharAt(i, ' ');
+            }
+        }
+        var limits = new LoaderOptions();
+        limits.setCodePointLimit(Integer.MAX_VALUE); // the callers have limited the text
+        var tokens = new ScannerImpl(new StreamReader(result.toString()), limits);
+        int end = 0;
+        int endInCodePoints = 0;
+        while (!tokens.checkToken(Token.ID.StreamEnd)) {
+            if (tokens.getToken() instanceof ScalarToken scalar && keeps.test(scalar)) {
+                int start = text.offsetByCodePoints(end, scalar.getStartMark().getIndex() - endInCodePoints);
+                endInCodePoints = scalar.getEndMark().getIndex();
+                end = text.offsetByCodePoints(
+                        start, endInCodePoints - scalar.getStartMark().getIndex());
+                boolean block = "|>".indexOf(text.charAt(start)) >= 0;
+                for (int i = block ? text.indexOf('\n', start) : start; i >= 0 && i < end; i++) {
+                    result.setCharAt(i, text.charAt(i));
+                }
+            }
+        }
+        return result.toString();
+    }
+}
