@@ -37,10 +37,11 @@ final class SecretFilter {
     /** The last group of each is a secret, in any text. */
     private static final List<Pattern> NAMED = List.of(
             Pattern.compile(NAME + IS + PUBLIC + "\\[?(\\\\{0,7}[\"'])(.{1,4096}?)(?<!\\\\)\\1"),
-            Pattern.compile(NAME + IS + PUBLIC + "(?!" + SENTENCE
-                    + ")\\[?+" + SCHEME + "?+([^\\s\"'\\\\](?:\\S*[^\\s\"'\\\\,\\]}])?)"),
+            Pattern.compile(NAME + IS + PUBLIC + "(?!" + SENTENCE + ")\\[?+" + SCHEME
+                    + "?+([^\\s\"'\\\\](?:\\S*[^\\s\"'\\\\,\\]}])?)"),
             // Go and curl take a proxy without http:// too.
-            Pattern.compile("(?<!no_|NO_|no|No)(?:proxy|Proxy|PROXY)" + IS + "[\"']?+[^\\s\"'/:@]{1,80}+:([^\\s\"'/]{1,200})@"),
+            Pattern.compile(
+                    "(?<!no_|NO_|no|No)(?:proxy|Proxy|PROXY)" + IS + "[\"']?+[^\\s\"'/:@]{1,80}+:([^\\s\"'/]{1,200})@"),
             Pattern.compile(
                     "(?=[aB-])(?:auth_pass|--certificate-key|--password|--token|Bearer)[ \\t]++(?!token\\b)([^\\s\"\\\\]++)"),
             Pattern.compile(
