@@ -146,6 +146,15 @@ class GivenFilesTest {
     }
 
     @Test
+    void anAuditPolicyMayHaveSuchTabsToo() {
+        var definition = BRIDGE + "kubeadm:\n  auditPolicy: |\n";
+        var policy = "apiVersion: audit.k8s.io/v1\nkind:\tPolicy\nrules:\n- level: Metadata\t# all\n";
+
+        assertEquals(policy, Definition.parse(definition + policy.indent(4)).kubeadm().auditPolicy());
+        refused("near its line 5", () -> Definition.parse(definition + (policy + "@x\n").indent(4)));
+    }
+
+    @Test
     void aManifestInUtf16IsTheSame() throws IOException {
         var text = "kind: A\nnote: Büro {podSubnet}\n";
 

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
 
 /** Checks the audit policy, the keys for Secrets, and the volumes of the control plane. */
 final class ApiserverCheck implements Check {
@@ -54,7 +56,7 @@ final class ApiserverCheck implements Check {
 
     private static void policy(String text, Findings findings) {
         try {
-            var policy = new YAMLMapper().readTree(text);
+            var policy = new YAMLMapper().readTree(Tabs.blanked(text, scalar -> true));
             var rules = policy.path("rules");
             if (!policy.path("kind").asText().equals("Policy")
                     || !policy.path("apiVersion").asText().equals("audit.k8s.io/v1")
@@ -74,14 +76,15 @@ final class ApiserverCheck implements Check {
                 }
             }
         } catch (JsonProcessingException e) {
-            findings.error(
-                    POLICY,
-                    "the text is not YAML",
-                    e.getLocation() == null
-                            ? "correct the policy"
-                            : "correct the policy near its line "
-                                    + e.getLocation().getLineNr());
+            notYaml(e.getLocation() == null ? 0 : e.getLocation().getLineNr(), findings);
+        } catch (YAMLException e) {
+            var mark = e instanceof MarkedYAMLException marked ? marked.getProblemMark() : null;
+            notYaml(mark == null ? 0 : mark.getLine() + 1, findings);
         }
+    }
+
+    private static void notYaml(int line, Findings findings) {
+        findings.error(POLICY, "the text is not YAML", "correct the policy" + (line < 1 ? "" : " near its line " + line));
     }
 
     private static void keys(List<Secret> keys, Findings findings) {
