@@ -150,7 +150,9 @@ class GivenFilesTest {
         var definition = BRIDGE + "kubeadm:\n  auditPolicy: |\n";
         var policy = "apiVersion: audit.k8s.io/v1\nkind:\tPolicy\nrules:\n- level: Metadata\t# all\n";
 
-        assertEquals(policy, Definition.parse(definition + policy.indent(4)).kubeadm().auditPolicy());
+        assertEquals(
+                policy,
+                Definition.parse(definition + policy.indent(4)).kubeadm().auditPolicy());
         refused("near its line 5", () -> Definition.parse(definition + (policy + "@x\n").indent(4)));
     }
 

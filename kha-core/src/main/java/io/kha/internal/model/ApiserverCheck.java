@@ -84,7 +84,8 @@ final class ApiserverCheck implements Check {
     }
 
     private static void notYaml(int line, Findings findings) {
-        findings.error(POLICY, "the text is not YAML", "correct the policy" + (line < 1 ? "" : " near its line " + line));
+        findings.error(
+                POLICY, "the text is not YAML", "correct the policy" + (line < 1 ? "" : " near its line " + line));
     }
 
     private static void keys(List<Secret> keys, Findings findings) {
