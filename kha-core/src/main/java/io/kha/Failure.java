@@ -1,6 +1,7 @@
 package io.kha;
 
 import io.kha.internal.model.Shown;
+import io.kha.transport.CommandAnswer;
 
 /**
  * Why a step failed. Faults for simulated hosts are created by {@link io.kha.testing.Fault}. Control characters in the texts are escaped, except line feeds and tabs in {@code said}.
@@ -28,7 +29,9 @@ public record Failure(String host, String step, String operation, int exit, Stri
             text.append(": ").append(operation);
         }
         if (exit >= 0) {
-            text.append(" (exit status ").append(exit).append(')');
+            text.append(" (exit status ")
+                    .append(exit)
+                    .append(exit == CommandAnswer.NO_TIME ? ": timed out or killed)" : ")");
         }
         said.strip().lines().forEach(line -> text.append("\n    ").append(line));
         return text.append("\n  what to do: ").append(remedy).toString();

@@ -33,6 +33,13 @@ class PrintedTest {
     }
 
     @Test
+    void theStatusOfATimeoutIsExplained() {
+        assertEquals("""
+                nodes/ready failed on m1: wait (exit status 137: timed out or killed)
+                  what to do: look""", new Failure("m1", "nodes/ready", "wait", 137, "", "look").message());
+    }
+
+    @Test
     void stepsAndReports() {
         var finding = new Finding(Finding.Severity.WARNING, "dns", "", "one pod", "add a node");
 

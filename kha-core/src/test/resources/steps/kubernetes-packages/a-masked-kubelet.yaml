@@ -5,7 +5,7 @@ given:
     packages: {kubeadm: 1.36.2-1.1 held, kubectl: 1.36.2-1.1 held, kubelet: 1.36.2-1.1 held, kubernetes-cni: 1.7.1-1.1}
     units: {kubelet.service: masked inactive}
 expect:
-  change: packages are missing, have another version, or are not held
+  change: the kubelet is not enabled
   ops:
     - "systemd: unmask kubelet.service"
     - "systemd: enable kubelet.service"

@@ -13,6 +13,7 @@ import io.kha.Definition;
 import io.kha.Diagnosis;
 import io.kha.Endpoint;
 import io.kha.HttpProxy;
+import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Kubeadm.Component;
 import io.kha.Outcome;
@@ -195,6 +196,19 @@ class DiagnosisTest {
         has(archive, "definition.yaml", "oidc-client-secret: ******");
         has(archive, "definition.yaml", "v: '4'");
         assertFalse(archive.toString().contains("canary"));
+    }
+
+    @Test
+    void aMissingFolderIsNamed() {
+        var lab = new Lab(SMALL);
+        var file = folder.resolve("tickets/diagnosis.zip");
+        try (var kha = Kha.over(lab.fleet)) {
+            assertEquals(
+                    file + " cannot be written, because there is no folder " + file.getParent()
+                            + ": create it, or give another path",
+                    assertThrows(KhaException.class, () -> kha.diagnose(SMALL, file))
+                            .getMessage());
+        }
     }
 
     @Test

@@ -22,7 +22,8 @@ final class NewFile {
             throw new KhaException(file
                     + (Files.exists(file)
                             ? " exists, and kha overwrites no " + what + ": give another name"
-                            : " is in no folder that exists: create the folder"));
+                            : " cannot be written, because there is no folder " + folder
+                                    + ": create it, or give another path"));
         }
         var part = Files.createTempFile(folder, ".kha-" + what + "-", ".part"); // for its owner alone
         try {

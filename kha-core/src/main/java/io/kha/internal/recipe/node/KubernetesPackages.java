@@ -94,8 +94,11 @@ public final class KubernetesPackages extends NamedStep {
         if (plugins && !rpm) {
             ops.add(new Op.Install(Map.of("kubernetes-cni", "*"), false)); // not held
         }
+        var found = plugins || !wanted.isEmpty()
+                ? "packages are missing, have another version, or are not held"
+                : ops.isEmpty() ? "the kubelet is not enabled" : "the packages' repository or its signing key differs";
         ops.addAll(NeededOps.enabled(seen, "kubelet.service"));
-        return Decision.of("packages are missing, have another version, or are not held", ops);
+        return Decision.of(found, ops);
     }
 
     /** Replaces the host's kubelet if the definition has another version. */

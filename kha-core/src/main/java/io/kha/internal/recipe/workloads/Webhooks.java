@@ -64,7 +64,7 @@ public final class Webhooks {
                                                                                 .asText() + " of "
                                                                         + ApiLists.name(configuration)
                                                                         + " has to admit them, and " + trouble,
-                                                                "before the apply, have the webhook answer from more than one node, or set its failurePolicy to Ignore"))));
+                                                                "before the apply, get ready pods of the webhook on two nodes, set its failurePolicy to Ignore, or delete it if it is left over"))));
             }
         }
         return warnings;

@@ -92,4 +92,10 @@ abstract class ApiCheck implements Check {
             all.add(new Finding(Severity.WARNING, check, host, what, remedy));
         }
     }
+
+    /** How to install an add-on of kubeadm. Without the stored configuration it would get kubeadm's default subnets, endpoint and images. */
+    static String installing(String addon) {
+        return "run on a master: kubectl -n kube-system get configmap kubeadm-config -o jsonpath='{.data.ClusterConfiguration}' >stored.yaml"
+                + " && kubeadm init phase addon " + addon + " --config stored.yaml";
+    }
 }

@@ -40,7 +40,7 @@ final class DnsPods extends ApiCheck {
             findings.warning(
                     "",
                     "the cluster has no DNS",
-                    cluster.binaries().isPresent() ? "apply the cluster" : "kubeadm init phase addon coredns");
+                    cluster.binaries().isPresent() ? "apply the cluster" : installing("coredns"));
         }
         if (!pods.isEmpty()
                 && cluster.network().kind() != Cni.Kind.NONE

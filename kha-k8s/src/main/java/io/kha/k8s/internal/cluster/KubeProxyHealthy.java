@@ -35,7 +35,7 @@ final class KubeProxyHealthy extends ApiCheck {
             findings.warning(
                     "",
                     "the cluster has no kube-proxy",
-                    "kubeadm init phase addon kube-proxy, unless another program replaces kube-proxy");
+                    "unless another program replaces it, " + installing("kube-proxy"));
             return;
         }
         var server = KubeProxyEndpoint.server(cluster);

@@ -62,7 +62,7 @@ final class NodesHealthy extends ApiCheck {
             findings.warning(
                     "",
                     "the definition does not name these nodes of the cluster: " + String.join(", ", others),
-                    "name them, or name them in .leaving(..); nodes that joined by a command need nothing");
+                    "add them to the definition, or name them in .leaving(..); nodes that joined by a command need nothing");
         }
     }
 }

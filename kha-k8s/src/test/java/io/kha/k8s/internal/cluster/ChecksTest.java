@@ -70,7 +70,7 @@ class ChecksTest {
                         "WARNING nodes/healthy m3: the node takes no new pods: kubectl uncordon m3",
                         "ERROR nodes/healthy w1: the host is not a node of the cluster: " + NodesReady.JOIN,
                         "WARNING nodes/healthy: the definition does not name these nodes of the cluster: w9:"
-                                + " name them,"
+                                + " add them to the definition,"
                                 + " or name them in .leaving(..); nodes that joined by a command need nothing"),
                 found(new NodesHealthy(), given));
     }
@@ -196,15 +196,17 @@ class ChecksTest {
     void thereIsNoKubeProxy() {
         var given = healthy().absent(KubeProxyEndpoint.CONFIG_MAP);
         assertEquals(
-                List.of("WARNING kube-proxy/healthy: the cluster has no kube-proxy: kubeadm init phase addon"
-                        + " kube-proxy, unless another program replaces kube-proxy"),
+                List.of(
+                        "WARNING kube-proxy/healthy: the cluster has no kube-proxy: unless another program replaces it, run on a master:"
+                                + " kubectl -n kube-system get configmap kubeadm-config -o jsonpath='{.data.ClusterConfiguration}' >stored.yaml"
+                                + " && kubeadm init phase addon kube-proxy --config stored.yaml"),
                 found(new KubeProxyHealthy(), given));
     }
 
     @Test
     void dnsIsMissingOrDown() {
         assertEquals(
-                List.of("WARNING dns/pods: the cluster has no DNS: kubeadm init phase addon coredns"),
+                List.of("WARNING dns/pods: the cluster has no DNS: " + ApiCheck.installing("coredns")),
                 found(new DnsPods(), healthy().there(Pods.PATH, ApiDocs.pods(List.of("coredns-1")))));
         assertEquals(
                 List.of("WARNING dns/pods m2: pod coredns-2 is not ready: CrashLoopBackOff: kubectl -n kube-system"
@@ -373,7 +375,7 @@ class ChecksTest {
         var evicted = ApiDocs.pod("coredns-2", "m2", "kube-dns", false).replace("\"Running\"", "\"Failed\"");
         assertEquals(List.of(), found(new DnsPods(), healthy().there(Pods.PATH, ApiDocs.pods(List.of(), evicted))));
         assertEquals(
-                List.of("WARNING dns/pods: the cluster has no DNS: kubeadm init phase addon coredns"),
+                List.of("WARNING dns/pods: the cluster has no DNS: " + ApiCheck.installing("coredns")),
                 found(new DnsPods(), healthy().there(Pods.PATH, ApiDocs.pods(List.of("coredns-1"), evicted))));
     }
 
