@@ -50,6 +50,15 @@ class SigningKeysTest {
     }
 
     @Test
+    void aHostWhoseRpmIgnoresTheExpiryGetsOnlyTheWarning() {
+        var lab = new Lab(cluster(SigningKey.EXPIRED));
+        lab.fleet.host(NAME).write("/etc/os-release", ROCKY.replace("10.0", "9.6"));
+        lab.fleet.host(NAME).install("etcd", "*");
+        one(problems(lab), "programs.key expired on 2026-01-01");
+        assertEquals(List.of(), lab.plan().errors());
+    }
+
+    @Test
     void aRunningClusterIsWarnedKeptAndGivenTheRenewedKey() {
         var lab = new Lab(cluster(SigningKey.EXPIRING));
         one(problems(lab), "programs.key expires on 2026-02-01");

@@ -36,6 +36,7 @@ final class SecretFilter {
 
     /** The last group of each is a secret, in any text. */
     private static final List<Pattern> NAMED = List.of(
+            Pattern.compile("[?&](?i:sig|(?:x-amz-|x-goog-)?signature)=([^\\s\"]++)"),
             Pattern.compile(NAME + IS + PUBLIC + "\\[?(\\\\{0,7}[\"'])(.{1,4096}?)(?<!\\\\)\\1"),
             Pattern.compile(NAME + IS + PUBLIC + "(?!" + SENTENCE + ")\\[?+" + SCHEME
                     + "?+([^\\s\"'\\\\](?:\\S*[^\\s\"'\\\\,\\]}])?)"),

@@ -45,6 +45,7 @@ class SecretFilterTest {
                 "Environment=\"HTTPS_PROXY=me:#@proxy:3128\"",
                 "authorization: bearer #",
                 "Authorization: Token #",
+                "GET https://store.example.org/layer?sv=1&sig=#",
                 "  authorization = \"token #\"",
                 "//nas/a /mnt cifs user=me,pass=# 0 0",
                 "auth_pass #",

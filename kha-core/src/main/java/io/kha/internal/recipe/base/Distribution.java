@@ -97,6 +97,11 @@ public record Distribution(List<String> ids, int version) {
         return isRedHat() && version > 0 && version < OWN_COUNT.getOrDefault(ids.get(0), 8);
     }
 
+    /** Whether packages are refused once their key has expired. rpm does that only with Sequoia (rpm#1598): from RHEL 10 and Fedora 38 on. */
+    public boolean refusesExpiredKeys() {
+        return !isRedHat() || (ids.get(0).equals("fedora") ? version >= 38 : ids.contains("rhel") && version >= 10);
+    }
+
     /** Whether the distribution has packages of its own for containers, and does not take Docker's for RHEL. */
     private boolean hasOwnContainers() {
         return ids.contains("amzn") || ids.contains("openeuler") || ids.contains("alinux") || ids.contains("anolis");

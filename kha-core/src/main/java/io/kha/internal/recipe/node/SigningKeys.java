@@ -73,7 +73,7 @@ public final class SigningKeys extends NamedCheck {
 
         String warning(Instant now) {
             return what(now) + (end.isAfter(now) ? "; from then on," : ", so")
-                    + " hosts cannot get new packages from its repository";
+                    + " apt and newer versions of rpm refuse new packages from its repository";
         }
     }
 
@@ -132,7 +132,8 @@ public final class SigningKeys extends NamedCheck {
         return ownEntry(seen, cluster, apt)
                 .map(entry -> ownKey(seen, entry, cluster, apt))
                 .orElseGet(() -> given(cluster))
-                .filter(key -> !key.end().isAfter(fleet.now()))
+                .filter(key ->
+                        !key.end().isAfter(fleet.now()) && Distribution.of(seen).refusesExpiredKeys())
                 .map(key -> Decision.refused(
                         seen.host().name(),
                         key.what(fleet.now()) + ", so the Kubernetes packages that the host needs cannot be verified",
