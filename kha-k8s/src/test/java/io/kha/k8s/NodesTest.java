@@ -274,9 +274,9 @@ class NodesTest {
             fleet.crash(fleet.host("m1"));
             fleet.boot(fleet.host("m1"));
         }
-        has(
-                kha.verify(cluster).findings(),
-                restarted ? "lacks the label " + ROLE + " and the taint" : "the host is not a node");
+        var findings = kha.verify(cluster).findings();
+        has(findings, restarted ? "lacks the label " + ROLE + " and the taint" : "the host is not a node");
+        assertEquals(1, findings.stream().filter(it -> it.host().equals("m1")).count(), findings::toString);
         kha.apply(Plan.read(cluster, kha.plan(cluster).toJson())).orThrow();
         assertTrue(kha.plan(cluster).isUpToDate());
         assertFalse(kha.verify(cluster).findings().toString().contains("nodes/"));

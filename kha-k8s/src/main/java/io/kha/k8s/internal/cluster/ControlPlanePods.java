@@ -23,14 +23,16 @@ final class ControlPlanePods extends ApiCheck {
 
     @Override
     List<String> paths(Cluster cluster) {
-        return List.of(Pods.PATH);
+        return List.of(Pods.PATH, NodesReady.NODES);
     }
 
     @Override
     void find(Seen api, Fleet fleet, Findings findings) {
         var cluster = fleet.cluster();
         var pods = Pods.of(api);
-        for (var master : cluster.masters()) {
+        for (var master : NodesAsDefined.withPods(api, fleet).stream()
+                .filter(cluster.masters()::contains)
+                .toList()) {
             for (var component : COMPONENTS) {
                 var name = component + "-" + master.name();
                 var pod = pods.named(name);

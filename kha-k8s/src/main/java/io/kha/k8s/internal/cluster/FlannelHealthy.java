@@ -49,7 +49,7 @@ final class FlannelHealthy extends ApiCheck {
                 "flannel",
                 daemonSet.get(),
                 new Pods(Doc.list(api, PODS)),
-                NodesReady.nodes(fleet.cluster()),
+                NodesAsDefined.withPods(api, fleet),
                 "kubectl -n kube-flannel describe pod",
                 findings);
         var nodes = Doc.list(api, NodesReady.NODES);

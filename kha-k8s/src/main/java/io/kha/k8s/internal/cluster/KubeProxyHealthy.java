@@ -22,7 +22,7 @@ final class KubeProxyHealthy extends ApiCheck {
 
     @Override
     List<String> paths(Cluster cluster) {
-        return List.of(KubeProxyEndpoint.CONFIG_MAP, KubeProxyEndpoint.DAEMON_SET, Pods.PATH);
+        return List.of(KubeProxyEndpoint.CONFIG_MAP, KubeProxyEndpoint.DAEMON_SET, Pods.PATH, NodesReady.NODES);
     }
 
     @Override
@@ -54,7 +54,7 @@ final class KubeProxyHealthy extends ApiCheck {
                 "kube-proxy",
                 daemonSet.get(),
                 pods,
-                NodesReady.nodes(cluster).stream()
+                NodesAsDefined.withPods(api, fleet).stream()
                         .filter(node -> !DaemonSets.isRestricted(daemonSet.get())
                                 || !pods.on(node.name()).all().isEmpty())
                         .toList(),

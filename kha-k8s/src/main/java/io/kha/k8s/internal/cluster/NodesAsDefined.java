@@ -105,6 +105,14 @@ final class NodesAsDefined extends ApiCheck {
         return nodes;
     }
 
+    /** The hosts whose pods are worth a finding. That a host has no Node, or is off, is told once by other checks. */
+    static List<Host> withPods(Seen api, Fleet fleet) {
+        return nodes(api, fleet.cluster()).entrySet().stream()
+                .filter(node -> fleet.answers(node.getKey()) || node.getValue().is("Ready"))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
     /** False if the definition lets kubelets or a cloud choose the address. Both sides write an address in its canonical form. */
     static boolean hasOtherAddress(Doc node, Host host, Cluster cluster) {
         var flags = cluster.kubeadm().extraArgs(Kubeadm.Component.KUBELET);
