@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.*;
 
 import io.kha.Host;
 import io.kha.Kha;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
@@ -45,7 +46,7 @@ class PlantedBugsTest {
             Bug.BLIND_RETRY_OF_INIT,
             1110L,
             Bug.NO_SECOND_CHECK,
-            363L,
+            525L,
             Bug.NO_FENCING,
             10L,
             Bug.FILES_IN_PLACE,
@@ -184,7 +185,10 @@ class PlantedBugsTest {
 
         Recipe recipe() {
             return Recipe.of(Recipe.standard(Lab.API).placements().stream()
-                    .map(p -> new Placement(new Trusted(p.step()), p.where(), p.after(), p.rolling(), p.gate()))
+                    // A wrapper would hide from the engine that it may skip such a step.
+                    .map(p -> p.step() instanceof MaintenanceStep
+                            ? p
+                            : new Placement(new Trusted(p.step()), p.where(), p.after(), p.rolling(), p.gate()))
                     .toList());
         }
 

@@ -62,8 +62,8 @@ class PredictionTest {
     void whatThePlanSaysIsWhatTheHostsHaveDone() throws Exception {
         comesTrue(
                 new Lab().cluster,
-                "{api=2, await=10, mkdir=3, module=8, packages=19, remove=7, run=8, sysctl=12, unit=69, write=147}",
-                89);
+                "{api=2, await=10, mkdir=3, module=8, packages=19, remove=7, run=8, sysctl=12, unit=69, write=151}",
+                93);
     }
 
     @Test
@@ -78,8 +78,8 @@ class PredictionTest {
                 .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
         comesTrue(
                 cluster,
-                "{api=2, await=10, container=6, mkdir=3, module=8, packages=16, remove=6, run=8, sysctl=12, unit=45, write=135}",
-                76);
+                "{api=2, await=10, container=6, mkdir=3, module=8, packages=16, remove=6, run=8, sysctl=12, unit=45, write=139}",
+                80);
     }
 
     /** Applies a plan that was written down, and compares what was written with what the hosts did and with the files that they have. */

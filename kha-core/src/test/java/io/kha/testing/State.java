@@ -75,7 +75,7 @@ final class State {
         if (key.startsWith("pods|kube-system|coredns-")) {
             copy.withObject("/spec").remove("nodeName");
         }
-        copy.withObject("/metadata").remove(List.of("uid", "resourceVersion", "generation"));
+        copy.withObject("/metadata").remove(List.of("uid", "resourceVersion", "generation", "creationTimestamp"));
         copy.at("/metadata/ownerReferences").forEach(owner -> ((ObjectNode) owner).remove("uid"));
         // Authorities are made by chance, here as in the files.
         return copy.toString().replaceAll("(CERTIFICATE-----|certificate-authority-data: )[\\w+/=\\\\]+", "$1");

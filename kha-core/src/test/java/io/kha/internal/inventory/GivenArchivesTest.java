@@ -184,7 +184,7 @@ class GivenArchivesTest {
     void imagesThatNothingProvidesAreNamedUntilTheClusterExists() throws Exception {
         var pause = image("pause.tar", "[\"registry.k8s.io/pause:3.10.2\"]", "amd64");
         var cluster = cluster(Programs.apt(a -> a.uri("https://packages.example.org/k8s")), pause)
-                .with(c -> c.network(Cni.flannel("10.244.0.0/16")));
+                .with(c -> c.workers("10.0.0.11").network(Cni.flannel("10.244.0.0/16")));
         var pulled = "the hosts will pull these images from the Internet: ";
         var flannel = "ghcr.io/flannel-io/flannel:v0.27.4, ghcr.io/flannel-io/flannel-cni-plugin:v1.8.0-flannel1";
         var fleet = SimulatedFleet.of(cluster);

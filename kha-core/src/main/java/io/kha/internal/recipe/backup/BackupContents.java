@@ -137,7 +137,8 @@ public record BackupContents(
         if (masters.isEmpty()) {
             throw new KhaException(
                     "no backup was made, because no master of " + cluster.name()
-                            + " that answers has the keys and an apiserver's settings: check the masters, or apply a plan first");
+                            + " that answers has the keys and an apiserver's settings: check the masters, or apply a plan first."
+                            + " If the cluster was never built to its end, or its reset was interrupted, restore a backup or finish with kha.resetCluster(cluster)");
         }
         var first = masters.get(0);
         if (new RunningSettings(first, cluster).binaries() != cluster.binaries().isPresent()) {

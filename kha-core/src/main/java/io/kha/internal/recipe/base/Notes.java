@@ -81,7 +81,7 @@ public final class Notes {
     /** The folder with the output and the result of each detached command. */
     public static final String RUNS = "/var/lib/kha/runs/";
 
-    /** Patterns for what the script {@code reset} deletes. The runtime's notes stay with its configuration; name and identity go later. */
+    /** Patterns for what the script {@code reset} deletes. The runtime's notes stay with its configuration; name, identity and the reset's marker go later. */
     public static final List<String> OF_THE_CLUSTER = List.of(
             RUNS + "*",
             SNAPSHOTS,
