@@ -8,6 +8,7 @@ import net.schmizz.sshj.common.SSHException;
 import net.schmizz.sshj.common.SSHPacket;
 import net.schmizz.sshj.connection.Connection;
 import net.schmizz.sshj.connection.ConnectionException;
+import net.schmizz.sshj.connection.channel.ChannelInputStream;
 import net.schmizz.sshj.connection.channel.direct.SessionChannel;
 import net.schmizz.sshj.transport.TransportException;
 
@@ -57,6 +58,20 @@ final class CommandChannel extends SessionChannel {
             throw new ConnectionException(e);
         }
         super.gotExtendedData(packet);
+    }
+
+    /**
+     * A reader in sshj 0.40 grants the host more window before it counts that, under the lock of its own output only. Data on the other
+     * output could come in between and seem too much. Asking both outputs waits for their locks.
+     */
+    @Override
+    protected void receiveInto(ChannelInputStream stream, SSHPacket packet) throws SSHException {
+        try {
+            int unused = getInputStream().available() + getErrorStream().available();
+        } catch (IOException e) {
+            throw new ConnectionException(e);
+        }
+        super.receiveInto(stream, packet);
     }
 
     /** Called when sshd has ended it. In sshj 0.40 the whole connection then waits for who writes, and that one for room, for ever. */
