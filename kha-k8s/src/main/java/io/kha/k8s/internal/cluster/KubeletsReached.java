@@ -8,6 +8,7 @@ import io.kha.transport.Read;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** {@code nodes/kubelets}: an apiserver reaches each kubelet, as it must for logs and exec. A node is Ready without that. */
 final class KubeletsReached extends ApiCheck {
@@ -18,7 +19,10 @@ final class KubeletsReached extends ApiCheck {
 
     @Override
     List<String> paths(Cluster cluster) {
-        return List.of(NodesReady.NODES);
+        return Stream.concat(
+                        Stream.of(NodesReady.NODES),
+                        cluster.masters().stream().map(master -> EndpointAnswers.own(master, cluster)))
+                .toList();
     }
 
     @Override

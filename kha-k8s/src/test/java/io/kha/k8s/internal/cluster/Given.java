@@ -71,6 +71,9 @@ final class Given implements Fleet, Seen {
         answers.putAll(connection
                 .execute(Batch.reading(check.reads(new Scope(API, cluster, Inventory.EMPTY))), Watch.NONE)
                 .answers());
+        answers.putAll(connection
+                .execute(Batch.reading(check.furtherReads(this)), Watch.NONE)
+                .answers());
         return this;
     }
 
