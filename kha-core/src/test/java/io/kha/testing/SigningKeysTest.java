@@ -50,6 +50,17 @@ class SigningKeysTest {
     }
 
     @Test
+    void anOldDefinitionDoesNotReplaceAKeyWithOneThatHasExpired() {
+        var lab = new Lab(cluster(SigningKey.EXPIRING));
+        try (var kha = lab.kha()) {
+            kha.apply(kha.plan(lab.cluster)).orThrow();
+            var plan = kha.plan(cluster(SigningKey.EXPIRED));
+            assertTrue(plan.isUpToDate(), plan::diff);
+            assertTrue(plan.problems().toString().contains("programs.key expired"), plan::diff);
+        }
+    }
+
+    @Test
     void aHostWhoseRpmIgnoresTheExpiryGetsOnlyTheWarning() {
         var lab = new Lab(cluster(SigningKey.EXPIRED));
         lab.fleet.host(NAME).write("/etc/os-release", ROCKY.replace("10.0", "9.6"));

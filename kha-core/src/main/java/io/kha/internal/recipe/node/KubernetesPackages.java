@@ -62,6 +62,11 @@ public final class KubernetesPackages extends NamedStep {
         var ops = new ArrayList<Op>();
         var source =
                 rpm ? rpmSource(seen, apt, repository(fleet.cluster()), ops) : source(seen, apt, apt.uri(version), ops);
+        if (SigningKeys.hasExpired(fleet)) { // an old definition must not take a renewed key away
+            ops.removeIf(op -> op instanceof Op.WriteFile file
+                    && List.of(KEY, RPM_KEY).contains(file.path())
+                    && seen.get(Read.text(file.path())).exists());
+        }
         Map<String, String> wanted = new TreeMap<>();
         for (var name : HELD) {
             var now = seen.get(new Read.Package(name));

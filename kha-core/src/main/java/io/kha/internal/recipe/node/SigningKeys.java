@@ -93,6 +93,13 @@ public final class SigningKeys extends NamedCheck {
                 : Optional.empty();
     }
 
+    /** Whether the definition's key for Kubernetes' packages has expired. */
+    static boolean hasExpired(Fleet fleet) {
+        return given(fleet.cluster())
+                .filter(key -> !key.end().isAfter(fleet.now()))
+                .isPresent();
+    }
+
     private static List<AptSource> sources(String name, String text) {
         return AptSource.in(Map.of("/etc/apt/" + name, text));
     }
