@@ -44,7 +44,7 @@ class PlantedBugsTest {
     /** Where the search for a bug begins: at a seed that has found it. When the recipe changes, the search goes on from there. */
     private static final Map<Bug, Long> FIRST = Map.of(
             Bug.BLIND_RETRY_OF_INIT,
-            1110L,
+            1296L,
             Bug.NO_SECOND_CHECK,
             525L,
             Bug.NO_FENCING,

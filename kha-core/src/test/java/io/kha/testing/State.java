@@ -17,7 +17,8 @@ final class State {
         var all = new TreeMap<String, String>();
         for (var host : fleet.hosts()) {
             host.snapshot()
-                    .forEach((path, what) -> all.put(host + " " + path, made(path) ? withoutDigest(what) : what));
+                    .forEach((path, what) ->
+                            all.put(host + " " + withoutTime(path), made(path) ? withoutDigest(what) : what));
             host.running()
                     .keySet()
                     .forEach(name ->
@@ -62,7 +63,13 @@ final class State {
     /** Files whose content is made by chance: keys, certificates, what has them inside, and the identity. And the list that kha-apiservers, which is not simulated, writes anew within a second. */
     private static boolean made(String path) {
         return path.matches("/etc/kubernetes/.*\\.(key|crt|pub|conf)|/var/lib/kubelet/pki/.*|.*/(kha/|kha-)identity")
+                || path.endsWith("/backup.json") // has the time too
                 || path.equals(ReadyApiservers.LIST);
+    }
+
+    /** A kept snapshot is named after its time, which a fault may have delayed. */
+    private static String withoutTime(String path) {
+        return path.replaceFirst("(?<=/kha/backups/)\\d{8}T\\d{6}Z", "TIME");
     }
 
     private static String withoutDigest(String what) {
