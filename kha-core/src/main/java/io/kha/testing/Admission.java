@@ -2,6 +2,7 @@ package io.kha.testing;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.internal.recipe.workloads.Budgets;
+import io.kha.internal.util.Lists;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,7 +16,7 @@ record Admission(ApiObjects objects) {
         var own = Objects.requireNonNullElseGet(objects.get("namespaces", "", namespace), Json::object);
         return webhooks()
                 .filter(hook -> !hook.path("failurePolicy").asText().equals("Ignore"))
-                .filter(hook -> hook.path("rules").valueStream().anyMatch(Admission::isForNewPods))
+                .filter(hook -> Lists.stream(hook.path("rules")).anyMatch(Admission::isForNewPods))
                 .filter(hook -> Budgets.selects(hook.path("namespaceSelector"), own)
                         && Budgets.selects(hook.path("objectSelector"), pod))
                 .flatMap(hook -> silence(hook.at("/clientConfig/service")).stream()
@@ -34,7 +35,7 @@ record Admission(ApiObjects objects) {
     private Stream<JsonNode> webhooks() {
         return Stream.of("mutatingwebhookconfigurations", "validatingwebhookconfigurations")
                 .flatMap(resource -> objects.list(resource, "").stream())
-                .flatMap(configuration -> configuration.path("webhooks").valueStream())
+                .flatMap(configuration -> Lists.stream(configuration.path("webhooks")))
                 .filter(hook -> hook.path("clientConfig").has("service"));
     }
 

@@ -1,6 +1,7 @@
 package io.kha.testing;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.util.Lists;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,7 @@ final class ApiDefaults {
     static boolean answers(SimulatedFleet fleet, ApiObjects objects, URI url) {
         return fleet.hosts().stream().anyMatch(host -> host.address().equals(url.getHost()) && host.reachable())
                 && objects.list("services", "").stream()
-                        .flatMap(service -> service.at("/spec/ports").valueStream())
+                        .flatMap(service -> Lists.stream(service.at("/spec/ports")))
                         .anyMatch(port -> port.path("nodePort").asInt() == url.getPort());
     }
 

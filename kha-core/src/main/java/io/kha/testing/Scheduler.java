@@ -2,6 +2,7 @@ package io.kha.testing;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.util.Lists;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -29,11 +30,10 @@ final class Scheduler {
     }
 
     private static Optional<JsonNode> untolerated(JsonNode node, JsonNode spec, String effects) {
-        return node.at("/spec/taints")
-                .valueStream()
+        return Lists.stream(node.at("/spec/taints"))
                 .filter(taint -> taint.path("effect").asText().matches(effects))
                 .filter(taint ->
-                        spec.path("tolerations").valueStream().noneMatch(toleration -> tolerates(toleration, taint)))
+                        Lists.stream(spec.path("tolerations")).noneMatch(toleration -> tolerates(toleration, taint)))
                 .findFirst();
     }
 

@@ -3,6 +3,7 @@ package io.kha.internal.model;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kha.internal.util.Lists;
 import io.kha.transport.Digests;
 import io.kha.transport.Op;
 import java.nio.charset.StandardCharsets;
@@ -52,8 +53,7 @@ public final class ObjectConditions {
                                         authority(object.at("/data/ca.crt").asText()))
                                 ? ""
                                 : "has another ca.crt";
-        return Optional.of(list.path("items")
-                .valueStream()
+        return Optional.of(Lists.stream(list.path("items"))
                 .filter(object -> !lack.apply(object).isEmpty())
                 .map(object -> name(object) + ": " + lack.apply(object))
                 .toList());

@@ -2,6 +2,7 @@ package io.kha.internal.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.kha.internal.util.Lists;
 import io.kha.transport.Op;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -99,8 +100,7 @@ public final class ReadyWorkloads {
 
     /** A line for each workload with too few ready pods. One that was scaled down or deleted meanwhile needs fewer, or none. */
     public static List<String> lacking(Op.AwaitCondition wait, JsonNode list) {
-        var objects = list.path("items")
-                .valueStream()
+        var objects = Lists.stream(list.path("items"))
                 .collect(Collectors.toMap(ObjectConditions::name, object -> object, (a, b) -> a));
         var lines = new ArrayList<String>();
         counts(wait.names().stream()).forEach((workload, before) -> {
@@ -133,9 +133,10 @@ public final class ReadyWorkloads {
                 explained.set(
                         i,
                         line
-                                + cause(workload, path -> ObjectConditions.read(get.apply(path))
-                                                .path("items")
-                                                .valueStream())
+                                + cause(
+                                                workload,
+                                                path -> Lists.stream(ObjectConditions.read(get.apply(path))
+                                                        .path("items")))
                                         .map("; "::concat)
                                         .orElse(""));
             }
@@ -163,7 +164,7 @@ public final class ReadyWorkloads {
             return "has no node: " + said(scheduled);
         }
         var waiting = Stream.of("initContainerStatuses", "containerStatuses")
-                .flatMap(containers -> pod.path("status").path(containers).valueStream())
+                .flatMap(containers -> Lists.stream(pod.path("status").path(containers)))
                 .map(container -> container.at("/state/waiting"))
                 .filter(state -> state.has("reason"))
                 .findFirst();
@@ -178,8 +179,7 @@ public final class ReadyWorkloads {
     }
 
     private static JsonNode condition(JsonNode object, String type) {
-        return object.at("/status/conditions")
-                .valueStream()
+        return Lists.stream(object.at("/status/conditions"))
                 .filter(condition -> condition.path("type").asText().equals(type))
                 .findFirst()
                 .orElse(MissingNode.getInstance());

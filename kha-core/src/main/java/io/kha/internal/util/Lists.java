@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /** Joins collections into lists that cannot be changed. */
 public final class Lists {
@@ -17,6 +19,11 @@ public final class Lists {
             all.addAll(part);
         }
         return Collections.unmodifiableList(all);
+    }
+
+    /** The elements of a JSON list, for example. Jackson has a method for that only from 2.19 on, and kha works with 2.15. */
+    public static <T> Stream<T> stream(Iterable<T> elements) {
+        return StreamSupport.stream(elements.spliterator(), false);
     }
 
     /** The elements of a collection, then some more. */

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.base;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.internal.util.Lists;
 import java.util.List;
 
 /** The labels and taints that mark the node of a master. */
@@ -13,8 +14,7 @@ public final class NodeRoles {
 
     /** Whether a node has a master's taint, which keeps ordinary pods away. */
     public static boolean isTaintedMaster(JsonNode node) {
-        return node.at("/spec/taints")
-                .valueStream()
+        return Lists.stream(node.at("/spec/taints"))
                 .anyMatch(taint -> KEYS.contains(taint.path("key").asText())
                         && !taint.path("effect").asText().equals("PreferNoSchedule"));
     }

@@ -8,6 +8,7 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Safeguard;
+import io.kha.internal.util.Lists;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -90,7 +91,7 @@ public final class MasterRoles extends NamedStep implements Safeguard {
         release.masterLabels().forEach(label -> labels.put(label, ""));
         var patch = new TreeMap<String, Object>(Map.of("metadata", Map.of("labels", labels)));
         if (tainting && node.filter(NodeRoles::isTaintedMaster).isEmpty()) {
-            var others = node.stream().flatMap(found -> found.at("/spec/taints").valueStream());
+            var others = node.stream().flatMap(found -> Lists.stream(found.at("/spec/taints")));
             var own = Map.of("key", release.masterTaint(), "effect", "NoSchedule");
             patch.put(
                     "spec",

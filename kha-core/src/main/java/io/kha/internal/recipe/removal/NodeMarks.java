@@ -6,6 +6,7 @@ import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.Problem;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;
 import io.kha.step.UnknownRead;
@@ -59,8 +60,7 @@ public final class NodeMarks {
                 .filter(Predicate.not(
                         List.of(flags.getOrDefault("node-labels", "").split(","))::contains))
                 .collect(Collectors.joining(" "));
-        var taints = node.at("/spec/taints")
-                .valueStream()
+        var taints = Lists.stream(node.at("/spec/taints"))
                 .filter(taint -> !AUTOMATIC.matcher(taint.path("key").asText()).matches())
                 .map(taint ->
                         taint.path("key").asText() + "=" + taint.path("value").asText() + ":"

@@ -5,6 +5,7 @@ import io.kha.Rotation;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.util.Lists;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -84,11 +85,9 @@ record PodsListed(Rotation stage) implements Step {
                 .filter(pod -> !pod.at("/metadata/annotations/io.kha~1reloads-credentials")
                         .asText()
                         .equals("true"))
-                .filter(pod -> pod.at("/spec/volumes")
-                        .valueStream()
-                        .flatMap(volume -> Stream.concat(
-                                Stream.of(volume),
-                                volume.at("/projected/sources").valueStream()))
+                .filter(pod -> Lists.stream(pod.at("/spec/volumes"))
+                        .flatMap(volume ->
+                                Stream.concat(Stream.of(volume), Lists.stream(volume.at("/projected/sources"))))
                         .anyMatch(source -> source.has("serviceAccountToken")
                                 || source.at("/configMap/name").asText().equals("kube-root-ca.crt")
                                 || source.at("/secret/secretName").asText().contains("-token-")));

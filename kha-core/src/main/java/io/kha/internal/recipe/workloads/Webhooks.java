@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Problem;
 import io.kha.internal.model.ObjectConditions;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
@@ -47,11 +48,9 @@ public final class Webhooks {
         var warnings = new ArrayList<Problem>();
         for (var list : drained.isEmpty() ? List.<Read.Api>of() : CONFIGURATIONS) {
             for (var configuration : ApiLists.object(fleet, list).stream()
-                    .flatMap(found -> found.path("items").valueStream())
+                    .flatMap(found -> Lists.stream(found.path("items")))
                     .toList()) {
-                configuration
-                        .path("webhooks")
-                        .valueStream()
+                Lists.stream(configuration.path("webhooks"))
                         .filter(Webhooks::guardsPods)
                         .forEach(
                                 hook -> trouble(hook, fleet, drained)
@@ -74,15 +73,14 @@ public final class Webhooks {
     private static boolean guardsPods(JsonNode hook) {
         return !hook.path("failurePolicy").asText().equals("Ignore")
                 && hook.path("clientConfig").has("service")
-                && hook.path("rules")
-                        .valueStream()
+                && Lists.stream(hook.path("rules"))
                         .anyMatch(rule -> has(rule.path("operations"), "CREATE", "*")
                                 && has(rule.path("apiGroups"), "", "*")
                                 && has(rule.path("resources"), "pods", "pods/*", "*", "*/*"));
     }
 
     private static boolean has(JsonNode list, String... any) {
-        return list.valueStream().map(JsonNode::asText).anyMatch(List.of(any)::contains);
+        return Lists.stream(list).map(JsonNode::asText).anyMatch(List.of(any)::contains);
     }
 
     private static Optional<String> trouble(JsonNode hook, Fleet fleet, Set<String> drained) {
@@ -90,8 +88,8 @@ public final class Webhooks {
         var service = namespace + "/" + hook.at("/clientConfig/service/name").asText();
         var nodes = ApiLists.items(fleet, ENDPOINTS).stream()
                 .filter(endpoints -> ObjectConditions.name(endpoints).equals(service))
-                .flatMap(endpoints -> endpoints.path("subsets").valueStream())
-                .flatMap(subset -> subset.path("addresses").valueStream())
+                .flatMap(endpoints -> Lists.stream(endpoints.path("subsets")))
+                .flatMap(subset -> Lists.stream(subset.path("addresses")))
                 .map(address -> address.path("nodeName").asText())
                 .distinct()
                 .toList();
