@@ -1,13 +1,14 @@
 package io.kha.internal.render;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.core.util.Separators;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -101,9 +102,18 @@ public final class DockerSettings {
     }
 
     private static String text(ObjectNode fields) {
-        var separators = Separators.createDefaultInstance().withObjectFieldValueSpacing(Separators.Spacing.AFTER);
         var lines = new DefaultIndenter("  ", "\n");
-        var printer = new DefaultPrettyPrinter().withSeparators(separators);
+        var printer = new DefaultPrettyPrinter() { // Jackson 2.15 has no setting for the space before a colon
+                    @Override
+                    public DefaultPrettyPrinter createInstance() {
+                        return this;
+                    }
+
+                    @Override
+                    public void writeObjectFieldValueSeparator(JsonGenerator out) throws IOException {
+                        out.writeRaw(": ");
+                    }
+                };
         printer.indentObjectsWith(lines);
         printer.indentArraysWith(lines);
         try {
