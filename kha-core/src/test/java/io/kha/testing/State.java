@@ -63,7 +63,7 @@ final class State {
     /** Files whose content is made by chance: keys, certificates, what has them inside, and the identity. And the list that kha-apiservers, which is not simulated, writes anew within a second. */
     private static boolean made(String path) {
         return path.matches("/etc/kubernetes/.*\\.(key|crt|pub|conf)|/var/lib/kubelet/pki/.*|.*/(kha/|kha-)identity")
-                || path.endsWith("/backup.json") // has the time too
+                || path.matches(".*/kha/backups/[^/]+/(backup.json|\\d+)") // these have times, leases and versions
                 || path.equals(ReadyApiservers.LIST);
     }
 
