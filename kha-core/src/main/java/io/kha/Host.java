@@ -6,7 +6,7 @@ import java.util.Objects;
 /**
  * A Linux host. Immutable.
  *
- * @param name the name of the node in the cluster, an RFC 1123 label
+ * @param name the name of the node in the cluster, a DNS name in lower case with at most 63 characters, with or without dots
  * @param address the IPv4 or IPv6 address of the host
  * @param port the port of the host's SSH server
  */

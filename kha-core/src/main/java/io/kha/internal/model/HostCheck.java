@@ -55,11 +55,11 @@ final class HostCheck implements Check {
         trouble.ifPresent(t -> findings.error(
                 named.where(), Shown.quoted(host.address()) + " " + t, Corrections.host(host.address(), findings)));
         boolean derived = host.name().equals(Host.of(host.address()).name());
-        if (!NameForms.label(host.name()) && (trouble.isEmpty() || !derived)) {
+        if (!NameForms.node(host.name()) && (trouble.isEmpty() || !derived)) {
             findings.error(
                     named.where(),
-                    "name " + Shown.quoted(host.name()) + " is not an RFC 1123 label",
-                    NameForms.LABEL_REMEDY);
+                    "name " + Shown.quoted(host.name()) + " cannot be the name of a node",
+                    NameForms.NODE_REMEDY);
         }
         Ip.address(host.address())
                 .filter(IPAddress::isLoopback)

@@ -7,6 +7,8 @@ import java.util.regex.Pattern;
 /** Checks the form of names. */
 final class NameForms {
     static final String LABEL_REMEDY = "use at most 63 of a-z, 0-9 and -, with a letter or digit at both ends";
+    static final String NODE_REMEDY =
+            "use at most 63 of a-z, 0-9, - and dots, with a letter or digit at both ends of each part, and no number as the last of several parts";
     static final String DOMAIN_REMEDY = "use labels of a-z, 0-9 and - with dots between them, at most 253 characters";
     static final String IMAGE_REMEDY = "write it as registry/name:tag, for example registry.example.org/nginx:1.28";
     static final String REPOSITORY_REMEDY =
@@ -32,6 +34,11 @@ final class NameForms {
     /** An RFC 1123 label. */
     static boolean label(String text) {
         return LABEL.matcher(text).matches();
+    }
+
+    /** A node's name. It becomes the value of the label {@code kubernetes.io/hostname}, which has at most 63 characters. */
+    static boolean node(String text) {
+        return label(text) || (text.length() <= 63 && dnsName(text));
     }
 
     /** An RFC 1123 subdomain. */

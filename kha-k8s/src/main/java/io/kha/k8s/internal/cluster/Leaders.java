@@ -69,7 +69,7 @@ final class Leaders extends ApiCheck {
             }
             var pods = Pods.of(api);
             var standby = cluster.masters().stream()
-                    .filter(m -> !is(m, leadership, fleet))
+                    .filter(m -> !host(leadership, fleet).equals(Optional.of(m)))
                     .anyMatch(m -> pods.named(component + "-" + m.name())
                             .filter(Pods::ready)
                             .isPresent());
@@ -84,15 +84,20 @@ final class Leaders extends ApiCheck {
 
     /** The master on which the leading process runs. */
     static Optional<Host> host(Leadership leadership, Fleet fleet) {
-        return fleet.cluster().masters().stream()
-                .filter(m -> is(m, leadership, fleet))
-                .findFirst();
+        var process = leadership.process().toLowerCase(Locale.ROOT);
+        var masters = fleet.cluster().masters();
+        // Either name may be fully qualified, and masters in different domains may have the same first part.
+        return masters.stream()
+                .filter(m -> names(m, fleet).anyMatch(process::equals))
+                .findFirst()
+                .or(() -> masters.stream()
+                        .filter(m -> names(m, fleet).anyMatch(n -> process.startsWith(n + ".") || n.startsWith(process + ".")))
+                        .findFirst());
     }
 
-    /** Whether the leading process runs on a host. Host names may be fully qualified. */
-    private static boolean is(Host host, Leadership leadership, Fleet fleet) {
-        var name = leadership.process().toLowerCase(Locale.ROOT);
+    /** The names of a host and of its node. */
+    private static Stream<String> names(Host host, Fleet fleet) {
         var own = fleet.answers(host) ? fleet.seen(host).get(HOST_NAME).toLowerCase(Locale.ROOT) : host.name();
-        return Stream.of(own, host.name()).anyMatch(n -> name.equals(n) || name.startsWith(n + "."));
+        return Stream.of(own, host.name());
     }
 }
