@@ -88,14 +88,24 @@ class InvalidClusterTest {
 
                 // Hosts.
                 say(c -> c.masters(List.of()).workers(List.of()), "masters: no master is defined"),
-                say(c -> c.masters(Host.of("M_1", "10.0.0.1")), "masters[0]: name \"M_1\" cannot be the name of a node"),
-                say(c -> c.workers(Host.of("-rf", "10.0.0.4")), "workers[0]: name \"-rf\" cannot be the name of a node"),
+                say(
+                        c -> c.masters(Host.of("M_1", "10.0.0.1")),
+                        "masters[0]: name \"M_1\" cannot be the name of a node"),
+                say(
+                        c -> c.workers(Host.of("-rf", "10.0.0.4")),
+                        "workers[0]: name \"-rf\" cannot be the name of a node"),
                 say(
                         c -> c.workers(Host.of("a".repeat(64), "10.0.0.4")),
                         "workers[0]: name \"" + "a".repeat(64) + "\" cannot be the name of a node"),
-                say(c -> c.workers(Host.of("a.".repeat(31) + "ab", "10.0.0.4")), "workers[0]: name \"" + "a.".repeat(31) + "ab\" cannot be the name of a node"),
-                say(c -> c.workers(Host.of("w1..org", "10.0.0.4")), "workers[0]: name \"w1..org\" cannot be the name of a node"),
-                say(c -> c.workers(Host.of("10.0.0.4", "10.0.0.4")), "workers[0]: name \"10.0.0.4\" cannot be the name of a node"),
+                say(
+                        c -> c.workers(Host.of("a.".repeat(31) + "ab", "10.0.0.4")),
+                        "workers[0]: name \"" + "a.".repeat(31) + "ab\" cannot be the name of a node"),
+                say(
+                        c -> c.workers(Host.of("w1..org", "10.0.0.4")),
+                        "workers[0]: name \"w1..org\" cannot be the name of a node"),
+                say(
+                        c -> c.workers(Host.of("10.0.0.4", "10.0.0.4")),
+                        "workers[0]: name \"10.0.0.4\" cannot be the name of a node"),
                 say(c -> c.workers("10.0.0.256"), "workers[0]: \"10.0.0.256\" is not an address"),
                 say(c -> c.workers("10.0.0.04"), "workers[0]: \"10.0.0.04\" is not an address"),
                 say(c -> c.workers("10.0.4"), "workers[0]: \"10.0.4\" is not an address"),

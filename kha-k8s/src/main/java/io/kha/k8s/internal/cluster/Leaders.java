@@ -91,7 +91,8 @@ final class Leaders extends ApiCheck {
                 .filter(m -> names(m, fleet).anyMatch(process::equals))
                 .findFirst()
                 .or(() -> masters.stream()
-                        .filter(m -> names(m, fleet).anyMatch(n -> process.startsWith(n + ".") || n.startsWith(process + ".")))
+                        .filter(m -> names(m, fleet)
+                                .anyMatch(n -> process.startsWith(n + ".") || n.startsWith(process + ".")))
                         .findFirst());
     }
 
