@@ -1,5 +1,7 @@
 package io.kha;
 
+import java.util.HashMap;
+import java.util.Map;
 import io.kha.internal.model.Draft;
 import io.kha.internal.model.Given;
 import io.kha.internal.model.Shown;
@@ -25,6 +27,9 @@ public final class Cluster {
     private final ContainerRuntime runtime;
     private final List<Host> etcdMembers;
     private final List<Host> hosts;
+ private final List<Host> workers;
+ private final NodeSettings withoutPool;
+ private final Map<Host, NodeSettings> pooled = new HashMap<>();
     private final List<Problem> warnings;
 
     Cluster(Draft draft, List<Problem> warnings) {
@@ -33,6 +38,11 @@ public final class Cluster {
         this.runtime = draft.effectiveRuntime().orElseThrow();
         this.etcdMembers = draft.etcdMembers();
         this.hosts = draft.hosts();
+this.workers = draft.workers();
+this.withoutPool = new NodeSettings(draft, null);
+var byPool = new HashMap<String, NodeSettings>();
+draft.pools().forEach(pool -> byPool.put(pool.name(), new NodeSettings(draft, pool)));
+draft.poolsByHost().forEach((host, pool) -> pooled.put(host, byPool.get(pool.name())));
         this.warnings = warnings;
     }
 
@@ -86,10 +96,17 @@ public final class Cluster {
         return masters();
     }
 
-    /** The hosts that only run pods, in the order given. */
-    public List<Host> workers() {
-        return draft.workers();
-    }
+    /** The hosts that only run pods, in the order given. Those that only a pool names come last. */
+    public List<Host> workers() { return workers; }
+
+    /** The pools of nodes, in the order given. */
+    public List<Pool> pools() { return draft.pools(); }
+
+    /** The settings of a host's node: the cluster's, with those of the host's pool on top. */
+    public NodeSettings node(Host host) { return pooled.getOrDefault(Objects.requireNonNull(host, "host"), withoutPool); }
+
+    /** Whether the masters take ordinary pods. The default is false. */
+    public boolean mastersRunPods() { return draft.mastersRunPods(); }
 
     /** The hosts that run etcd members. The default is the masters. */
     public List<Host> etcdMembers() {
@@ -215,6 +232,8 @@ public final class Cluster {
         private @Nullable String kubernetes;
         private List<Host> masters;
         private List<Host> workers;
+ private List<Pool> pools;
+ private boolean mastersRunPods;
         private Etcd etcd;
         private @Nullable Endpoint endpoint;
         private @Nullable Cni network;
@@ -233,8 +252,7 @@ public final class Cluster {
         private Builder(Draft draft) {
             name = draft.name();
             kubernetes = draft.kubernetes();
-            masters = draft.masters();
-            workers = draft.workers();
+            masters = draft.masters(); workers = draft.listedWorkers(); pools = draft.pools(); mastersRunPods = draft.mastersRunPods();
             etcd = draft.etcd();
             endpoint = draft.endpoint();
             network = draft.network();
@@ -301,6 +319,23 @@ public final class Cluster {
         /** Sets the hosts that only run pods. */
         public Builder workers(Collection<Host> hosts) {
             this.workers = Given.list("workers", hosts);
+            return this;
+        }
+
+        /** Sets the pools: nodes with labels, taints and kubelet settings of their own. */
+        public Builder pools(Pool... pools) {
+            return pools(Arrays.asList(Objects.requireNonNull(pools, "pools")));
+        }
+
+        /** Sets the pools: nodes with labels, taints and kubelet settings of their own. */
+        public Builder pools(Collection<Pool> pools) {
+            this.pools = Given.list("pools", pools);
+            return this;
+        }
+
+        /** Lets the masters take ordinary pods and the traffic of load balancers. If it is switched off again, their pods run on, and no new ones come. */
+        public Builder mastersRunPods(boolean run) {
+            this.mastersRunPods = run;
             return this;
         }
 
@@ -430,9 +465,7 @@ public final class Cluster {
             return new Draft(
                             name,
                             kubernetes,
-                            masters,
-                            workers,
-                            etcd,
+                            masters, workers, pools, mastersRunPods, etcd,
                             endpoint,
                             network,
                             serviceSubnet,

@@ -1,5 +1,7 @@
 package io.kha.internal.model;
 
+import io.kha.internal.util.Lists;
+import io.kha.Pool;
 import io.kha.Binaries;
 import io.kha.Cni;
 import io.kha.ContainerRuntime;
@@ -26,8 +28,10 @@ public record Draft(
         String name,
         @Nullable String kubernetes,
         List<Host> masters,
-        List<Host> workers,
-        Etcd etcd,
+        List<Host> listedWorkers,
+ List<Pool> pools,
+ boolean mastersRunPods,
+ Etcd etcd,
         @Nullable Endpoint endpoint,
         @Nullable Cni network,
         String serviceSubnet,
@@ -48,8 +52,7 @@ public record Draft(
                 name,
                 null,
                 List.of(),
-                List.of(),
-                Etcd.external(),
+                List.of(), List.of(), false, Etcd.external(),
                 null,
                 null,
                 "10.96.0.0/12",
@@ -72,7 +75,7 @@ public record Draft(
                 name.strip(),
                 version().map(Version::toString).orElse(kubernetes),
                 normalised(masters),
-                normalised(workers),
+                normalised(listedWorkers), pools.stream().map(pool -> pool.hosts(normalised(pool.hosts()))).toList(), mastersRunPods,
                 etcd.members().isEmpty() ? mode : mode.members(normalised(etcd.members())),
                 endpoint,
                 network,
@@ -122,6 +125,45 @@ public record Draft(
                 : Optional.empty();
     }
 
+    /** All workers: the listed ones, then those that only a pool has. */
+    public List<Host> workers() {
+        if (pools.isEmpty()) {
+            return listedWorkers;
+        }
+        var further = new LinkedHashSet<Host>();
+        poolHosts().forEach(further::addAll);
+        masters.forEach(further::remove);
+        listedWorkers.forEach(further::remove);
+        return Lists.concat(listedWorkers, further);
+    }
+
+    /** The hosts that each pool names. One given by a word alone is the master or listed worker with that address or name. */
+    List<List<Host>> poolHosts() {
+        Map<String, Host> known = new LinkedHashMap<>();
+        for (var host : Lists.concat(masters, listedWorkers)) {
+            known.putIfAbsent(host.address(), host);
+            known.putIfAbsent(host.name(), host);
+        }
+        return pools.stream()
+                .map(pool -> pool.hosts().stream()
+                        .map(h -> h.equals(Host.of(h.address())) ? known.getOrDefault(h.address(), h) : h)
+                        .toList())
+                .toList();
+    }
+
+    /** The pool of each host that is in one. */
+    public Map<Host, Pool> poolsByHost() {
+        var all = new LinkedHashMap<Host, Pool>();
+        var hosts = poolHosts();
+        for (int i = 0; i < pools.size(); i++) {
+            for (var host : hosts.get(i)) {
+                all.putIfAbsent(host, pools.get(i));
+            }
+        }
+        pools.stream().filter(Pool::isMasters).forEach(pool -> masters.forEach(host -> all.putIfAbsent(host, pool)));
+        return all;
+    }
+
     /** etcd's members; the masters by default. A member given by address alone is the master or worker with that address. */
     public List<Host> etcdMembers() {
         if (etcd.members().isEmpty()) {
@@ -129,7 +171,7 @@ public record Draft(
         }
         Map<String, Host> known = new LinkedHashMap<>();
         masters.forEach(h -> known.putIfAbsent(h.address(), h));
-        workers.forEach(h -> known.putIfAbsent(h.address(), h));
+        workers().forEach(h -> known.putIfAbsent(h.address(), h));
         return etcd.members().stream()
                 .map(h -> h.equals(Host.of(h.address())) ? known.getOrDefault(h.address(), h) : h)
                 .toList();
@@ -139,7 +181,7 @@ public record Draft(
     public List<Host> hosts() {
         var all = new LinkedHashSet<>(masters);
         all.addAll(etcdMembers());
-        all.addAll(workers);
+        all.addAll(workers());
         return List.copyOf(all);
     }
 

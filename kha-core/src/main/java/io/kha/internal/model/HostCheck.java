@@ -1,5 +1,7 @@
 package io.kha.internal.model;
 
+import io.kha.internal.util.Lists;
+import java.util.HashSet;
 import inet.ipaddr.IPAddress;
 import io.kha.Endpoint;
 import io.kha.Host;
@@ -31,7 +33,8 @@ final class HostCheck implements Check {
         }
         var all = new ArrayList<Named>();
         add(all, Role.MASTER, "masters", draft.masters());
-        add(all, Role.WORKER, "workers", draft.workers());
+        add(all, Role.WORKER, "workers", draft.listedWorkers());
+addPools(all, draft);
         if (!draft.etcd().members().isEmpty()) {
             add(all, Role.MEMBER, "etcd.members", draft.etcdMembers());
         }
@@ -40,6 +43,17 @@ final class HostCheck implements Check {
         edges(all, draft, findings);
         families(all, findings);
         duplicates(all, findings);
+    }
+
+    /** Adds the workers that only a pool has. */
+    private static void addPools(List<Named> all, Draft draft) {
+        var listed = new HashSet<>(Lists.concat(draft.masters(), draft.listedWorkers()));
+        var pools = draft.poolHosts();
+        for (int i = 0; i < pools.size(); i++) {
+            var own = new ArrayList<Named>();
+            add(own, Role.WORKER, "pools[" + i + "].hosts", pools.get(i));
+            own.stream().filter(named -> listed.add(named.host())).forEach(all::add);
+        }
     }
 
     private static void add(List<Named> all, Role role, String where, List<Host> hosts) {

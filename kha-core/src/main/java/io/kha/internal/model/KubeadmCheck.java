@@ -53,10 +53,7 @@ final class KubeadmCheck implements Check {
                     "kubeadm.extraArgs." + component.name().toLowerCase(Locale.ROOT), kubeadm.extraArgs(component));
         }
         draft.version().map(Release::new).ifPresent(release -> ofRelease(release, draft, findings));
-        tree("kubeadm.kubelet", kubeadm.kubelet(), findings);
-        kubeadm.kubelet().keySet().forEach(name -> KubeletFields.meantBy(name)
-                .ifPresent(field -> findings.warning(
-                        "kubeadm.kubelet." + name, "the kubelet has no field of this spelling", "write " + field)));
+        kubelet("kubeadm.kubelet", kubeadm.kubelet(), findings);
         if (kubeadm.kubelet().containsKey("cgroupDriver")
                 && draft.version().filter(v -> v.atLeast(1, 38)).isPresent()) {
             findings.warning(
@@ -67,7 +64,12 @@ final class KubeadmCheck implements Check {
         tree("kubeadm.kubeProxy", kubeadm.kubeProxy(), findings);
     }
 
-    /** Settings that old releases would ignore. */
+    static void kubelet(String where, Map<String, Object> fields, Findings findings) {
+tree(where, fields, findings);
+fields.keySet().forEach(name -> KubeletFields.meantBy(name).ifPresent(field -> findings.warning(where + "." + name, "the kubelet has no field of this spelling", "write " + field)));
+}
+
+/** Settings that old releases would ignore. */
     private static void ofRelease(Release release, Draft draft, Findings findings) {
         var kubeadm = draft.kubeadm();
         var units = draft.binaries() != null;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The fields of a KubeletConfiguration, to recognise one that is spelled differently. A field that is not listed may be a newer one. */
-final class KubeletFields {
+public final class KubeletFields {
     private static final List<String> KNOWN = List.of("""
             address allowedUnsafeSysctls authentication authorization cgroupDriver cgroupRoot cgroupsPerQOS clusterDNS
             clusterDomain configMapAndSecretChangeDetectionStrategy containerLogMaxFiles containerLogMaxSize containerLogMaxWorkers
@@ -32,7 +32,10 @@ final class KubeletFields {
 
     private KubeletFields() {}
 
-    /** Returns the field that differs from a name only in capitals, dashes or underscores. The kubelet ignores such a name. */
+    /** Whether a flag sets a field, as {@code max-pods} sets {@code maxPods}. The flag wins. */
+public static boolean isFlagOf(String flag, String field) { return flag.replace("-", "").equalsIgnoreCase(field); }
+
+/** Returns the field that differs from a name only in capitals, dashes or underscores. The kubelet ignores such a name. */
     static Optional<String> meantBy(String name) {
         var letters = name.replaceAll("[-_]", "");
         return KNOWN.stream()

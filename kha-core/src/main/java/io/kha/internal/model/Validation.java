@@ -32,7 +32,7 @@ public final class Validation {
                 new NetworkCheck(),
                 new ProgramCheck(),
                 new SystemCheck(),
-                new MaintenanceCheck(),
+                new MaintenanceCheck(), new PoolCheck(),
                 new ImageCheck(),
                 new AccessCheck(),
                 new KubeadmCheck(),

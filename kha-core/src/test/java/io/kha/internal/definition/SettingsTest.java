@@ -1,5 +1,6 @@
 package io.kha.internal.definition;
 
+import io.kha.Pool;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kha.AptPrograms;
@@ -53,7 +54,7 @@ class SettingsTest {
             HttpProxy.class,
             Kubeadm.class,
             Pki.class,
-            Maintenance.class,
+            Maintenance.class, Pool.class,
             Authority.class);
 
     @Test

@@ -6,7 +6,7 @@ import io.kha.Problem;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Names;
-import io.kha.internal.recipe.base.NodeRoles;
+import io.kha.internal.model.NodeRoles;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;

@@ -5,7 +5,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.recipe.base.ApiLists;
-import io.kha.internal.recipe.base.NodeRoles;
+import io.kha.internal.model.NodeRoles;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Safeguard;

@@ -1,4 +1,4 @@
-package io.kha.internal.recipe.base;
+package io.kha.internal.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.internal.util.Lists;

@@ -1,0 +1,68 @@
+package io.kha;
+
+import io.kha.internal.model.Draft;
+import io.kha.internal.model.Given;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** What a definition says of a node: the cluster's settings, with those of the node's pool on top. Immutable. */
+public final class NodeSettings {
+    private final @Nullable Pool pool;
+    private final Map<String, Object> kubelet;
+    private final Map<String, String> kubeletArgs;
+    private final String maxUnavailable;
+
+    NodeSettings(Draft draft, @Nullable Pool pool) {
+        this.pool = pool;
+        var own = pool().orElse(Pool.named(""));
+        var args = new TreeMap<>(draft.kubeadm().extraArgs(Kubeadm.Component.KUBELET));
+        args.putAll(own.kubeletArgs());
+        this.kubeletArgs = Collections.unmodifiableMap(args);
+        this.kubelet = Given.tree("kubelet", merged(draft.kubeadm().kubelet(), own.kubelet()));
+        this.maxUnavailable = own.maxUnavailable().orElse(draft.maintenance().maxUnavailable());
+    }
+
+    private static Map<String, Object> merged(Map<?, ?> under, Map<?, ?> over) {
+        var all = new TreeMap<String, Object>();
+        under.forEach((name, value) -> all.put(name.toString(), value));
+        over.forEach((name, value) -> all.merge(
+                name.toString(),
+                value,
+                (was, now) -> was instanceof Map<?, ?> a && now instanceof Map<?, ?> b ? merged(a, b) : now));
+        return all;
+    }
+
+    /** The node's pool, if it is in one. */
+    public Optional<Pool> pool() {
+        return Optional.ofNullable(pool);
+    }
+
+    /** The labels that the definition gives the node, without those of its role. */
+    public Map<String, String> labels() {
+        return pool().map(Pool::labels).orElse(Map.of());
+    }
+
+    /** The taints that the definition gives the node, without that of its role. */
+    public List<Taint> taints() {
+        return pool().map(Pool::taints).orElse(List.of());
+    }
+
+    /** Fields of the KubeletConfiguration that override kha's own. */
+    public Map<String, Object> kubelet() {
+        return kubelet;
+    }
+
+    /** Further flags of the kubelet. */
+    public Map<String, String> kubeletArgs() {
+        return kubeletArgs;
+    }
+
+    /** How many workers of the node's pool, or of those without a pool, may be out of service at once: a number, or a share such as {@code 25%}. */
+    public String maxUnavailable() {
+        return maxUnavailable;
+    }
+}

@@ -1,0 +1,169 @@
+package io.kha;
+
+import io.kha.internal.model.Given;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * Nodes that have the same labels, taints and settings of the kubelet. A host is in one pool at most. Immutable: every setter returns a new
+ * value. Values are checked when a {@link Cluster} is built.
+ */
+public final class Pool {
+    private static final String MASTERS = "masters";
+
+    private final String name;
+    private final Values values;
+
+    /** Only a new copy is ever changed. */
+    private static final class Values {
+        List<Host> hosts = List.of();
+        Map<String, String> labels = Map.of();
+        List<Taint> taints = List.of();
+        Map<String, Object> kubelet = Map.of();
+        Map<String, String> kubeletArgs = Map.of();
+        Optional<String> maxUnavailable = Optional.empty();
+
+        List<Object> all() {
+            return List.of(hosts, labels, taints, kubelet, kubeletArgs, maxUnavailable);
+        }
+    }
+
+    private Pool(String name, Values values) {
+        this.name = name;
+        this.values = values;
+    }
+
+    private Pool with(Consumer<Values> change) {
+        var next = new Values();
+        next.hosts = values.hosts;
+        next.labels = values.labels;
+        next.taints = values.taints;
+        next.kubelet = values.kubelet;
+        next.kubeletArgs = values.kubeletArgs;
+        next.maxUnavailable = values.maxUnavailable;
+        change.accept(next);
+        return new Pool(name, next);
+    }
+
+    /** Returns a pool without hosts and settings. The name is an RFC 1123 label. */
+    public static Pool named(String name) {
+        return new Pool(Given.word("name", name), new Values());
+    }
+
+    /** Returns the pool named {@code masters}. It takes no hosts: it has every master that is in no other pool. */
+    public static Pool masters() {
+        return named(MASTERS);
+    }
+
+    /**
+     * Sets the hosts by their addresses. The address or the name of one of the cluster's masters or workers stands for that host. Any other
+     * host is a further worker.
+     */
+    public Pool hosts(String... addresses) {
+        return hosts(Hosts.of(Objects.requireNonNull(addresses, "hosts")));
+    }
+
+    /** Sets the hosts. Those that are not among the cluster's masters or workers are further workers. */
+    public Pool hosts(Collection<Host> hosts) {
+        return with(v -> v.hosts = Given.list("hosts", hosts));
+    }
+
+    /** Sets the labels of the nodes. An apply removes those that an earlier definition had, and keeps what others have set. */
+    public Pool labels(Map<String, String> labels) {
+        return with(v -> v.labels = Collections.unmodifiableMap(new TreeMap<>(Given.strings("labels", labels))));
+    }
+
+    /** Sets the taints of the nodes as kubectl takes them, such as {@code nvidia.com/gpu=true:NoSchedule}. */
+    public Pool taints(String... taints) {
+        var texts = Given.list("taints", Arrays.asList(Objects.requireNonNull(taints, "taints")));
+        return taints(texts.stream().map(Taint::of).toList());
+    }
+
+    /** Sets the taints of the nodes. An apply removes those that an earlier definition had, and keeps what others have set. */
+    public Pool taints(Collection<Taint> taints) {
+        return with(v -> v.taints = Given.list("taints", taints));
+    }
+
+    /** Sets fields of the KubeletConfiguration, which override those of {@link Kubeadm#kubelet(Map)}. Maps are merged, and lists replaced. */
+    public Pool kubelet(Map<String, ?> fields) {
+        return with(v -> v.kubelet = Given.tree("kubelet", fields));
+    }
+
+    /** Sets flags of the kubelet, with names without dashes. They override the cluster's flags of the same name. */
+    public Pool kubeletArgs(Map<String, String> args) {
+        return with(
+                v -> v.kubeletArgs = Collections.unmodifiableMap(new TreeMap<>(Given.strings("kubeletArgs", args))));
+    }
+
+    /** Sets how many of the pool's workers may be out of service at once. The default is {@link Maintenance#maxUnavailable()}. */
+    public Pool maxUnavailable(int workers) {
+        return maxUnavailable(String.valueOf(workers));
+    }
+
+    /** Sets the same as a share of the pool's workers, such as {@code "25%"}. The share is rounded down, to one worker at least. */
+    public Pool maxUnavailable(String share) {
+        return with(v -> v.maxUnavailable = Optional.of(Given.word("maxUnavailable", share)));
+    }
+
+    /** The name of the pool. */
+    public String name() {
+        return name;
+    }
+
+    /** Whether this is the pool of {@link #masters()}. */
+    public boolean isMasters() {
+        return name.equals(MASTERS);
+    }
+
+    /** The hosts as they were given. {@link Cluster#node(Host)} tells the pool of each of a cluster's hosts. */
+    public List<Host> hosts() {
+        return values.hosts;
+    }
+
+    /** The labels of the nodes. The default is none. */
+    public Map<String, String> labels() {
+        return values.labels;
+    }
+
+    /** The taints of the nodes. The default is none. */
+    public List<Taint> taints() {
+        return values.taints;
+    }
+
+    /** Fields of the KubeletConfiguration that override the cluster's. */
+    public Map<String, Object> kubelet() {
+        return values.kubelet;
+    }
+
+    /** Flags of the kubelet that override the cluster's. */
+    public Map<String, String> kubeletArgs() {
+        return values.kubeletArgs;
+    }
+
+    /** How many of the pool's workers may be out of service at once; empty for the cluster's setting. */
+    public Optional<String> maxUnavailable() {
+        return values.maxUnavailable;
+    }
+
+    @Override
+    public boolean equals(Object o) {
+        return o instanceof Pool p && name.equals(p.name) && values.all().equals(p.values.all());
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(name, values.all());
+    }
+
+    @Override
+    public String toString() {
+        return "pool " + name;
+    }
+}

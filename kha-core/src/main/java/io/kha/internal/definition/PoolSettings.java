@@ -1,0 +1,65 @@
+package io.kha.internal.definition;
+
+import static io.kha.internal.definition.Scalars.TEXT;
+
+import io.kha.Pool;
+import io.kha.Taint;
+import java.util.List;
+
+/** The keys for a pool of nodes. */
+final class PoolSettings {
+    private static final Section<Pool, Pool> POOL = Section.<Pool, String>by(
+                    "",
+                    "name",
+                    "gpu",
+                    "The name of the pool. The pool named masters has every master that is in no other pool.",
+                    TEXT,
+                    Pool::name,
+                    Pool::named)
+            .key(
+                    "hosts",
+                    "[192.168.60.91, 192.168.60.92]",
+                    "The hosts of the pool. The address or name of a master or worker stands for that host; any other host is a further worker.",
+                    HostSettings.HOSTS,
+                    Pool::hosts,
+                    Pool::hosts)
+            .key(
+                    "labels",
+                    "{example.org/gpu: a100}",
+                    "The labels of the nodes.",
+                    new MapCodec<>(Scalars.FLAG, name -> name + ": \"\""),
+                    Pool::labels,
+                    Pool::labels)
+            .key(
+                    "taints",
+                    "[\"example.org/gpu=true:NoSchedule\"]",
+                    "The taints of the nodes, each as key=value:Effect or key:Effect.",
+                    new ListCodec<>(TEXT),
+                    pool -> pool.taints().stream().map(Taint::toString).toList(),
+                    (pool, taints) -> pool.taints(taints.toArray(String[]::new)))
+            .key(
+                    "kubelet",
+                    "{maxPods: 50}",
+                    "Fields of the KubeletConfiguration that override the cluster's.",
+                    FieldsCodec.CODEC,
+                    Pool::kubelet,
+                    Pool::kubelet)
+            .key(
+                    "kubeletArgs",
+                    "{v: 4}",
+                    "Flags of the kubelet that override the cluster's, with names without leading dashes.",
+                    MapCodec.FLAGS,
+                    Pool::kubeletArgs,
+                    Pool::kubeletArgs)
+            .optional(
+                    "maxUnavailable",
+                    "25%",
+                    "How many of the pool's workers may be out of service at once: a number or a share. Default: that of maintenance.",
+                    TEXT,
+                    Pool::maxUnavailable,
+                    Pool::maxUnavailable);
+
+    static final Codec<List<Pool>> POOLS = new ListCodec<>(new SectionCodec<>(POOL));
+
+    private PoolSettings() {}
+}
