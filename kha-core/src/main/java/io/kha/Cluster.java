@@ -1,7 +1,5 @@
 package io.kha;
 
-import java.util.HashMap;
-import java.util.Map;
 import io.kha.internal.model.Draft;
 import io.kha.internal.model.Given;
 import io.kha.internal.model.Shown;
@@ -9,7 +7,9 @@ import io.kha.internal.model.Validation;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,9 +27,9 @@ public final class Cluster {
     private final ContainerRuntime runtime;
     private final List<Host> etcdMembers;
     private final List<Host> hosts;
- private final List<Host> workers;
- private final NodeSettings withoutPool;
- private final Map<Host, NodeSettings> pooled = new HashMap<>();
+    private final List<Host> workers;
+    private final NodeSettings withoutPool;
+    private final Map<Host, NodeSettings> pooled = new HashMap<>();
     private final List<Problem> warnings;
 
     Cluster(Draft draft, List<Problem> warnings) {
@@ -38,11 +38,11 @@ public final class Cluster {
         this.runtime = draft.effectiveRuntime().orElseThrow();
         this.etcdMembers = draft.etcdMembers();
         this.hosts = draft.hosts();
-this.workers = draft.workers();
-this.withoutPool = new NodeSettings(draft, null);
-var byPool = new HashMap<String, NodeSettings>();
-draft.pools().forEach(pool -> byPool.put(pool.name(), new NodeSettings(draft, pool)));
-draft.poolsByHost().forEach((host, pool) -> pooled.put(host, byPool.get(pool.name())));
+        this.workers = draft.workers();
+        this.withoutPool = new NodeSettings(draft, null);
+        var byPool = new HashMap<String, NodeSettings>();
+        draft.pools().forEach(pool -> byPool.put(pool.name(), new NodeSettings(draft, pool)));
+        draft.poolsByHost().forEach((host, pool) -> pooled.put(host, byPool.get(pool.name())));
         this.warnings = warnings;
     }
 
@@ -97,16 +97,24 @@ draft.poolsByHost().forEach((host, pool) -> pooled.put(host, byPool.get(pool.nam
     }
 
     /** The hosts that only run pods, in the order given. Those that only a pool names come last. */
-    public List<Host> workers() { return workers; }
+    public List<Host> workers() {
+        return workers;
+    }
 
     /** The pools of nodes, in the order given. */
-    public List<Pool> pools() { return draft.pools(); }
+    public List<Pool> pools() {
+        return draft.pools();
+    }
 
     /** The settings of a host's node: the cluster's, with those of the host's pool on top. */
-    public NodeSettings node(Host host) { return pooled.getOrDefault(Objects.requireNonNull(host, "host"), withoutPool); }
+    public NodeSettings node(Host host) {
+        return pooled.getOrDefault(Objects.requireNonNull(host, "host"), withoutPool);
+    }
 
     /** Whether the masters take ordinary pods. The default is false. */
-    public boolean mastersRunPods() { return draft.mastersRunPods(); }
+    public boolean mastersRunPods() {
+        return draft.mastersRunPods();
+    }
 
     /** The hosts that run etcd members. The default is the masters. */
     public List<Host> etcdMembers() {
@@ -232,8 +240,8 @@ draft.poolsByHost().forEach((host, pool) -> pooled.put(host, byPool.get(pool.nam
         private @Nullable String kubernetes;
         private List<Host> masters;
         private List<Host> workers;
- private List<Pool> pools;
- private boolean mastersRunPods;
+        private List<Pool> pools;
+        private boolean mastersRunPods;
         private Etcd etcd;
         private @Nullable Endpoint endpoint;
         private @Nullable Cni network;
@@ -252,7 +260,10 @@ draft.poolsByHost().forEach((host, pool) -> pooled.put(host, byPool.get(pool.nam
         private Builder(Draft draft) {
             name = draft.name();
             kubernetes = draft.kubernetes();
-            masters = draft.masters(); workers = draft.listedWorkers(); pools = draft.pools(); mastersRunPods = draft.mastersRunPods();
+            masters = draft.masters();
+            workers = draft.listedWorkers();
+            pools = draft.pools();
+            mastersRunPods = draft.mastersRunPods();
             etcd = draft.etcd();
             endpoint = draft.endpoint();
             network = draft.network();
@@ -465,7 +476,11 @@ draft.poolsByHost().forEach((host, pool) -> pooled.put(host, byPool.get(pool.nam
             return new Draft(
                             name,
                             kubernetes,
-                            masters, workers, pools, mastersRunPods, etcd,
+                            masters,
+                            workers,
+                            pools,
+                            mastersRunPods,
+                            etcd,
                             endpoint,
                             network,
                             serviceSubnet,

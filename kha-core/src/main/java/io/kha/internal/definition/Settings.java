@@ -78,9 +78,22 @@ final class Settings {
                     "[192.168.60.81, 192.168.60.82]",
                     "The hosts that only run pods, as addresses or as mappings with address, name and port.",
                     HostSettings.HOSTS,
-                    Draft::listedWorkers, Cluster.Builder::workers)
-.key("pools","[{name: gpu, hosts: [192.168.60.91], labels: {example.org/gpu: a100}}]","Nodes with labels, taints and kubelet settings of their own.",PoolSettings.POOLS,Draft::pools,Cluster.Builder::pools)
-.key("mastersRunPods","true","Whether the masters take ordinary pods. Default: false.",Scalars.SWITCH,Draft::mastersRunPods,Cluster.Builder::mastersRunPods)
+                    Draft::listedWorkers,
+                    Cluster.Builder::workers)
+            .key(
+                    "pools",
+                    "[{name: gpu, hosts: [192.168.60.91], labels: {example.org/gpu: a100}}]",
+                    "Nodes with labels, taints and kubelet settings of their own.",
+                    PoolSettings.POOLS,
+                    Draft::pools,
+                    Cluster.Builder::pools)
+            .key(
+                    "mastersRunPods",
+                    "true",
+                    "Whether the masters take ordinary pods. Default: false.",
+                    Scalars.SWITCH,
+                    Draft::mastersRunPods,
+                    Cluster.Builder::mastersRunPods)
             .key(
                     "leaving",
                     "[192.168.60.83]",

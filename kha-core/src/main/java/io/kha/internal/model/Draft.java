@@ -1,7 +1,5 @@
 package io.kha.internal.model;
 
-import io.kha.internal.util.Lists;
-import io.kha.Pool;
 import io.kha.Binaries;
 import io.kha.Cni;
 import io.kha.ContainerRuntime;
@@ -13,8 +11,10 @@ import io.kha.Kubeadm;
 import io.kha.Maintenance;
 import io.kha.OperatingSystem;
 import io.kha.Pki;
+import io.kha.Pool;
 import io.kha.Programs;
 import io.kha.Version;
+import io.kha.internal.util.Lists;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,9 +29,9 @@ public record Draft(
         @Nullable String kubernetes,
         List<Host> masters,
         List<Host> listedWorkers,
- List<Pool> pools,
- boolean mastersRunPods,
- Etcd etcd,
+        List<Pool> pools,
+        boolean mastersRunPods,
+        Etcd etcd,
         @Nullable Endpoint endpoint,
         @Nullable Cni network,
         String serviceSubnet,
@@ -52,7 +52,10 @@ public record Draft(
                 name,
                 null,
                 List.of(),
-                List.of(), List.of(), false, Etcd.external(),
+                List.of(),
+                List.of(),
+                false,
+                Etcd.external(),
                 null,
                 null,
                 "10.96.0.0/12",
@@ -75,7 +78,9 @@ public record Draft(
                 name.strip(),
                 version().map(Version::toString).orElse(kubernetes),
                 normalised(masters),
-                normalised(listedWorkers), pools.stream().map(pool -> pool.hosts(normalised(pool.hosts()))).toList(), mastersRunPods,
+                normalised(listedWorkers),
+                pools.stream().map(pool -> pool.hosts(normalised(pool.hosts()))).toList(),
+                mastersRunPods,
                 etcd.members().isEmpty() ? mode : mode.members(normalised(etcd.members())),
                 endpoint,
                 network,

@@ -1,12 +1,12 @@
 package io.kha.internal.model;
 
-import io.kha.internal.util.Lists;
-import java.util.HashSet;
 import inet.ipaddr.IPAddress;
 import io.kha.Endpoint;
 import io.kha.Host;
+import io.kha.internal.util.Lists;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +34,7 @@ final class HostCheck implements Check {
         var all = new ArrayList<Named>();
         add(all, Role.MASTER, "masters", draft.masters());
         add(all, Role.WORKER, "workers", draft.listedWorkers());
-addPools(all, draft);
+        addPools(all, draft);
         if (!draft.etcd().members().isEmpty()) {
             add(all, Role.MEMBER, "etcd.members", draft.etcdMembers());
         }

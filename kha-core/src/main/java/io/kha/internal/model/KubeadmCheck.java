@@ -65,11 +65,13 @@ final class KubeadmCheck implements Check {
     }
 
     static void kubelet(String where, Map<String, Object> fields, Findings findings) {
-tree(where, fields, findings);
-fields.keySet().forEach(name -> KubeletFields.meantBy(name).ifPresent(field -> findings.warning(where + "." + name, "the kubelet has no field of this spelling", "write " + field)));
-}
+        tree(where, fields, findings);
+        fields.keySet().forEach(name -> KubeletFields.meantBy(name)
+                .ifPresent(field -> findings.warning(
+                        where + "." + name, "the kubelet has no field of this spelling", "write " + field)));
+    }
 
-/** Settings that old releases would ignore. */
+    /** Settings that old releases would ignore. */
     private static void ofRelease(Release release, Draft draft, Findings findings) {
         var kubeadm = draft.kubeadm();
         var units = draft.binaries() != null;

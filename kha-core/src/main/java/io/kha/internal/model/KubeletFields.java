@@ -33,9 +33,11 @@ public final class KubeletFields {
     private KubeletFields() {}
 
     /** Whether a flag sets a field, as {@code max-pods} sets {@code maxPods}. The flag wins. */
-public static boolean isFlagOf(String flag, String field) { return flag.replace("-", "").equalsIgnoreCase(field); }
+    public static boolean isFlagOf(String flag, String field) {
+        return flag.replace("-", "").equalsIgnoreCase(field);
+    }
 
-/** Returns the field that differs from a name only in capitals, dashes or underscores. The kubelet ignores such a name. */
+    /** Returns the field that differs from a name only in capitals, dashes or underscores. The kubelet ignores such a name. */
     static Optional<String> meantBy(String name) {
         var letters = name.replaceAll("[-_]", "");
         return KNOWN.stream()

@@ -5,10 +5,15 @@ import java.time.Duration;
 /** Checks the settings for taking nodes out of service. */
 final class MaintenanceCheck implements Check {
     static void share(String where, String most, Findings findings) {
-if (!most.matches("[1-9][0-9]{0,8}|([1-9][0-9]?|100) ?%")) { findings.error(where, Shown.quoted(most) + " is not a number or a share of workers", "give a number from 1 on, or a share from 1% to 100%"); }
-}
+        if (!most.matches("[1-9][0-9]{0,8}|([1-9][0-9]?|100) ?%")) {
+            findings.error(
+                    where,
+                    Shown.quoted(most) + " is not a number or a share of workers",
+                    "give a number from 1 on, or a share from 1% to 100%");
+        }
+    }
 
-@Override
+    @Override
     public void check(Draft draft, Findings findings) {
         var maintenance = draft.maintenance();
         share("maintenance.maxUnavailable", maintenance.maxUnavailable(), findings);

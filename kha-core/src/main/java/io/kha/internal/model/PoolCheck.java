@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
 /** Checks the pools of nodes. Their hosts' names and addresses are checked with all others, in {@link HostCheck}. */
 final class PoolCheck implements Check {
     private static final Pattern WORD = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?");
-    private static final String WORD_REMEDY = "at most 63 letters, digits, -, _ and ., with a letter or digit at both ends";
+    private static final String WORD_REMEDY =
+            "at most 63 letters, digits, -, _ and ., with a letter or digit at both ends";
     private static final List<String> EFFECTS = List.of("NoSchedule", "PreferNoSchedule", "NoExecute");
     private static final Pattern KUBELETS_LABEL = Pattern.compile("(beta\\.)?kubernetes\\.io/(hostname|os|arch)");
     private static final Pattern CONTROLLERS_TAINT = Pattern.compile("node\\.(cloudprovider\\.)?kubernetes\\.io/.*");
@@ -41,7 +42,9 @@ final class PoolCheck implements Check {
             var where = "pools[" + i + "]";
             if (!NameForms.label(pool.name())) {
                 findings.error(
-                        where + ".name", Shown.quoted(pool.name()) + " is not an RFC 1123 label", NameForms.LABEL_REMEDY);
+                        where + ".name",
+                        Shown.quoted(pool.name()) + " is not an RFC 1123 label",
+                        NameForms.LABEL_REMEDY);
             } else if (!names.add(pool.name())) {
                 findings.error(where + ".name", "two pools are named " + pool.name(), "give each pool its own name");
             }
@@ -155,7 +158,9 @@ final class PoolCheck implements Check {
         var flags = draft.kubeadm().extraArgs(Kubeadm.Component.KUBELET);
         if (!pool.kubelet().isEmpty() && draft.binaries() == null) {
             var instead = "use the pool's kubeletArgs, such as max-pods";
-            if (draft.version().filter(v -> !new Release(v).kubeletReadsDropIns()).isPresent()) {
+            if (draft.version()
+                    .filter(v -> !new Release(v).kubeletReadsDropIns())
+                    .isPresent()) {
                 findings.error(where + ".kubelet", "before 1.30 all kubelets of kubeadm have the same fields", instead);
             } else if (flags.containsKey("config-dir") || pool.kubeletArgs().containsKey("config-dir")) {
                 findings.error(
@@ -201,7 +206,8 @@ final class PoolCheck implements Check {
         var closed = !draft.masters().isEmpty()
                 && Lists.concat(draft.masters(), draft.workers()).stream()
                         .map(pools::get)
-                        .allMatch(pool -> pool != null && pool.taints().stream().anyMatch(taint -> keepsDnsAway(taint, draft)));
+                        .allMatch(pool ->
+                                pool != null && pool.taints().stream().anyMatch(taint -> keepsDnsAway(taint, draft)));
         if (closed && (draft.binaries() == null || draft.binaries().hasDns())) {
             findings.error(
                     "pools",
@@ -211,6 +217,7 @@ final class PoolCheck implements Check {
     }
 
     private static boolean keepsDnsAway(Taint taint, Draft draft) {
-        return taint.effect().matches("NoSchedule|NoExecute") && !(taint.key().equals("CriticalAddonsOnly") && draft.binaries() == null);
+        return taint.effect().matches("NoSchedule|NoExecute")
+                && !(taint.key().equals("CriticalAddonsOnly") && draft.binaries() == null);
     }
 }

@@ -326,9 +326,11 @@ public record Release(Version version) {
     // Kubelets
 
     /** Whether kubelets merge the files of {@code --config-dir} into their configuration. */
-public boolean kubeletReadsDropIns() { return since(30); }
+    public boolean kubeletReadsDropIns() {
+        return since(30);
+    }
 
-/** Whether kubelets run on hosts with cgroups of version 2. */
+    /** Whether kubelets run on hosts with cgroups of version 2. */
     public boolean runsOnCgroups2() {
         return since(19);
     }

@@ -1,6 +1,5 @@
 package io.kha.internal.definition;
 
-import io.kha.Pool;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kha.AptPrograms;
@@ -16,6 +15,7 @@ import io.kha.Kubeadm;
 import io.kha.Maintenance;
 import io.kha.Nginx;
 import io.kha.Pki;
+import io.kha.Pool;
 import io.kha.Programs;
 import io.kha.Vip;
 import java.lang.reflect.Method;
@@ -54,7 +54,8 @@ class SettingsTest {
             HttpProxy.class,
             Kubeadm.class,
             Pki.class,
-            Maintenance.class, Pool.class,
+            Maintenance.class,
+            Pool.class,
             Authority.class);
 
     @Test

@@ -1,9 +1,9 @@
 package io.kha.internal.recipe.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.internal.model.NodeRoles;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.ApiLists;
-import io.kha.internal.model.NodeRoles;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
