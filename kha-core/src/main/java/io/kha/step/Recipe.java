@@ -100,7 +100,7 @@ public final class Recipe {
                         || removed instanceof MaintenanceStep
                         || p.step().id().startsWith("binaries/")
                 ? new Placement(
-                        p.step(),
+                        StandardRecipe.fitted(p.step(), next),
                         p.where(),
                         p.after().stream().filter(other -> !other.equals(id)).collect(Collectors.toSet()),
                         p.rolling(),

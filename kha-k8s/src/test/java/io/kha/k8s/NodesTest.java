@@ -132,6 +132,14 @@ class NodesTest {
     }
 
     @Test
+    void theDrainsOfAStepThatWasLeftOutAreNotExpected() {
+        try (var own = Kha.over(fleet, o -> o.executor(Runnable::run).recipe(kha.recipe().without("upgrade/host")))) {
+            var plan = own.plan(updated);
+            assertTrue(plan.isUpToDate(), plan::toString);
+        }
+    }
+
+    @Test
     void theLastNodeIsWaitedForAndHoldsUpTheNextKindOfWork() {
         deploy("web", 1, "nodeSelector: {kubernetes.io/hostname: w2}");
         webhook("Fail");

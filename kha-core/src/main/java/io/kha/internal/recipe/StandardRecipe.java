@@ -137,6 +137,7 @@ import io.kha.internal.render.UnitProgram;
 import io.kha.step.ClusterApi;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
+import io.kha.step.Step;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -193,7 +194,7 @@ public final class StandardRecipe {
             List.of(
                 on(Where.whileLeaving(MASTERS), new ClusterStays()),
                 on(MEMBERS, new RestoreFinished()),
-                on(theApi, new MaintenanceAllowed(DRAINS, Cluster::leaving)),
+                on(theApi, allowed(DRAINS)),
                 on(Where.when(AddonsSpared::applies, theApi), new AddonsSpared()),
                 on(theApi, new DeadMastersDeleted()),
                 on(SettingNotes.on(Where.when(cluster -> api != null, NODES)), new SettingsRecovered()),
@@ -318,7 +319,7 @@ public final class StandardRecipe {
                 oneAtATime(BINARIES_NODES, new UnitsRestarted("binaries/node-set", "the kubelet and kube-proxy have their settings", UnitProgram.NODE)),
                 on(DrainingStep::hosts, DOCKER_PROXY).rolling(paced),
                 on(DrainingStep::hosts, HOST_UPDATE).rolling(paced),
-                on(theApi, DrainsPaced.ofMaintenance("drains/paced", fleet -> DrainingStep.due(DRAINS, fleet))))),
+                on(theApi, paced(DRAINS)))),
             // New hosts join, with the new version. A stacked etcd takes one new member at a time.
             List.of(
                 on(SettingNotes.on(NODES), new SettingsNoted()).after(CONTROL_PLANE),
@@ -343,10 +344,32 @@ public final class StandardRecipe {
                 oneAtATime(MASTERS, new VipReleased()))),
             // Last come the steps on the API, which kha-k8s brings.
             Stream.ofNullable(api).flatMap(provider -> provider.placements().stream()).map(StandardRecipe::afterHosts).toList(),
-            List.of(on(theApi, new DrainsEnded(fleet -> DrainingStep.due(DRAINS, fleet))).after(NODES_CHANGED).after(RUNTIME.id())))
+            List.of(on(theApi, ended(DRAINS)).after(NODES_CHANGED).after(RUNTIME.id())))
         .flatMap(List::stream).toList();
     }
     // spotless:on
+
+    private static Step allowed(List<DrainingStep> drains) {
+        return new MaintenanceAllowed(drains, Cluster::leaving);
+    }
+
+    private static Step paced(List<DrainingStep> drains) {
+        return DrainsPaced.ofMaintenance("drains/paced", fleet -> DrainingStep.due(drains, fleet));
+    }
+
+    private static Step ended(List<DrainingStep> drains) {
+        return new DrainsEnded(fleet -> DrainingStep.due(drains, fleet));
+    }
+
+    /** A step as a recipe with only these placements needs it: none expects the drains of a step that was left out. */
+    public static Step fitted(Step step, List<Placement> placements) {
+        var steps = placements.stream().map(Placement::step).toList();
+        var drains = DRAINS.stream().filter(steps::contains).toList();
+        return Stream.of(allowed(drains), paced(drains), ended(drains))
+                .filter(anew -> anew.getClass() == step.getClass() && anew.id().equals(step.id()))
+                .findFirst()
+                .orElse(step);
+    }
 
     /** A step on the API waits for the control plane; one that waits for nodes to join also waits for changes of nodes. */
     private static Placement afterHosts(Placement placement) {
