@@ -20,6 +20,7 @@ final class HostScripts implements Program {
                 cordon(host, true);
                 Evictions.drain(host, Duration.ofSeconds(Long.parseLong(arguments.get(2))));
             }
+            case "await-node" -> awaitNode(host);
             case "uncordon" -> cordon(host, false);
             case "upgrade" -> new KubeadmUpgrade(host).upgrade(arguments);
             case "upgrade-addons" -> List.of("kube-proxy", "coredns").forEach(new KubeadmAddons(host)::setImage);
@@ -103,13 +104,17 @@ final class HostScripts implements Program {
                 .objects;
     }
 
+    private static void awaitNode(SimulatedHost host) {
+        if (objects(host).get(ApiPath.of("/api/v1/nodes/" + host.name())) == null
+                || !host.unit("kubelet.service").isActive()) {
+            throw new OpFailure(1, host + " is not Ready and stays cordoned");
+        }
+    }
+
     private static void cordon(SimulatedHost host, boolean on) {
         var objects = objects(host);
         var path = ApiPath.of("/api/v1/nodes/" + host.name());
         var old = objects.get(path);
-        if (!on && (old == null || !host.unit("kubelet.service").isActive())) {
-            throw new OpFailure(1, host + " is not Ready and stays cordoned");
-        }
         if (old == null) {
             return;
         }

@@ -11,15 +11,14 @@ import io.kha.internal.render.Flannel;
 import io.kha.internal.util.Lists;
 import io.kha.transport.Op;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Which programs an operation waits for. A wait must not end for a program that it does not need: a later step may mend that one. */
 public final class WaitedFor {
     private static final List<String> OTHERS = List.of("kubelet", "kube-proxy", "flanneld", "keepalived", "nginx");
 
-    /** The commands that start programs of a node and wait for them, apart from the scripts that restart one. */
-    private static final Set<String> STARTING = Set.of(Names.INIT_RUN, Names.JOIN_RUN, "uncordon");
+    private static final String ETCD = "etcd";
+    private static final String APISERVER = "kube-apiserver";
 
     private WaitedFor() {}
 
@@ -35,20 +34,35 @@ public final class WaitedFor {
         if (op instanceof Op.Exec exec) {
             var name = HostScript.name(exec).orElse(String.valueOf(exec.run()));
             // kubeadm has to stay: it puts the earlier manifests back, and a stacked etcd's data.
-            var upgrade = name.equals("upgrade");
-            // New settings may be what mends a kubelet that fails, and their script soon tells the kubelet's errors
-            // itself.
-            var restarts = HostScript.restarts(exec) && !name.equals("set-kubelet") && !renewsExpired(name, exec);
-            if (upgrade || restarts || STARTING.contains(name)) {
-                return new Suspects(Lists.concat(CONTROL_PLANE, node), !upgrade);
-            }
+            var programs = ofCommand(name, exec.argv(), node, cluster);
+            return new Suspects(programs, !programs.isEmpty() && !name.equals("upgrade"));
         }
         return Suspects.NONE;
     }
 
-    /** That script waits for nothing. The kubelet's certificate has expired too, so it ends again and again until the next step. */
-    private static boolean renewsExpired(String script, Op.Exec exec) {
-        return script.equals("renew") && exec.argv().contains(StaticPods.AT_ONCE);
+    /** The script set-kubelet is missing: new settings may be what mends a failing kubelet, and it soon tells the kubelet's errors itself. */
+    private static List<String> ofCommand(String name, List<String> argv, List<String> node, Cluster cluster) {
+        // An apiserver uses only the stacked member beside it, but any member of an external etcd.
+        var api = cluster.etcd().isStacked() ? List.of(ETCD, APISERVER) : List.of(APISERVER);
+        var all = Lists.concat(api, List.of("kube-controller-manager", "kube-scheduler"), node);
+        var given = CONTROL_PLANE.stream()
+                .filter(argv::contains)
+                .flatMap(program -> program.equals(APISERVER) ? api.stream() : Stream.of(program))
+                .toList();
+        return switch (name) {
+            case Names.INIT_RUN, Names.JOIN_RUN, "upgrade" -> Lists.concat(CONTROL_PLANE, node);
+            case "await-node" -> cluster.binaries().isEmpty() ? all : node;
+            // Expired certificates are renewed without a wait. The kubelet ends again and again until the next step.
+            case "renew" -> argv.contains(StaticPods.AT_ONCE) ? List.of() : all;
+            case "restart-pod", "rotate-control-plane", "set-control-plane" -> Lists.concat(given, node);
+            case "etcd-servers", "set-endpoint" -> Lists.concat(api, node);
+            case "etcd-flags" -> Lists.with(node, ETCD);
+            case "rotate-etcd" -> argv.contains("issue-new") ? List.of() : Lists.with(node, ETCD);
+            case "rotate-kubelet" -> node;
+            case "set-dns", "set-kube-proxy", "upgrade-addons", "rotate-tokens" -> api;
+            case "restore-addons", "restore-config", "restore-watchers" -> api;
+            default -> List.of();
+        };
     }
 
     /** The programs that the words of a wait name, and for a pod those that run it. */

@@ -12,7 +12,9 @@ import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Secret;
 import io.kha.internal.logs.LastErrors;
+import io.kha.internal.logs.Suspects;
 import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.components.StaticPods;
 import io.kha.step.Check;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -118,6 +120,22 @@ class LookoutTest implements Transport {
         assertEquals(List.of(), stopped);
         assertEquals(Duration.ofSeconds(35), waited);
         assertTrue(failure.remedy().contains("`systemctl is-active kha-upgrade.service`"), failure::remedy);
+    }
+
+    @Test
+    void aFailingSchedulerDoesNotStopTheRestartOfAnApiserver() {
+        logs = ends("kube-scheduler", "Error: unknown flag: --nope");
+        failure(new StaticPods(bench.cluster)
+                .restartApiserver(bench.cluster.masters().get(0)));
+        assertEquals(List.of(), stopped);
+        assertEquals(Duration.ofMinutes(10), waited);
+    }
+
+    @Test
+    void theWaitForADrainedNodeEndsSoonWhenItsRuntimeFailsForGood() {
+        logs = ends(Suspects.ofNode(bench.cluster).get(1), "failed to load its configuration");
+        failure(HostScript.of("await-node").detached(Duration.ofMinutes(11), Map.of()));
+        assertEquals(List.of("kha-await-node.service"), stopped);
     }
 
     @Test

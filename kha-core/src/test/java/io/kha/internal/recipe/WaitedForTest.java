@@ -5,15 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cluster;
 import io.kha.Cni;
+import io.kha.Etcd;
 import io.kha.Programs;
 import io.kha.internal.logs.Suspects;
+import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.components.StaticPods;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class WaitedForTest {
-    private final Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
+    private Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
             .masters("10.0.0.1")
             .network(Cni.flannel("10.244.0.0/16"))
             .programs(Programs.present()));
@@ -23,9 +26,30 @@ class WaitedForTest {
         return WaitedFor.by(script.detached(Duration.ofMinutes(1), Map.of()), cluster);
     }
 
+    private List<String> of(String script, String... arguments) {
+        return WaitedFor.by(HostScript.of(script, arguments).detached(Duration.ofMinutes(1), Map.of()), cluster)
+                .programs();
+    }
+
     @Test
     void aFailingKubeletDoesNotStopTheRenewalOfExpiredCertificates() {
         assertEquals(Suspects.NONE, ofRenewal(true));
         assertTrue(ofRenewal(false).programs().contains("kubelet"));
+    }
+
+    @Test
+    void aScriptWaitsOnlyForWhatItRestartsOrAsks() {
+        assertEquals(List.of("kube-scheduler", "kubelet", "containerd"), of("set-control-plane", "kube-scheduler"));
+        assertEquals(List.of("kube-apiserver", "kubelet", "containerd"), of("restart-pod", "kube-apiserver"));
+        assertEquals(List.of("kubelet", "containerd", "etcd"), of("etcd-flags"));
+        assertEquals(List.of("kubelet", "containerd"), of("rotate-kubelet"));
+        assertEquals(List.of("kube-apiserver"), of("set-dns"));
+        assertEquals(List.of(), of("pull-images"));
+    }
+
+    @Test
+    void anApiserverNeedsTheStackedMemberBesideIt() {
+        cluster = cluster.with(c -> c.etcd(Etcd.stacked()));
+        assertEquals(List.of("etcd", "kube-apiserver", "kubelet", "containerd"), of("restart-pod", "kube-apiserver"));
     }
 }

@@ -35,11 +35,6 @@ public record HostScript(String name, List<String> arguments, String functions) 
                 : Optional.empty();
     }
 
-    /** Whether an operation runs a script that was made {@link #restarting}. */
-    public static boolean restarts(Op.Exec op) {
-        return op.input() instanceof Content.Text script && script.text().contains(ScriptText.of("restarts"));
-    }
-
     public HostScript with(Collection<String> more) {
         return new HostScript(name, Lists.concat(arguments, more), functions);
     }
@@ -70,7 +65,7 @@ public record HostScript(String name, List<String> arguments, String functions) 
         return new HostScript(name, arguments, functions + function + "() { " + Words.quote(command) + " \"$@\"; }\n");
     }
 
-    /** Runs the script under the host's lock. */
+    /** Runs the script under the host's lock. kha cannot end it early, so a long wait belongs into an operation before it. */
     public Op.Exec attached(Duration limit, Map<Read<?>, Object> makes) {
         return exec(null, limit, makes);
     }

@@ -104,6 +104,7 @@ public final class EtcdJoined extends NamedStep implements MaintenanceStep {
         if (!environment.isEmpty() || !member.runs(seen)) { // a running one may have its vote by now
             ops.addAll(member.start(seen, entering));
         }
+        ops.add(member.awaitAnswer());
         ops.add(etcdctl.change("promote", host, voters));
         ops.add(member.awaitHealthy());
         return Decision.change(

@@ -294,6 +294,12 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
                         "restore the old address and .peerPort(..); kha does not move etcd members"));
     }
 
+    /** Waits until the member answers. A learner does so once it has got etcd's data, which may take minutes. */
+    public Op awaitAnswer() {
+        return new Op.Await(
+                "etcd answers on " + host, statusRead().argv(), Duration.ofMinutes(9), Duration.ofSeconds(1));
+    }
+
     /** Waits until the member takes part in a quorum. */
     public Op awaitHealthy() {
         return new Op.Await(

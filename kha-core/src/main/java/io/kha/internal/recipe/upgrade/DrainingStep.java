@@ -95,19 +95,20 @@ public abstract class DrainingStep extends NamedStep implements BatchedStep, Des
             if (cluster.binaries().isEmpty()) {
                 ops.add(KubeletRuns.STAYS_UP);
             }
+            var endpoint = cluster.endpoint().hostPort();
+            var kubelet = cluster.binaries().isEmpty()
+                    ? "kubelet"
+                    : ProgramsPlaced.path(UnitProgram.KUBELET, cluster, fleet.inventory());
             ops.add(HostScript.of(
-                            "uncordon",
+                            "await-node",
                             host.name(),
-                            cluster.endpoint().hostPort(),
+                            endpoint,
                             cluster.runtime().toString())
-                    .defining(
-                            "kubelet",
-                            List.of(
-                                    "command",
-                                    cluster.binaries().isEmpty()
-                                            ? "kubelet"
-                                            : ProgramsPlaced.path(UnitProgram.KUBELET, cluster, fleet.inventory())))
-                    .attached(Duration.ofMinutes(13), ApiLists.DISTURBED));
+                    .defining("kubelet", List.of("command", kubelet))
+                    .detached(Duration.ofMinutes(11), ApiLists.DISTURBED));
+            // Not detached: left over from a run that was cut off, it could undo the next run's drain.
+            ops.add(HostScript.of("uncordon", host.name(), endpoint)
+                    .attached(Duration.ofMinutes(3), ApiLists.DISTURBED));
         }
         if (Roles.isMaster(seen)) {
             ops.addAll(0, Components.awaitOthers(seen, fleet));
