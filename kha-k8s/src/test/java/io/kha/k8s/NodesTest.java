@@ -133,7 +133,8 @@ class NodesTest {
 
     @Test
     void theDrainsOfAStepThatWasLeftOutAreNotExpected() {
-        try (var own = Kha.over(fleet, o -> o.executor(Runnable::run).recipe(kha.recipe().without("upgrade/host")))) {
+        try (var own = Kha.over(
+                fleet, o -> o.executor(Runnable::run).recipe(kha.recipe().without("upgrade/host")))) {
             var plan = own.plan(updated);
             assertTrue(plan.isUpToDate(), plan::toString);
         }
