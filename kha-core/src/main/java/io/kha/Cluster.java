@@ -213,6 +213,16 @@ public final class Cluster {
         return Optional.ofNullable(draft.binaries());
     }
 
+    /** What leads the addresses of Services to their pods. The default is {@link ServiceProxy#kubeProxy()}. */
+    public ServiceProxy serviceProxy() {
+        return draft.serviceProxy();
+    }
+
+    /** The cloud whose controller initializes the nodes; empty if there is none. */
+    public Optional<CloudProvider> cloudProvider() {
+        return Optional.ofNullable(draft.cloudProvider());
+    }
+
     /** Doubtful settings, each with its remedy. */
     public List<Problem> warnings() {
         return warnings;
@@ -245,6 +255,8 @@ public final class Cluster {
         private Etcd etcd;
         private @Nullable Endpoint endpoint;
         private @Nullable Cni network;
+        private ServiceProxy serviceProxy;
+        private @Nullable CloudProvider cloudProvider;
         private String serviceSubnet;
         private String dnsDomain;
         private @Nullable ContainerRuntime runtime;
@@ -267,6 +279,8 @@ public final class Cluster {
             etcd = draft.etcd();
             endpoint = draft.endpoint();
             network = draft.network();
+            serviceProxy = draft.serviceProxy();
+            cloudProvider = draft.cloudProvider();
             serviceSubnet = draft.serviceSubnet();
             dnsDomain = draft.dnsDomain();
             runtime = draft.runtime();
@@ -397,6 +411,18 @@ public final class Cluster {
             return this;
         }
 
+        /** Sets what leads the addresses of Services to their pods. The default is {@link ServiceProxy#kubeProxy()}. */
+        public Builder serviceProxy(ServiceProxy serviceProxy) {
+            this.serviceProxy = Objects.requireNonNull(serviceProxy, "serviceProxy");
+            return this;
+        }
+
+        /** Sets the cloud whose controller initializes the nodes. The default is none. Nodes that have joined cannot change that. */
+        public Builder cloudProvider(CloudProvider cloudProvider) {
+            this.cloudProvider = Objects.requireNonNull(cloudProvider, "cloudProvider");
+            return this;
+        }
+
         /** Sets the DNS domain of the services. The default is {@code cluster.local}. */
         public Builder dnsDomain(String domain) {
             this.dnsDomain = Objects.requireNonNull(domain, "dnsDomain");
@@ -486,6 +512,8 @@ public final class Cluster {
                             serviceSubnet,
                             dnsDomain,
                             runtime,
+                            serviceProxy,
+                            cloudProvider,
                             programs,
                             images,
                             kubeadm,

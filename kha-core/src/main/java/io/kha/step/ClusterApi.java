@@ -1,7 +1,9 @@
 package io.kha.step;
 
+import io.kha.CloudProvider;
 import io.kha.Cluster;
 import io.kha.Secret;
+import io.kha.internal.model.EndpointPlaced;
 import io.kha.internal.model.KubeProxyFlags;
 import io.kha.internal.model.ObjectConditions;
 import io.kha.internal.model.PodSubnetPlaced;
@@ -25,8 +27,15 @@ public interface ClusterApi {
     static String networkManifest(Cluster cluster) {
         var network = cluster.network();
         return network.manifest()
-                .map(given -> PodSubnetPlaced.in(given, network).text())
+                .map(given ->
+                        EndpointPlaced.in(PodSubnetPlaced.in(given, network).text(), cluster.endpoint()))
                 .orElseGet(() -> Flannel.inPods(cluster) ? Flannel.manifest(cluster) : "");
+    }
+
+    /** Returns the Kubernetes objects of the cloud provider's controller, as YAML documents; empty if kha installs none. */
+    static String cloudManifest(Cluster cluster) {
+        return EndpointPlaced.in(
+                cluster.cloudProvider().flatMap(CloudProvider::controller).orElse(""), cluster.endpoint());
     }
 
     /** Returns the settings of kube-proxy as flags, for Kubernetes before 1.9. */

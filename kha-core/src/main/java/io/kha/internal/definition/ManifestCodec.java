@@ -1,29 +1,57 @@
 package io.kha.internal.definition;
 
+import io.kha.CloudProvider;
 import io.kha.Cni;
 import io.kha.KhaException;
+import io.kha.internal.model.GivenManifest;
 import io.kha.internal.model.ManifestSecrets;
 import io.kha.internal.model.Shown;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
-/** Reads a manifest from a file, a URL or the document itself, as a network that has no addresses yet. */
-final class ManifestCodec implements Codec<Cni> {
+/**
+ * Reads a manifest from a file, a URL or the document itself, as a value that has no other settings yet.
+ *
+ * @param setter the method that takes the manifest in Java
+ */
+record ManifestCodec<T>(
+        String setter,
+        Function<String, T> ofText,
+        Function<URI, T> ofUrl,
+        Function<Path, T> ofFile,
+        Function<T, GivenManifest> manifest)
+        implements Codec<T> {
+    static final Codec<Cni> NETWORK = new ManifestCodec<>(
+            "Cni.manifest",
+            text -> Cni.manifest("", text),
+            url -> Cni.manifest("", url),
+            file -> Cni.manifest("", file),
+            cni -> new GivenManifest(cni.manifestSource(), cni.manifest().orElse(""), cni.trouble()));
+
+    static final Codec<CloudProvider> CONTROLLER = new ManifestCodec<>(
+            "CloudProvider.controller",
+            CloudProvider.external()::controller,
+            CloudProvider.external()::controller,
+            CloudProvider.external()::controller,
+            cloud -> new GivenManifest(
+                    cloud.controllerSource(), cloud.controller().orElse(""), cloud.trouble()));
 
     @Override
-    public Optional<Cni> read(Value value, String example, ReadContext context) {
+    public Optional<T> read(Value value, String example, ReadContext context) {
         if (value instanceof Value.Scalar scalar && scalar.text().contains("\n")) {
-            var network = Cni.manifest("", scalar.text());
-            secret(network)
+            var read = ofText.apply(scalar.text());
+            secret(manifest.apply(read))
                     .ifPresent(what ->
                             context.warning(value, what, "put the manifest into a file, and name that file here"));
-            return Optional.of(network);
+            return Optional.of(read);
         }
         if (value instanceof Value.Scalar scalar && scalar.text().matches("(?i)https?://.*")) {
             try {
-                return Optional.of(Cni.manifest("", new URI(scalar.text())));
+                return Optional.of(ofUrl.apply(new URI(scalar.text())));
             } catch (URISyntaxException e) {
                 context.error(
                         value,
@@ -32,26 +60,27 @@ final class ManifestCodec implements Codec<Cni> {
                 return Optional.empty();
             }
         }
-        return Scalars.PATH.read(value, example, context).map(file -> Cni.manifest("", file));
+        return Scalars.PATH.read(value, example, context).map(ofFile);
     }
 
     /** Writes where the manifest came from; a given text as it is. */
     @Override
-    public Object write(Cni network, String where, SecretReferences references) {
-        if (!network.manifestSource().isEmpty()) {
-            return network.manifestSource();
+    public Object write(T value, String where, SecretReferences references) {
+        var given = manifest.apply(value);
+        if (!given.source().isEmpty()) {
+            return given.source();
         }
-        var secret = secret(network);
+        var secret = secret(given);
         if (secret.isPresent()) {
             throw new KhaException(where + " cannot be written: " + secret.get()
-                    + ": put the manifest into a file, and give that file to Cni.manifest");
+                    + ": put the manifest into a file, and give that file to " + setter);
         }
-        return network.manifest().orElse("");
+        return given.text();
     }
 
-    private static Optional<String> secret(Cni network) {
-        return network.manifest()
-                .filter(text -> network.trouble().isEmpty())
+    private static Optional<String> secret(GivenManifest given) {
+        return Optional.of(given.text())
+                .filter(text -> given.trouble().isEmpty())
                 .flatMap(text -> ManifestSecrets.in(text).stream().findFirst())
                 .map(found -> "the manifest has the data of the Secret " + Shown.quoted(found.secret())
                         + ", which every reader of the definition can see");

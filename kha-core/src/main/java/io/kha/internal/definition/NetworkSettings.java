@@ -18,7 +18,7 @@ final class NetworkSettings {
                             "calico.yaml",
                             "The manifest of a network, such as Calico's or Cilium's: a file on the machine that runs kha, an http or https"
                                     + " URL, or its text.",
-                            new ManifestCodec(),
+                            ManifestCodec.NETWORK,
                             cni -> cni,
                             (none, given) -> given)
                     .required(

@@ -7,6 +7,7 @@ import static io.kha.internal.definition.Scalars.word;
 import io.kha.Cluster;
 import io.kha.ContainerRuntime;
 import io.kha.Images;
+import io.kha.ServiceProxy;
 import io.kha.internal.model.Draft;
 import java.nio.file.Path;
 import java.util.List;
@@ -136,6 +137,20 @@ final class Settings {
                     TEXT,
                     Draft::dnsDomain,
                     Cluster.Builder::dnsDomain)
+            .key(
+                    "serviceProxy",
+                    "none",
+                    "What leads the addresses of Services to their pods: none for a network that replaces kube-proxy. Default: kube-proxy.",
+                    word(ServiceProxy::toString, ServiceProxy.kubeProxy(), ServiceProxy.none()),
+                    Draft::serviceProxy,
+                    Cluster.Builder::serviceProxy)
+            .key(
+                    "cloudProvider",
+                    "external",
+                    "The cloud whose controller initializes the nodes. Default: none.",
+                    CloudSettings.CLOUD_PROVIDER,
+                    Draft::cloudProvider,
+                    Cluster.Builder::cloudProvider)
             .key(
                     "runtime",
                     "containerd",

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.kha.CloudProvider;
 import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Problem;
@@ -74,7 +75,10 @@ public final class Redactor {
         Stream.of(pki.clusterCa(), pki.etcdCa(), pki.frontProxyCa())
                 .flatMap(Optional::stream)
                 .forEach(authority -> learn(authority.key()));
-        ManifestSecrets.in(cluster.network().manifest().orElse("")).forEach(found -> value(found.value()));
+        Stream.of(cluster.network().manifest(), cluster.cloudProvider().flatMap(CloudProvider::controller))
+                .flatMap(Optional::stream)
+                .flatMap(manifest -> ManifestSecrets.in(manifest).stream())
+                .forEach(found -> value(found.value()));
     }
 
     private void login(String user, String password) {

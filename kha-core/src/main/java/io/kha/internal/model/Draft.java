@@ -1,6 +1,7 @@
 package io.kha.internal.model;
 
 import io.kha.Binaries;
+import io.kha.CloudProvider;
 import io.kha.Cni;
 import io.kha.ContainerRuntime;
 import io.kha.Endpoint;
@@ -13,6 +14,7 @@ import io.kha.OperatingSystem;
 import io.kha.Pki;
 import io.kha.Pool;
 import io.kha.Programs;
+import io.kha.ServiceProxy;
 import io.kha.Version;
 import io.kha.internal.util.Lists;
 import java.util.LinkedHashMap;
@@ -37,6 +39,8 @@ public record Draft(
         String serviceSubnet,
         String dnsDomain,
         @Nullable ContainerRuntime runtime,
+        ServiceProxy serviceProxy,
+        @Nullable CloudProvider cloudProvider,
         Programs programs,
         Images images,
         Kubeadm kubeadm,
@@ -60,6 +64,8 @@ public record Draft(
                 null,
                 "10.96.0.0/12",
                 "cluster.local",
+                null,
+                ServiceProxy.kubeProxy(),
                 null,
                 Programs.apt(),
                 Images.pulled(),
@@ -87,6 +93,8 @@ public record Draft(
                 Ip.canonicalNetwork(serviceSubnet.strip()),
                 dnsDomain.strip().toLowerCase(Locale.ROOT),
                 runtime,
+                serviceProxy,
+                cloudProvider,
                 programs,
                 images,
                 kubeadm,

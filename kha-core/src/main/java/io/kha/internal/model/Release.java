@@ -188,6 +188,21 @@ public record Release(Version version) {
         return since(19) && !upgradeSkipsAddons();
     }
 
+    /** Whether an upgrade can leave a cluster without kube-proxy, in one of these two ways. */
+    public boolean worksWithoutKubeProxy() {
+        return since(19);
+    }
+
+    /** Whether kubeadm notes in kubeadm-config that an add-on was left out, and then needs no image of it. */
+    public boolean notesSkippedAddons() {
+        return since(31);
+    }
+
+    /** Whether kubeadm can print kube-proxy's ConfigMap. Before, it writes the DaemonSet anew with it. */
+    public boolean printsAddons() {
+        return since(25);
+    }
+
     /** Whether {@code kubeadm upgrade} keeps the number of CoreDNS' pods (kubernetes#85837). */
     public boolean upgradeKeepsDnsReplicas() {
         return since(18);

@@ -30,6 +30,8 @@ public final class Validation {
                 new EtcdCheck(),
                 new EndpointCheck(),
                 new NetworkCheck(),
+                new ServiceProxyCheck(),
+                new CloudCheck(),
                 new ProgramCheck(),
                 new SystemCheck(),
                 new MaintenanceCheck(),

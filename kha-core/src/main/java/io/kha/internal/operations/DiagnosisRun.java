@@ -117,14 +117,20 @@ public record DiagnosisRun(
     /** The cluster without a manifest that is a text with Secrets, which no written definition may have. */
     private Cluster writable() {
         var network = cluster.network();
-        if (!network.manifestSource().isEmpty()
-                || ManifestSecrets.in(network.manifest().orElse("")).isEmpty()) {
-            return cluster;
-        }
         var note =
                 "# The manifest has Secrets, so it is left out.\n{apiVersion: v1, kind: ConfigMap, metadata: {name: left-out, namespace: default}}\n";
-        return cluster.with(
-                c -> c.network(Cni.manifest(network.podSubnet(), note).nodePrefix(network.nodePrefix())));
+        var rest = hasSecrets(network.manifestSource(), network.manifest())
+                ? cluster.with(
+                        c -> c.network(Cni.manifest(network.podSubnet(), note).nodePrefix(network.nodePrefix())))
+                : cluster;
+        return cluster.cloudProvider()
+                .filter(cloud -> hasSecrets(cloud.controllerSource(), cloud.controller()))
+                .map(cloud -> rest.with(c -> c.cloudProvider(cloud.controller(note))))
+                .orElse(rest);
+    }
+
+    private static boolean hasSecrets(String source, Optional<String> manifest) {
+        return source.isEmpty() && !ManifestSecrets.in(manifest.orElse("")).isEmpty();
     }
 
     private Inventory files(List<String> missing) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kha.AptPrograms;
 import io.kha.Authority;
+import io.kha.CloudProvider;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
@@ -47,6 +48,7 @@ class SettingsTest {
             Vip.class,
             Nginx.class,
             Cni.class,
+            CloudProvider.class,
             Programs.class,
             Programs.Archive.class,
             AptPrograms.class,

@@ -9,6 +9,7 @@ import io.kha.Hosts;
 import io.kha.Pki;
 import io.kha.Problem;
 import io.kha.Secret;
+import io.kha.ServiceProxy;
 import java.io.StringWriter;
 import java.math.BigInteger;
 import java.security.KeyPair;
@@ -83,6 +84,8 @@ class PkiCheckTest {
                                 Cni.bridge("10.244.0.0/16"),
                                 draft.serviceSubnet(),
                                 draft.dnsDomain(),
+                                null,
+                                ServiceProxy.kubeProxy(),
                                 null,
                                 draft.programs(),
                                 draft.images(),

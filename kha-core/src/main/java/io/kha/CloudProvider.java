@@ -1,0 +1,98 @@
+package io.kha;
+
+import io.kha.internal.model.Given;
+import io.kha.internal.model.GivenManifest;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * A cloud whose controller, the cloud-controller-manager, initializes the nodes. Until it has, a node takes no ordinary pods. Immutable:
+ * every setter returns a new value. Values are checked when a {@link Cluster} is built.
+ */
+public final class CloudProvider {
+    private final Optional<GivenManifest> controller;
+    private final Map<String, String> providerIds;
+
+    private CloudProvider(Optional<GivenManifest> controller, Map<String, String> providerIds) {
+        this.controller = controller;
+        this.providerIds = providerIds;
+    }
+
+    /**
+     * Starts all kubelets with {@code --cloud-provider=external}. Without a {@link #controller(Path) controller} the caller installs one: an
+     * apply then does not wait for it or for the cluster's DNS, and {@link Kha#verify} lists the nodes that are not initialized.
+     */
+    public static CloudProvider external() {
+        return new CloudProvider(Optional.empty(), Map.of());
+    }
+
+    /**
+     * Installs the controller from its manifest, and waits until it has initialized the nodes. The file is read now; if it cannot be read,
+     * building the cluster fails with the reason.
+     */
+    public CloudProvider controller(Path manifest) {
+        return new CloudProvider(Optional.of(GivenManifest.read(manifest)), providerIds);
+    }
+
+    /** The same with a manifest that is downloaded now, to this machine, from an http or https URL. */
+    public CloudProvider controller(URI manifest) {
+        return new CloudProvider(Optional.of(GivenManifest.download(manifest)), providerIds);
+    }
+
+    /** The same with the text of a manifest. */
+    public CloudProvider controller(String manifest) {
+        return new CloudProvider(Optional.of(GivenManifest.of(manifest)), providerIds);
+    }
+
+    /**
+     * Sets the id by which the controller finds a node's machine. Without one, the controller looks for a machine with the node's name.
+     *
+     * @param host the name of a master or worker
+     * @param id the id in the cloud's form, such as {@code hcloud://4711} or {@code aws:///eu-west-1a/i-0abc}
+     */
+    public CloudProvider providerId(String host, String id) {
+        var all = new TreeMap<>(providerIds);
+        all.put(Given.word("host", host), Given.word("providerId", id));
+        return new CloudProvider(controller, Collections.unmodifiableMap(all));
+    }
+
+    /** The text of the controller's manifest; empty if the caller installs the controller. */
+    public Optional<String> controller() {
+        return controller.map(GivenManifest::text);
+    }
+
+    /** The file or the URL that the controller's manifest was read from; empty if there is none. */
+    public String controllerSource() {
+        return controller.map(GivenManifest::source).orElse("");
+    }
+
+    /** Why the controller's manifest could not be read; empty if it could, and always empty in a {@link Cluster}. */
+    public String trouble() {
+        return controller.map(GivenManifest::trouble).orElse("");
+    }
+
+    /** The provider ids by the names of their hosts. The default is none. */
+    public Map<String, String> providerIds() {
+        return providerIds;
+    }
+
+    @Override
+    public boolean equals(Object o) {
+        return o instanceof CloudProvider c && controller.equals(c.controller) && providerIds.equals(c.providerIds);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(controller, providerIds);
+    }
+
+    @Override
+    public String toString() {
+        return "external";
+    }
+}

@@ -1,0 +1,84 @@
+package io.kha.internal.model;
+
+import io.kha.CloudProvider;
+import io.kha.Host;
+import io.kha.Kubeadm;
+import io.kha.internal.util.Lists;
+import java.util.HashMap;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Checks that a cloud's controller can find the machine of each node. */
+final class CloudCheck implements Check {
+    private static final String WHERE = "cloudProvider";
+
+    /** Without blanks, quotes and variables: kubeadm writes the id into a file of systemd's as it is. */
+    private static final Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._:/@=+()-]{0,1023}");
+
+    @Override
+    public void check(Draft draft, Findings findings) {
+        var cloud = draft.cloudProvider();
+        if (cloud == null) {
+            return;
+        }
+        if (draft.version().filter(v -> !new Release(v).isMaintained()).isPresent()) {
+            findings.error(
+                    WHERE,
+                    "kha has no cloud provider for Kubernetes before 1.15",
+                    "use a later version, or remove cloudProvider");
+        }
+        if (!cloud.trouble().isEmpty()) {
+            findings.error(
+                    WHERE + ".controller",
+                    Shown.plain(cloud.trouble()),
+                    "give the file, the URL or the text of the cloud-controller-manager's manifest");
+        }
+        for (var flag : List.of("cloud-provider", "provider-id")) {
+            if (draft.kubeadm().extraArgs(Kubeadm.Component.KUBELET).containsKey(flag)) {
+                findings.error(
+                        "kubeadm.extraArgs.kubelet",
+                        "cloudProvider sets the flag " + flag + " already",
+                        "remove the flag");
+            }
+        }
+        var nodes = Lists.concat(draft.masters(), draft.workers());
+        ids(cloud, Lists.concat(nodes, draft.leaving()), findings);
+        var unnamed = nodes.stream()
+                .filter(node -> node.name().equals(Host.of(node.address()).name())
+                        && !cloud.providerIds().containsKey(node.name()))
+                .map(node -> Shown.plain(node.name()))
+                .toList();
+        if (!unnamed.isEmpty()) {
+            findings.error(
+                    WHERE,
+                    "the cloud's controller cannot find the machines of nodes that are named after their addresses: "
+                            + String.join(", ", unnamed),
+                    "give these hosts the names that their machines have in the cloud, or their ids: "
+                            + findings.syntax(".providerId(host, id)", "providerId: {HOST: ID}"));
+        }
+    }
+
+    private static void ids(CloudProvider cloud, List<Host> nodes, Findings findings) {
+        var names = nodes.stream().map(Host::name).toList();
+        var owners = new HashMap<String, String>();
+        cloud.providerIds().forEach((host, id) -> {
+            var where = WHERE + ".providerId." + Shown.plain(host);
+            var other = owners.putIfAbsent(id, host);
+            if (!names.contains(host)) {
+                findings.error(
+                        where,
+                        "no master or worker has the name " + Shown.quoted(host),
+                        "write the host's name, or remove the id");
+            }
+            if (!ID.matcher(id).matches()) {
+                findings.error(
+                        where,
+                        Shown.quoted(id) + " is not a provider id",
+                        "write it as the cloud does, such as hcloud://4711, in letters, digits and . _ : / @ = + ( ) -");
+            } else if (other != null) {
+                findings.error(
+                        where, Shown.plain(other) + " has the same id", "give each host the id of its own machine");
+            }
+        });
+    }
+}

@@ -1,0 +1,15 @@
+package io.kha.internal.model;
+
+import io.kha.Endpoint;
+
+/** The cluster's endpoint in a manifest, for pods that need the API before Services work. */
+public final class EndpointPlaced {
+    static final String HOST = "{endpointHost}";
+    static final String PORT = "{endpointPort}";
+
+    private EndpointPlaced() {}
+
+    public static String in(String manifest, Endpoint endpoint) {
+        return manifest.replace(HOST, endpoint.address()).replace(PORT, String.valueOf(endpoint.port()));
+    }
+}
