@@ -31,8 +31,14 @@ public final class Cluster {
     private final NodeSettings withoutPool;
     private final Map<Host, NodeSettings> pooled = new HashMap<>();
     private final List<Problem> warnings;
+    private final Map<String, String> dnsNames; // by address
 
     Cluster(Draft draft, List<Problem> warnings) {
+        this(draft, warnings, Map.of());
+    }
+
+    Cluster(Draft draft, List<Problem> warnings, Map<String, String> dnsNames) {
+        this.dnsNames = Map.copyOf(dnsNames);
         this.draft = draft;
         this.version = draft.version().orElseThrow();
         this.runtime = draft.effectiveRuntime().orElseThrow();
@@ -136,6 +142,11 @@ public final class Cluster {
                 .filter(h -> h.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new NoSuchElementException("no host \"" + name + "\" in " + name() + ": " + hosts));
+    }
+
+    /** The DNS name that a host's address was looked up by. Only the clusters that plans, steps and transports get have been looked up. */
+    public Optional<String> dnsName(Host host) {
+        return Optional.ofNullable(dnsNames.get(host.address()));
     }
 
     /** The settings of etcd. */
@@ -300,7 +311,7 @@ public final class Cluster {
             return this;
         }
 
-        /** Sets the hosts of the control plane by their addresses. The hosts are named after their addresses. At least one is required. */
+        /** Sets the hosts of the control plane by their addresses or DNS names, after which they are named. At least one is required. */
         public Builder masters(String... addresses) {
             return masters(Hosts.of(Objects.requireNonNull(addresses, "masters")));
         }
@@ -331,7 +342,7 @@ public final class Cluster {
             return masters(hosts);
         }
 
-        /** Sets the hosts that only run pods, by their addresses. The hosts are named after their addresses. */
+        /** Sets the hosts that only run pods, by their addresses or DNS names, after which they are named. */
         public Builder workers(String... addresses) {
             return workers(Hosts.of(Objects.requireNonNull(addresses, "workers")));
         }

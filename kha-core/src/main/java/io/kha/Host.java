@@ -1,28 +1,37 @@
 package io.kha;
 
 import io.kha.internal.model.Given;
+import io.kha.internal.model.Ip;
+import java.util.Locale;
 import java.util.Objects;
 
 /**
  * A Linux host. Immutable.
  *
  * @param name the name of the node in the cluster, a DNS name in lower case with at most 63 characters, with or without dots
- * @param address the IPv4 or IPv6 address of the host
+ * @param address the IPv4 or IPv6 address of the host, or a DNS name that has this address
  * @param port the port of the host's SSH server
  */
 public record Host(String name, String address, int port) {
     public Host {
         name = Given.word("name", name);
         address = Given.word("address", address);
+        address = Ip.isDnsName(address) ? address.toLowerCase(Locale.ROOT) : address;
     }
 
-    /** Returns a host with an address, named after the address ({@code ip-10-0-0-11}), and with SSH at port 22. */
+    /**
+     * Returns a host with SSH at port 22. With an address it is named after the address ({@code ip-10-0-0-11}); a DNS name is also the name of
+     * its node.
+     */
     public static Host of(String address) {
         Objects.requireNonNull(address, "address");
+        if (Ip.isDnsName(address.strip())) {
+            return of(address.strip().toLowerCase(Locale.ROOT), address);
+        }
         return of("ip-" + address.strip().replace('.', '-').replace(':', '-'), address);
     }
 
-    /** Returns a host with a name and an address, and with SSH at port 22. */
+    /** Returns a host with a name and an address or DNS name, and with SSH at port 22. */
     public static Host of(String name, String address) {
         return new Host(name, address, 22);
     }

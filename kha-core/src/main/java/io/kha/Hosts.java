@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 public final class Hosts {
     private Hosts() {}
 
-    /** Returns hosts with these addresses, named after their addresses, and with SSH at port 22. */
+    /** Returns hosts with these addresses or DNS names, each as {@link Host#of(String)} makes it. */
     public static List<Host> of(String... addresses) {
         Objects.requireNonNull(addresses, "addresses");
         return Given.list("addresses", Arrays.asList(addresses)).stream()

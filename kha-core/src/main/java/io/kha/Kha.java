@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,9 @@ import org.jspecify.annotations.Nullable;
  * Plans, applies and verifies clusters. Methods block and can be called from any thread; a second call waits until the first has returned.
  * A listener of {@link #apply(Plan, Consumer) apply} must not call the same {@code Kha}, which would throw a {@link KhaException}.
  * Connections stay open until {@link #close()}.
+ *
+ * <p>A call that takes a cluster first looks up the DNS names of its hosts, and throws an {@link InvalidClusterException} if a name has no
+ * usable address. An apply uses the addresses of its plan.
  */
 public final class Kha implements AutoCloseable {
     private final Resources resources;
@@ -101,6 +105,9 @@ public final class Kha implements AutoCloseable {
 
         @Nullable
         FileCache fileCache;
+
+        @Nullable
+        Function<String, List<String>> resolver;
 
         int parallelism = 16;
         private Consumer<RunEvent> listener = event -> {};
@@ -167,6 +174,16 @@ public final class Kha implements AutoCloseable {
         }
 
         /**
+         * Sets how the DNS names of hosts are looked up. The default is {@link Transport#resolve}, which for real hosts asks this machine.
+         *
+         * @param resolver returns all addresses of a name; none if the name is unknown
+         */
+        public Builder resolver(Function<String, List<String>> resolver) {
+            this.resolver = Objects.requireNonNull(resolver, "resolver");
+            return this;
+        }
+
+        /**
          * Sets how many hosts are worked on at once. The default is 16.
          *
          * @throws IllegalArgumentException if the number is not positive
@@ -197,9 +214,9 @@ public final class Kha implements AutoCloseable {
      * @throws KhaException if this {@code Kha} is closed
      */
     public synchronized Plan plan(Cluster cluster, String... absent) {
-        Objects.requireNonNull(cluster, "cluster");
-        var names = HostNames.of(cluster, absent);
-        return planned(() -> resources.restores().ordinary(cluster, job(cluster, names)));
+        var resolved = resources.resolved(cluster);
+        var names = HostNames.of(resolved, absent);
+        return planned(() -> resources.restores().ordinary(resolved, job(resolved, names)));
     }
 
     /**
@@ -284,8 +301,7 @@ public final class Kha implements AutoCloseable {
      * @throws KhaException if a host did not answer or refused, with the reasons; the other hosts were taken over
      */
     public synchronized void takeOver(Cluster cluster) {
-        Objects.requireNonNull(cluster, "cluster");
-        var silent = calls.run(() -> TakeOver.of(engine, cluster));
+        var silent = calls.run(() -> TakeOver.of(engine, resources.resolved(cluster)));
         if (!silent.isEmpty()) {
             throw new KhaException("some hosts were not taken over: " + String.join("; ", silent)
                     + ": make them reachable, then call takeOver again");
@@ -297,8 +313,8 @@ public final class Kha implements AutoCloseable {
      * it as a finding, and the other checks still run.
      */
     public synchronized Report verify(Cluster cluster) {
-        Objects.requireNonNull(cluster, "cluster");
-        var report = calls.run(() -> Verification.of(engine, cluster, inventories.read(cluster), checks, parts));
+        var resolved = resources.resolved(cluster);
+        var report = calls.run(() -> Verification.of(engine, resolved, inventories.read(resolved), checks, parts));
         return incomplete ? MissingApi.addTo(report) : report;
     }
 
@@ -307,8 +323,8 @@ public final class Kha implements AutoCloseable {
      * locks. Executes once on each host, in parallel. The result includes unreachable hosts, with the reason.
      */
     public synchronized ClusterStatus status(Cluster cluster) {
-        Objects.requireNonNull(cluster, "cluster");
-        return calls.run(() -> engine.status(cluster, inventories.read(cluster), parts, Set.of()));
+        var resolved = resources.resolved(cluster);
+        return calls.run(() -> engine.status(resolved, inventories.read(resolved), parts, Set.of()));
     }
 
     /**
@@ -321,16 +337,16 @@ public final class Kha implements AutoCloseable {
      * @throws KhaException if the file exists or cannot be written
      */
     public synchronized Diagnosis diagnose(Cluster cluster, Path file) {
-        Objects.requireNonNull(cluster, "cluster");
+        var resolved = resources.resolved(cluster);
         Objects.requireNonNull(file, "file");
         var run = new DiagnosisRun(
                 engine,
-                cluster,
+                resolved,
                 checks,
                 parts,
-                () -> inventories.read(cluster),
-                () -> resources.restores().ordinary(cluster, job(cluster, Set.of())),
-                Optional.ofNullable(failures.get(cluster.name())));
+                () -> inventories.read(resolved),
+                () -> resources.restores().ordinary(resolved, job(resolved, Set.of())),
+                Optional.ofNullable(failures.get(resolved.name())));
         return calls.run(() -> run.into(file));
     }
 
@@ -345,8 +361,9 @@ public final class Kha implements AutoCloseable {
      * @throws KhaException if the cluster is not healthy; the message lists the findings
      */
     public synchronized Drill drill(Cluster cluster, Consumer<? super Drill.Options> options) {
-        var drill = Drill.of(cluster, options);
-        calls.run(() -> DrillRun.requireHealthy(target(cluster)));
+        var resolved = resources.resolved(cluster);
+        var drill = Drill.of(resolved, options);
+        calls.run(() -> DrillRun.requireHealthy(target(resolved)));
         return drill;
     }
 
@@ -381,7 +398,7 @@ public final class Kha implements AutoCloseable {
      * @throws KhaException if no master that answers has a control plane
      */
     public synchronized Access access(Cluster cluster) {
-        return calls.run(new Credentials(engine, cluster)::admin);
+        return calls.run(new Credentials(engine, resources.resolved(cluster))::admin);
     }
 
     /**
@@ -391,12 +408,12 @@ public final class Kha implements AutoCloseable {
      * @throws KhaException if no master that answers has the authority's key
      */
     public synchronized Access access(Cluster cluster, String user, Duration life, String... groups) {
-        return calls.run(() -> new Credentials(engine, cluster).person(user, life, groups));
+        return calls.run(() -> new Credentials(engine, resources.resolved(cluster)).person(user, life, groups));
     }
 
     /** Returns every certificate on the hosts, the one that ends first at the front. Throws a {@link KhaException} if a host does not answer. */
     public synchronized List<CertificateStatus> certificates(Cluster cluster) {
-        return calls.run(new Credentials(engine, cluster)::certificates);
+        return calls.run(new Credentials(engine, resources.resolved(cluster))::certificates);
     }
 
     /**
@@ -406,7 +423,7 @@ public final class Kha implements AutoCloseable {
      * @return the requests whose certificates are missing, wrong or near their end; {@code NAME.csr} is to get {@code NAME.crt} beside it
      */
     public synchronized List<Path> requests(Cluster cluster, String... absent) {
-        return calls.run(() -> new Credentials(engine, cluster).requests(absent));
+        return calls.run(() -> new Credentials(engine, resources.resolved(cluster)).requests(absent));
     }
 
     /**
@@ -416,9 +433,10 @@ public final class Kha implements AutoCloseable {
      * @throws KhaException if no master that answers has a control plane, or the token cannot be created
      */
     public synchronized JoinCommand joinCommand(Cluster cluster, Duration life) {
+        var resolved = resources.resolved(cluster);
         requireApi();
         return JoinCommand.of(
-                cluster, access(cluster), calls.run(() -> new Credentials(engine, cluster).joinToken(life)));
+                resolved, access(resolved), calls.run(() -> new Credentials(engine, resolved).joinToken(life)));
     }
 
     /**
@@ -428,8 +446,9 @@ public final class Kha implements AutoCloseable {
      * @param absent the names of hosts that are allowed to be absent, and then stay as they are
      */
     public synchronized Plan resetCluster(Cluster cluster, String... absent) {
-        var names = HostNames.of(Objects.requireNonNull(cluster, "cluster"), absent);
-        return calls.run(() -> engine.plan(cluster, ClusterJob.resetCluster(names)));
+        var resolved = resources.resolved(cluster);
+        var names = HostNames.of(resolved, absent);
+        return calls.run(() -> engine.plan(resolved, ClusterJob.resetCluster(names)));
     }
 
     /**
@@ -439,8 +458,9 @@ public final class Kha implements AutoCloseable {
      * @param names the names of hosts of the cluster
      */
     public synchronized Plan resetHosts(Cluster cluster, String... names) {
-        var reset = ClusterJob.resetHosts(Stream.of(names).map(cluster::host).toList(), Set.of());
-        return planned(() -> engine.plan(cluster, reset));
+        var resolved = resources.resolved(cluster);
+        var reset = ClusterJob.resetHosts(Stream.of(names).map(resolved::host).toList(), Set.of());
+        return planned(() -> engine.plan(resolved, reset));
     }
 
     /**
@@ -449,7 +469,8 @@ public final class Kha implements AutoCloseable {
      * @return the size of the snapshot in bytes, without compression
      */
     public synchronized long backup(Cluster cluster, Backup backup) {
-        return calls.run(() -> new BackupRun(engine, cluster, inventories.read(cluster), backup).run());
+        var resolved = resources.resolved(cluster);
+        return calls.run(() -> new BackupRun(engine, resolved, inventories.read(resolved), backup).run());
     }
 
     /**
@@ -462,7 +483,8 @@ public final class Kha implements AutoCloseable {
      * @throws KhaException if another member that answers has newer data; the message names it
      */
     public synchronized long backup(Cluster cluster, Backup backup, String survivor) {
-        return calls.run(() -> new BackupRun(engine, cluster, inventories.read(cluster), backup).from(survivor));
+        var resolved = resources.resolved(cluster);
+        return calls.run(() -> new BackupRun(engine, resolved, inventories.read(resolved), backup).from(survivor));
     }
 
     /**
@@ -470,7 +492,7 @@ public final class Kha implements AutoCloseable {
      * out. A reset deletes a master's snapshots, so {@link #copy} one first.
      */
     public synchronized List<KeptSnapshot> snapshots(Cluster cluster) {
-        return calls.run(() -> new KeptSnapshots(engine, cluster).list(KeptSnapshot::new)).stream()
+        return calls.run(() -> new KeptSnapshots(engine, resources.resolved(cluster)).list(KeptSnapshot::new)).stream()
                 .sorted(Comparator.comparing(KeptSnapshot::taken).reversed())
                 .toList();
     }
@@ -481,15 +503,16 @@ public final class Kha implements AutoCloseable {
      * @return the size of the snapshot in bytes, without compression
      */
     public synchronized long copy(Cluster cluster, KeptSnapshot snapshot, Backup backup) {
-        return calls.run(() ->
-                new BackupRun(engine, cluster, Inventory.EMPTY, backup).copy(snapshot.master(), snapshot.folder()));
+        return calls.run(() -> new BackupRun(engine, resources.resolved(cluster), Inventory.EMPTY, backup)
+                .copy(snapshot.master(), snapshot.folder()));
     }
 
     /** Checks a kept snapshot, and returns a plan that <b>takes the cluster back</b> to it, as {@link #restore(Cluster, Backup, String...)} does. */
     public synchronized Plan restore(Cluster cluster, KeptSnapshot snapshot, String... absent) {
-        var names = HostNames.of(cluster, absent);
-        return planned(() -> new KeptSnapshots(engine, cluster)
-                .restore(snapshot.master(), snapshot.folder(), resources.restores(), job(cluster, names)));
+        var resolved = resources.resolved(cluster);
+        var names = HostNames.of(resolved, absent);
+        return planned(() -> new KeptSnapshots(engine, resolved)
+                .restore(snapshot.master(), snapshot.folder(), resources.restores(), job(resolved, names)));
     }
 
     /**
@@ -508,8 +531,9 @@ public final class Kha implements AutoCloseable {
      * @throws IllegalArgumentException if a name is not that of a worker, or if the worker is a member of etcd
      */
     public synchronized Plan restore(Cluster cluster, Backup backup, String... absent) {
-        var names = HostNames.ofWorkers(cluster, absent);
-        return planned(() -> resources.restores().plan(cluster, job(cluster, names), backup));
+        var resolved = resources.resolved(cluster);
+        var names = HostNames.ofWorkers(resolved, absent);
+        return planned(() -> resources.restores().plan(resolved, job(resolved, names), backup));
     }
 
     /**
@@ -521,8 +545,9 @@ public final class Kha implements AutoCloseable {
      * @throws IllegalArgumentException if a name is not that of a worker, or is that of a member of etcd
      */
     public synchronized Plan undoRestore(Cluster cluster, String... absent) {
-        var names = HostNames.ofWorkers(cluster, absent);
-        return planned(() -> resources.restores().undo(cluster, job(cluster, names)));
+        var resolved = resources.resolved(cluster);
+        var names = HostNames.ofWorkers(resolved, absent);
+        return planned(() -> resources.restores().undo(resolved, job(resolved, names)));
     }
 
     /**
@@ -531,8 +556,9 @@ public final class Kha implements AutoCloseable {
      * @param keys what to replace; later stages need none, and take no others. An authority becomes the definition's, or else a new one
      */
     public synchronized Plan rotate(Cluster cluster, Rotation stage, Rotation.Key... keys) {
+        var resolved = resources.resolved(cluster);
         return planned(() ->
-                engine.plan(cluster, ClusterJob.rotate(RotationRecipe.of(stage, keys), inventories.read(cluster))));
+                engine.plan(resolved, ClusterJob.rotate(RotationRecipe.of(stage, keys), inventories.read(resolved))));
     }
 
     /** The job that applies a definition. */

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
 /** The changes that an apply will make. {@link Kha#plan} reads the hosts to create a plan, and changes none of them. Immutable. */
 public final class Plan {
     private static final int SUMMARY_WIDTH = 80;
+    private static final int SUMMARY_ADDRESSES = 10;
 
     private final Cluster cluster;
     private final List<PlannedStep> steps;
@@ -52,7 +54,7 @@ public final class Plan {
     /**
      * Creates a plan from its parts.
      *
-     * @param cluster the cluster that the hosts shall become
+     * @param cluster the cluster that the hosts shall become; if it has hosts by DNS name, the {@link #cluster()} of a plan
      * @param steps the steps, in the order of the recipe
      * @param problems errors and warnings
      * @param executions the number of remote executions that planning took
@@ -64,7 +66,8 @@ public final class Plan {
             List<Problem> problems,
             int executions,
             Collection<String> absent) {
-        return new Plan(cluster, steps, problems, executions, absent, false, PlanDocument.FORMAT, "");
+        var resolved = Resolution.recorded(cluster, Map.of());
+        return new Plan(resolved, steps, problems, executions, absent, false, PlanDocument.FORMAT, "");
     }
 
     /**
@@ -72,7 +75,7 @@ public final class Plan {
      * anything if more is needed now, or if the state that a decision was based on has changed. After an apply that failed or was
      * cancelled, apply the same document again, or the saved remaining plan, to do the rest.
      *
-     * @param cluster the cluster as it was planned; the document does not contain it
+     * @param cluster the cluster as it was planned; the document does not contain it, but has the addresses that its DNS names had
      * @param json the result of {@link #toJson()}
      * @throws KhaException if the text is not a plan, is damaged or of another version, or belongs to a cluster of another name
      */
@@ -83,7 +86,7 @@ public final class Plan {
                     + "\": read it with the cluster it was made for");
         }
         return new Plan(
-                cluster,
+                Resolution.recorded(cluster, document.addresses()),
                 document.steps(),
                 document.problems(),
                 document.executions(),
@@ -112,6 +115,7 @@ public final class Plan {
                         format,
                         cluster.name(),
                         identity,
+                        Resolution.addresses(cluster),
                         PlanDocument.destroys(steps),
                         executions,
                         absent,
@@ -160,7 +164,7 @@ public final class Plan {
         return saved;
     }
 
-    /** The cluster that the hosts shall become. */
+    /** The cluster that the hosts shall become. Hosts that were given by DNS name have their addresses here. */
     public Cluster cluster() {
         return cluster;
     }
@@ -230,7 +234,7 @@ public final class Plan {
      */
     public String diff() {
         var text = new StringBuilder(this + "\n");
-        text.append(listed(problems));
+        text.append(listed(problems)).append(addresses(Integer.MAX_VALUE));
         if (!errors().isEmpty() && !isEmpty()) {
             text.append("\nWithout these problems, at least this would change:\n");
         }
@@ -266,7 +270,7 @@ public final class Plan {
         if (!errors().isEmpty()) {
             return text.toString();
         }
-        text.append(LossText.listed(destroys()));
+        text.append(LossText.listed(destroys())).append(addresses(SUMMARY_ADDRESSES));
         var parts = steps.stream()
                 .collect(Collectors.groupingBy(
                         step -> step.id().substring(0, Math.max(step.id().indexOf('/'), 0)),
@@ -287,6 +291,16 @@ public final class Plan {
             text.append(line, 0, line.length() - 2).append('\n');
         });
         return text.toString();
+    }
+
+    /** Returns a line for each of the first DNS names. */
+    private String addresses(int most) {
+        var addresses = Resolution.addresses(cluster);
+        var rest = addresses.size() > most ? "  and " + counted(addresses.size() - most, "more DNS name") + "\n" : "";
+        return addresses.entrySet().stream()
+                .limit(most)
+                .map(each -> "  " + each.getKey() + " has the address " + each.getValue() + "\n")
+                .collect(Collectors.joining("", "", rest));
     }
 
     /** Returns the ids without the part of the recipe. */

@@ -8,7 +8,9 @@ import io.kha.internal.inventory.InventoryReader;
 import io.kha.internal.operations.Restores;
 import io.kha.step.ClusterApi;
 import io.kha.transport.Transport;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** What a {@link Kha} has to close: connections, its own threads, unpacked archives. */
@@ -17,10 +19,12 @@ final class Resources implements AutoCloseable {
     private final Engine engine;
     private final Restores restores;
     private final InventoryReader inventories;
+    private final Function<String, List<String>> resolver;
     private final @Nullable ExecutorService own;
 
     Resources(Transport transport, Kha.Builder options, @Nullable ClusterApi api) {
         this.transport = transport;
+        this.resolver = options.resolver != null ? options.resolver : transport::resolve;
         this.inventories = options.fileCache == null ? new InventoryReader() : options.fileCache.reader();
         var executor = options.executor;
         if (executor == null) {
@@ -34,6 +38,11 @@ final class Resources implements AutoCloseable {
         var holder = "kha " + ProcessHandle.current().pid() + "-" + id;
         this.engine = new Engine(new Connections(transport, executor, options.parallelism, holder), source, api, id);
         this.restores = new Restores(engine);
+    }
+
+    /** The cluster with the addresses that its hosts' DNS names have now. */
+    Cluster resolved(Cluster cluster) {
+        return Resolution.of(cluster, resolver);
     }
 
     Engine engine() {

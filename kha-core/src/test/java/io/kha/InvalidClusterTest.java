@@ -111,7 +111,7 @@ class InvalidClusterTest {
                 say(c -> c.workers("10.0.4"), "workers[0]: \"10.0.4\" is not an address"),
                 say(c -> c.workers("10.0.0.*"), "workers[0]: \"10.0.0.*\" is not an address"),
                 say(c -> c.workers("10.0.0.4/24"), "workers[0]: \"10.0.0.4/24\" is not an address"),
-                say(c -> c.workers("w1.example.org"), "workers[0]: \"w1.example.org\" is not an address"),
+                say(c -> c.workers("w_1.example.org"), "workers[0]: \"w_1.example.org\" is not an address"),
                 say(c -> c.workers(""), "workers[0]: \"\" is not an address"),
                 say(c -> c.workers("fe80::1%eth0"), "workers[0]: \"fe80::1%eth0\" has an IPv6 zone"),
                 say(

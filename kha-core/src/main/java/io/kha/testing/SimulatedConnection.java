@@ -265,6 +265,10 @@ final class SimulatedConnection implements Connection {
         });
     }
 
+    boolean leadsTo(SimulatedHost other) {
+        return host.equals(other);
+    }
+
     private void requireOpen() {
         if (closed || !host.reachable() || host.parts().boots != boots) {
             throw lost();

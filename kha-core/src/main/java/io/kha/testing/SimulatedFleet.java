@@ -3,6 +3,7 @@ package io.kha.testing;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Vip;
+import io.kha.internal.model.Ip;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Connection;
@@ -13,6 +14,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,7 +35,7 @@ public final class SimulatedFleet implements Transport {
 
     private final Object lock = new Object();
     private final Map<String, SimulatedHost> hosts = new LinkedHashMap<>();
-    private final Map<String, SimulatedHost> addresses = new HashMap<>();
+    private final Map<String, SimulatedHost> addresses = new HashMap<>(); // also by DNS name
     private final FleetPrograms programs = new FleetPrograms();
     private final Repository repository = new Repository();
     private final VirtualClock clock = new VirtualClock(START);
@@ -48,12 +50,14 @@ public final class SimulatedFleet implements Transport {
     private Observer observer = Observer.NONE;
     private Flaws flaws = Flaws.NONE;
 
-    private SimulatedFleet(List<Host> hosts, String networkInterface) {
+    private SimulatedFleet(List<Host> hosts, Iterator<String> free, String networkInterface) {
         this.networkInterface = networkInterface;
         for (var host : hosts) {
-            var simulated = new SimulatedHost(this, host, repository, changes);
+            var simulated = new SimulatedHost(
+                    this, host, Ip.isDnsName(host.address()) ? free.next() : host.address(), repository, changes);
             this.hosts.put(host.name(), simulated);
             addresses.putIfAbsent(host.address(), simulated);
+            addresses.putIfAbsent(simulated.address(), simulated);
         }
         world = new World(this, changes);
         Defaults.register(this);
@@ -62,13 +66,14 @@ public final class SimulatedFleet implements Transport {
 
     /** Bare hosts. Their network interface is {@code eth0}. */
     public static SimulatedFleet of(List<Host> hosts) {
-        return new SimulatedFleet(hosts, "eth0");
+        return new SimulatedFleet(hosts, MadeUpAddresses.of(hosts), "eth0");
     }
 
     /** Bare hosts for a cluster. Their network interface is the one that its VIP is to be on, else {@code eth0}. */
     public static SimulatedFleet of(Cluster cluster) {
         return new SimulatedFleet(
                 cluster.hosts(),
+                MadeUpAddresses.of(cluster),
                 cluster.endpoint()
                         .vip()
                         .map(Vip::interfaceName)
@@ -123,6 +128,21 @@ public final class SimulatedFleet implements Transport {
             open.add(connection);
             return connection;
         }
+    }
+
+    /** The address of the host that was given by this DNS name, which the fleet has made up. No name server is asked. */
+    @Override
+    public List<String> resolve(String name) {
+        return locked(() -> Stream.ofNullable(addresses.get(name))
+                .map(SimulatedHost::address)
+                .toList());
+    }
+
+    /** The host has another address from now on. Its connections break, and its DNS name follows. */
+    void moved(SimulatedHost host, String former) {
+        addresses.remove(former, host);
+        addresses.put(host.address(), host);
+        open.stream().filter(each -> each.leadsTo(host)).toList().forEach(SimulatedConnection::close);
     }
 
     @Override

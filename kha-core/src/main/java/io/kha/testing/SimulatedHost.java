@@ -1,6 +1,7 @@
 package io.kha.testing;
 
 import io.kha.Host;
+import io.kha.internal.model.Ip;
 import io.kha.transport.ContainerState;
 import io.kha.transport.Engine;
 import io.kha.transport.FileState;
@@ -23,10 +24,12 @@ public final class SimulatedHost {
     private final SimulatedFleet fleet;
     private final Host host;
     private final HostParts parts;
+    private volatile String address;
 
-    SimulatedHost(SimulatedFleet fleet, Host host, Repository repository, Changes changes) {
+    SimulatedHost(SimulatedFleet fleet, Host host, String address, Repository repository, Changes changes) {
         this.fleet = fleet;
         this.host = host;
+        this.address = address;
         this.parts = new HostParts(this, repository, changes);
     }
 
@@ -37,7 +40,18 @@ public final class SimulatedHost {
 
     /** Its address. */
     public String address() {
-        return host.address();
+        return address;
+    }
+
+    /** Gives it another address. Its connections break, and its DNS name follows; its files and programs stay as they are. */
+    public void moveTo(String address) {
+        var parsed = Ip.address(address)
+                .orElseThrow(() -> new IllegalArgumentException("an IP address was expected, not " + address));
+        fleet.changing(() -> {
+            var former = this.address;
+            this.address = parsed.toCanonicalString();
+            fleet.moved(this, former);
+        });
     }
 
     /** The fleet it is of. */

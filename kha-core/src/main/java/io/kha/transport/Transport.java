@@ -2,10 +2,14 @@ package io.kha.transport;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.security.KeyPair;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Connects to hosts. kha has three transports: {@code io.kha.ssh.Ssh}, {@link Local} and {@code io.kha.testing.SimulatedFleet}.
@@ -20,6 +24,25 @@ public interface Transport extends AutoCloseable {
      * @throws InterruptedException if the calling thread is interrupted
      */
     Connection connect(Host host) throws TransportException, InterruptedException;
+
+    /**
+     * Connects to a host of a cluster, which tells the host's pool and {@linkplain Cluster#dnsName DNS name}. kha calls this method, so a
+     * transport that wraps another one has to pass it on. The default is {@link #connect(Host)}.
+     */
+    default Connection connect(Host host, Cluster cluster) throws TransportException, InterruptedException {
+        return connect(host);
+    }
+
+    /** Returns the addresses of a host's DNS name; none if it is unknown or no name server answers. The default asks this machine. */
+    default List<String> resolve(String name) {
+        try {
+            return Stream.of(InetAddress.getAllByName(name))
+                    .map(InetAddress::getHostAddress)
+                    .toList();
+        } catch (UnknownHostException e) {
+            return List.of();
+        }
+    }
 
     /**
      * The Kubernetes API of these hosts, if the transport simulates it. Empty by default: the API is then reached through a

@@ -12,6 +12,7 @@ import io.kha.transport.TransportException;
 import io.kha.transport.Tunnel;
 import io.kha.transport.Watch;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +24,16 @@ record Logged(Transport transport) implements Transport {
     @Override
     public Connection connect(Host host) throws TransportException, InterruptedException {
         return new LoggedConnection(host, transport.connect(host));
+    }
+
+    @Override
+    public Connection connect(Host host, Cluster cluster) throws TransportException, InterruptedException {
+        return new LoggedConnection(host, transport.connect(host, cluster));
+    }
+
+    @Override
+    public List<String> resolve(String name) {
+        return transport.resolve(name);
     }
 
     @Override

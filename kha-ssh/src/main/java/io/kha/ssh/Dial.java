@@ -36,12 +36,12 @@ final class Dial {
     private final HostKeyCheck check;
     private volatile @Nullable Socket socket;
 
-    Dial(Settings settings, Config config, Host host, BackgroundThreads background) {
+    Dial(Settings settings, Config config, Settings.Reached reached, BackgroundThreads background) {
         this.settings = settings;
         this.config = config;
-        this.host = host;
+        this.host = reached.dialled();
         this.background = background;
-        this.check = new HostKeyCheck(settings, host);
+        this.check = new HostKeyCheck(settings, reached.known());
     }
 
     /** Connects, verifies the host's key and logs in, perhaps by way of another host, whose connection is then a part of this one. */

@@ -5,14 +5,20 @@ import io.kha.Secret;
 import io.kha.internal.shell.Elevation;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** All that can be set of {@link Ssh}. Changed only while {@link #with} makes it. */
 final class Settings {
-    final String user;
+    private static final int USUAL_PORT = 22;
+
+    String user;
+    int port = USUAL_PORT;
     List<LoginKey> keys = List.of();
 
     @Nullable
@@ -37,6 +43,8 @@ final class Settings {
     @Nullable
     SharedConnection jump;
 
+    Map<String, Ssh> hosts = Map.of(); // by name, DNS name or address
+    Map<String, Ssh> pools = Map.of();
     Duration connectTimeout = Duration.ofSeconds(10);
     int connectAttempts = 3;
     Duration keepAlive = Duration.ofSeconds(5);
@@ -47,6 +55,9 @@ final class Settings {
 
     private Settings(Settings s) {
         user = s.user;
+        port = s.port;
+        hosts = s.hosts;
+        pools = s.pools;
         keys = s.keys;
         agent = s.agent;
         passphrase = s.passphrase;
@@ -69,12 +80,37 @@ final class Settings {
         return changed;
     }
 
-    /** The same host as it is dialled, looked up in known_hosts and named in messages. */
-    Host reached(Host host) {
-        var other = addresses.get(Address.canonical(host.address()));
-        return other == null
-                ? host
-                : new Host(host.name(), other.name(), other.port() == 0 ? host.port() : other.port());
+    /**
+     * A host as it is reached.
+     *
+     * @param dialled where it is dialled, and how messages name it
+     * @param known by what its key is looked up
+     */
+    record Reached(Host dialled, Host known) {}
+
+    /** A host that was defined by a DNS name must have that name's key, so that a wrong record cannot lead to another known host. */
+    Reached reached(Host host, Optional<String> dnsName) {
+        int own = host.port() == USUAL_PORT ? port : host.port();
+        var other = dnsName.map(addresses::get).orElse(addresses.get(Address.canonical(host.address())));
+        if (other != null) {
+            var there = new Host(host.name(), other.name(), other.port() == 0 ? own : other.port());
+            return new Reached(there, there);
+        }
+        return new Reached(host.port(own), new Host(host.name(), dnsName.orElse(host.address()), own));
+    }
+
+    /** The login that was set for this very host. */
+    Optional<Ssh> loginOf(Host host, Optional<String> dnsName) {
+        return Stream.of(host.name(), dnsName.orElse(host.address()), host.address())
+                .flatMap(key -> Stream.ofNullable(hosts.get(Address.canonical(key))))
+                .findFirst();
+    }
+
+    /** A copy of a map with one more entry. */
+    static <T> Map<String, T> with(Map<String, T> map, String key, T value) {
+        var all = new HashMap<>(map);
+        all.put(key, value);
+        return Map.copyOf(all);
     }
 
     /** A path in which {@code ~} at the begin stands for the home folder, as in a shell. */

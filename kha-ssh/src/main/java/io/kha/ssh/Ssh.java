@@ -3,6 +3,7 @@ package io.kha.ssh;
 import io.github.resilience4j.core.IntervalFunction;
 import io.github.resilience4j.retry.Retry;
 import io.github.resilience4j.retry.RetryConfig;
+import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Secret;
 import io.kha.internal.shell.BackgroundThreads;
@@ -16,9 +17,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
 import net.schmizz.sshj.Config;
 
 /**
- * Reaches hosts over SSH as one user. Each setting gives a new value:
+ * Reaches hosts over SSH, with one login for all but those of {@link #forHost}. Each setting gives a new value:
  *
  * <pre>{@code
  * Ssh.as("ops").key("~/.ssh/id_ed25519").sudo()
@@ -58,16 +59,40 @@ public final class Ssh implements Transport {
 
     /** Logs in as this user. A user other than root needs {@link #sudo()} or {@link #sudoPassword}. */
     public static Ssh as(String typed) {
-        String user = typed.strip();
-        if (user.isBlank() || user.chars().anyMatch(c -> c <= ' ' || c == 127)) {
-            throw new IllegalArgumentException("the name of a user was expected, not '" + user + "'");
-        }
-        return new Ssh(new Settings(user), new Algorithms(), new BackgroundThreads());
+        return new Ssh(new Settings(name("user", typed)), new Algorithms(), new BackgroundThreads());
     }
 
     /** Logs in as this user, with settings. */
     public static Ssh as(String user, UnaryOperator<Ssh> settings) {
         return settings.apply(as(user));
+    }
+
+    /** Logs in as another user, with all other settings as they are. */
+    public Ssh user(String user) {
+        return with(s -> s.user = name("user", user));
+    }
+
+    /** Connects to this port instead of 22. A host that has {@linkplain Host#port() another port} in the definition keeps it. */
+    public Ssh port(int port) {
+        if (port < 1 || port > 65535) {
+            throw new IllegalArgumentException("a port from 1 to 65535 was expected, not " + port);
+        }
+        return with(s -> s.port = port);
+    }
+
+    /**
+     * Reaches one host with another login, which goes before that of its pool. The login inherits nothing; to share settings, derive it
+     * from a common value: {@code ops.forHost("w1", ops.user("ubuntu"))}. Its own logins by host or pool are not used.
+     *
+     * @param host the host's name, DNS name or address
+     */
+    public Ssh forHost(String host, Ssh login) {
+        var address = Address.parse(host);
+        if (address.port() != 0) {
+            throw new IllegalArgumentException(
+                    "a host without a port was expected, not '" + host + "': set the port in the login, with port(..)");
+        }
+        return with(s -> s.hosts = Settings.with(s.hosts, address.name(), Objects.requireNonNull(login, "login")));
     }
 
     /**
@@ -173,16 +198,12 @@ public final class Ssh implements Transport {
     }
 
     /**
-     * Reaches the host with this address, which it has in the cluster, at another one: a cloud's floating address or a DNS name, with a
+     * Reaches the host with this address or DNS name, which it has in the cluster, at another one: a cloud's floating address or a DNS name, with a
      * port ({@code [address]:port}) where that is another than the host's. It is then looked up in known_hosts, among pins and in host
      * certificates by that one.
      */
     public Ssh reachedAt(String address, String other) {
-        return with(s -> {
-            var all = new HashMap<>(s.addresses);
-            all.put(Address.canonical(address), Address.parse(other));
-            s.addresses = Map.copyOf(all);
-        });
+        return with(s -> s.addresses = Settings.with(s.addresses, Address.canonical(address), Address.parse(other)));
     }
 
     /**
@@ -216,12 +237,27 @@ public final class Ssh implements Transport {
 
     @Override
     public Connection connect(Host host) throws TransportException, InterruptedException {
-        return new ShellConnection(reach(host), settings.elevation);
+        return settings.loginOf(host, Optional.empty()).orElse(this).open(host, Optional.empty());
+    }
+
+    /** Connects to the address that the cluster has for the host. If that comes from a DNS name, the host's key must be known by the name. */
+    @Override
+    public Connection connect(Host host, Cluster cluster) throws TransportException, InterruptedException {
+        var dnsName = cluster.dnsName(host);
+        return settings.loginOf(host, dnsName).orElse(this).open(host, dnsName);
+    }
+
+    private Connection open(Host host, Optional<String> dnsName) throws InterruptedException {
+        return new ShellConnection(reach(host, dnsName), settings.elevation);
+    }
+
+    SshShell reach(Host host) throws InterruptedException {
+        return reach(host, Optional.empty());
     }
 
     /** Connects and logs in, as often as it may be tried. */
-    SshShell reach(Host typed) throws InterruptedException {
-        var host = settings.reached(new Host(typed.name(), typed.address().strip(), typed.port()));
+    private SshShell reach(Host host, Optional<String> dnsName) throws InterruptedException {
+        var reached = settings.reached(host, dnsName);
         requireKeys(host);
         SharedConnection jump = settings.jump;
         var onTheWay = new AtomicBoolean(); // what was tried there as often as it may be is not tried again
@@ -235,7 +271,7 @@ public final class Ssh implements Transport {
                 .build();
         try {
             return Retry.of("connect " + host.name(), retries).executeCallable(() -> {
-                var dial = new Dial(settings, config, host, background);
+                var dial = new Dial(settings, config, reached, background);
                 onTheWay.set(true);
                 SharedConnection.Share way = jump == null ? null : jump.take();
                 onTheWay.set(false);
@@ -271,6 +307,14 @@ public final class Ssh implements Transport {
 
     private Ssh with(Consumer<Settings> change) {
         return new Ssh(settings.with(change), config, background);
+    }
+
+    private static String name(String of, String typed) {
+        String name = typed.strip();
+        if (name.isBlank() || name.chars().anyMatch(c -> c <= ' ' || c == 127)) {
+            throw new IllegalArgumentException("the name of a " + of + " was expected, not '" + name + "'");
+        }
+        return name;
     }
 
     private static String noKey(String path) {

@@ -78,7 +78,7 @@ class SilentHostTest extends WithSshd {
         assertEquals(Duration.ofSeconds(25), Dial.silence(settings));
         assertTrue(Dial.silence(settings).compareTo(bound) <= 0);
         var host = Host.of("here", Sshd.ADDRESS);
-        var dial = new Dial(settings, new Algorithms(), host, new BackgroundThreads());
+        var dial = new Dial(settings, new Algorithms(), new Settings.Reached(host, host), new BackgroundThreads());
         var probes = (KeepAliveRunner) dial.client(null).getConnection().getKeepAlive();
         var silence = Duration.ofSeconds((long) probes.getKeepAliveInterval() * probes.getMaxAliveCount());
         assertEquals(Dial.silence(settings), silence);

@@ -107,6 +107,11 @@ final class ReadContext {
         stopped = true;
     }
 
+    /** The number of problems so far. */
+    int count() {
+        return found.size();
+    }
+
     boolean hasProblems() {
         return !found.isEmpty();
     }

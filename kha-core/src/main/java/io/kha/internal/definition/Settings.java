@@ -70,14 +70,14 @@ final class Settings {
             .required(
                     "masters",
                     "[192.168.60.71, 192.168.60.72, 192.168.60.73]",
-                    "The hosts of the control plane, as addresses or as mappings with address, name and port.",
+                    "The hosts of the control plane, as addresses, DNS names or mappings with address, name and port.",
                     HostSettings.HOSTS,
                     Draft::masters,
                     Cluster.Builder::masters)
             .key(
                     "workers",
                     "[192.168.60.81, 192.168.60.82]",
-                    "The hosts that only run pods, as addresses or as mappings with address, name and port.",
+                    "The hosts that only run pods, as addresses, DNS names or mappings with address, name and port.",
                     HostSettings.HOSTS,
                     Draft::listedWorkers,
                     Cluster.Builder::workers)

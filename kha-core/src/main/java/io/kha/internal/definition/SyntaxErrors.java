@@ -132,6 +132,12 @@ final class SyntaxErrors {
         var start = Optional.<Mark>ofNullable(e.getContextMark());
         var end = Optional.<Mark>ofNullable(e.getProblemMark()).or(() -> start);
         var position = end.map(YamlReader::position).orElse(new Position(1, 1));
+        var line = position.line() <= lines.size() ? lines.get(position.line() - 1) : "";
+        var before = line.substring(0, Math.min(line.length(), position.column() - 1));
+        if (message.contains("flow") && line.substring(before.length()).matches("\\[[0-9]+:[0-9]+].*")) {
+            context.error(position, "", "a range inside [ ] or { } is not in quotes", "put the whole value in quotes");
+            return;
+        }
         for (var mistake : MISTAKES) {
             if (mistake.message().matcher(message).matches()) {
                 var at = mistake.atStart() ? start.map(YamlReader::position).orElse(position) : position;
@@ -139,8 +145,6 @@ final class SyntaxErrors {
                 return;
             }
         }
-        var line = position.line() <= lines.size() ? lines.get(position.line() - 1) : "";
-        var before = line.substring(0, Math.min(line.length(), position.column() - 1));
         boolean colon = message.contains("mapping values");
         if (colon ? before.contains(": ") : !before.isBlank()) {
             context.error(

@@ -34,6 +34,7 @@ import java.util.function.UnaryOperator;
  * @param format the version of the format: 2, or 1, which has neither {@code identity} nor {@code destroys}
  * @param cluster the name of the cluster
  * @param identity the identity of the cluster; empty if there was no cluster
+ * @param addresses the addresses that the hosts' DNS names had; a document without such hosts does not have the field
  * @param destroys what the steps destroy, repeated here for programs that read the document
  * @param executions the number of remote executions that planning took
  * @param absent the names of hosts that were allowed to be absent
@@ -44,6 +45,7 @@ public record PlanDocument(
         int format,
         String cluster,
         String identity,
+        Map<String, String> addresses,
         List<Map<String, String>> destroys,
         int executions,
         Set<String> absent,
@@ -86,7 +88,8 @@ public record PlanDocument(
 
     private PlanDocument withSteps(UnaryOperator<PlannedStep> change) {
         var changed = steps.stream().map(change).toList();
-        return new PlanDocument(format, cluster, identity, destroys(changed), executions, absent, problems, changed);
+        return new PlanDocument(
+                format, cluster, identity, addresses, destroys(changed), executions, absent, problems, changed);
     }
 
     /** Writes the plan in its format, so that a plan of an earlier version is still known as such. */
@@ -96,6 +99,9 @@ public record PlanDocument(
                     JSON.valueToTree(format == 1 ? withSteps(step -> StepLosses.with(step, List.of())) : this);
             if (format == 1) {
                 tree.remove(SINCE_2);
+            }
+            if (addresses.isEmpty()) {
+                tree.remove("addresses");
             }
             return JSON.writeValueAsString(tree) + "\n";
         } catch (JsonProcessingException e) {
@@ -147,6 +153,9 @@ public record PlanDocument(
                             "the plan cannot be read: format 1 does not have the fields " + SINCE_2 + REMEDY);
                 }
                 ((ObjectNode) tree).put("identity", "").putArray("destroys");
+            }
+            if (!tree.has("addresses")) {
+                ((ObjectNode) tree).putObject("addresses");
             }
             var document = JSON.treeToValue(tree, PlanDocument.class);
             document.eachOnce();

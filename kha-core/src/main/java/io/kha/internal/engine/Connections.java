@@ -39,6 +39,7 @@ public final class Connections implements AutoCloseable {
     private final Set<Host> held = ConcurrentHashMap.newKeySet();
     private volatile int released;
     private volatile boolean closed;
+    private volatile @Nullable Cluster cluster;
 
     private volatile ApiAccess.@Nullable Opened api;
 
@@ -67,7 +68,7 @@ public final class Connections implements AutoCloseable {
     private Connection connection(Host host) throws TransportException, InterruptedException {
         var connection = connections.get(host);
         if (connection == null) {
-            connection = keep(host, transport.connect(host));
+            connection = keep(host, separate(host));
         }
         return connection;
     }
@@ -250,7 +251,13 @@ public final class Connections implements AutoCloseable {
 
     /** Opens a connection to a host that belongs to the caller. */
     public Connection separate(Host host) throws TransportException, InterruptedException {
-        return transport.connect(host);
+        var its = cluster;
+        return its == null ? transport.connect(host) : transport.connect(host, its);
+    }
+
+    /** Sets the cluster whose hosts are connected to from now on. */
+    void use(Cluster cluster) {
+        this.cluster = cluster;
     }
 
     /** Lets time pass, for the hosts too. */

@@ -171,7 +171,9 @@ public final class Engine implements AutoCloseable {
         return new StatusReader(cluster, inventory, parts).read(survey(cluster, facts, inventory), facts, off);
     }
 
+    /** Begins the work on a cluster, of which nothing is known yet. */
     private Facts facts(Cluster cluster) {
+        connections.use(cluster);
         return new Facts(source::now, Redactor.of(cluster));
     }
 

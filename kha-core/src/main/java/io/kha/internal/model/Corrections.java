@@ -14,8 +14,8 @@ final class Corrections {
     static String host(String text, Findings findings) {
         var parts = PARTS.matcher(text);
         var address = !parts.matches() ? "" : parts.group(parts.group("six") == null ? "host" : "six");
-        if (Ip.trouble(address).isPresent()) {
-            return "use the host's IPv4 or IPv6 address";
+        if (Ip.trouble(address).isPresent() && !(address.contains(".") && Ip.isDnsName(address))) {
+            return "use the host's IPv4 or IPv6 address, or its DNS name";
         }
         var port = parts.group("port");
         return "write "

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster's definition before validation: null where nothing was set. Immutable. */
@@ -79,15 +80,20 @@ public record Draft(
 
     /** Removes blanks around values, and writes the version, addresses, networks and DNS names in canonical form. */
     public Draft normalised() {
+        return withHosts(host -> host);
+    }
+
+    /** The normalised definition with a change of each host, wherever it is named. */
+    public Draft withHosts(UnaryOperator<Host> change) {
         var mode = binaries != null && etcd.mode() == Etcd.Mode.AUTO ? etcd.unit() : etcd;
         return new Draft(
                 name.strip(),
                 version().map(Version::toString).orElse(kubernetes),
-                normalised(masters),
-                normalised(listedWorkers),
-                pools.stream().map(pool -> pool.hosts(normalised(pool.hosts()))).toList(),
+                normalised(masters, change),
+                normalised(listedWorkers, change),
+                pools.stream().map(pool -> pool.hosts(normalised(pool.hosts(), change))).toList(),
                 mastersRunPods,
-                etcd.members().isEmpty() ? mode : mode.members(normalised(etcd.members())),
+                etcd.members().isEmpty() ? mode : mode.members(normalised(etcd.members(), change)),
                 endpoint,
                 network,
                 Ip.canonicalNetwork(serviceSubnet.strip()),
@@ -100,13 +106,14 @@ public record Draft(
                 kubeadm,
                 pki,
                 system,
-                normalised(leaving),
+                normalised(leaving, change),
                 maintenance,
                 binaries);
     }
 
-    private static List<Host> normalised(List<Host> hosts) {
+    private static List<Host> normalised(List<Host> hosts, UnaryOperator<Host> change) {
         return hosts.stream()
+                .map(change)
                 .map(h -> new Host(h.name(), Ip.canonical(h.address()), h.port()))
                 .toList();
     }

@@ -65,7 +65,7 @@ final class HostCheck implements Check {
 
     private static void single(Named named, Findings findings) {
         Host host = named.host();
-        var trouble = Ip.trouble(host.address());
+        var trouble = Ip.trouble(host.address()).filter(t -> !Ip.isDnsName(host.address()));
         trouble.ifPresent(t -> findings.error(
                 named.where(), Shown.quoted(host.address()) + " " + t, Corrections.host(host.address(), findings)));
         boolean derived = host.name().equals(Host.of(host.address()).name());
@@ -73,7 +73,10 @@ final class HostCheck implements Check {
             findings.error(
                     named.where(),
                     "name " + Shown.quoted(host.name()) + " cannot be the name of a node",
-                    NameForms.NODE_REMEDY);
+                    derived
+                            ? "give the host a shorter name: "
+                                    + findings.syntax("Host.of(name, dnsName)", "{name: .., address: ..}")
+                            : NameForms.NODE_REMEDY);
         }
         Ip.address(host.address())
                 .filter(IPAddress::isLoopback)

@@ -4,6 +4,7 @@ import inet.ipaddr.AddressStringParameters.RangeParameters;
 import inet.ipaddr.IPAddress;
 import inet.ipaddr.IPAddressString;
 import inet.ipaddr.IPAddressStringParameters;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Addresses and networks, read strictly: full dotted quads or IPv6 text, no zones, no wildcards, no leading zeros. */
@@ -40,6 +41,11 @@ public final class Ip {
     /** The canonical text of a network, or the text itself when it is not one. */
     public static String canonicalNetwork(String text) {
         return network(text).map(IPAddress::toCanonicalString).orElse(text);
+    }
+
+    /** Whether a text is a DNS name, in any case of letters. No address is one, and no mistyped address that ends in a number. */
+    public static boolean isDnsName(String text) {
+        return NameForms.dnsName(text.toLowerCase(Locale.ROOT));
     }
 
     /** An address fit for a URL: IPv6 in brackets. */

@@ -42,16 +42,18 @@ public final class HostAddress extends NamedStep {
             return Decision.satisfied();
         }
         var others = addresses.others();
+        var name = fleet.cluster().dnsName(host);
         return Decision.refused(
                 host.name(),
-                "the host does not have the address " + host.address() + "; found: "
+                "the host does not have the address " + host.address()
+                        + name.map(" of "::concat).orElse("") + "; found: "
                         + (others.isEmpty() ? "none" : String.join(", ", others)),
                 "define the host with its own address: "
-                        + example(host, others.isEmpty() ? "10.0.0.11" : others.get(0)));
+                        + example(host, name.orElse(host.address()), others.isEmpty() ? "10.0.0.11" : others.get(0)));
     }
 
-    private static String example(Host host, String own) {
+    private static String example(Host host, String reached, String own) {
         return "Host.of(\"" + host.name() + "\", \"" + own + "\"), and tell Ssh where to reach it: .reachedAt(\"" + own
-                + "\", \"" + host.address() + "\")";
+                + "\", \"" + reached + "\")";
     }
 }

@@ -43,7 +43,7 @@ public final class TunnelSocketFactory extends SocketFactory implements AutoClos
      */
     public TunnelSocketFactory(Transport transport, Cluster cluster, Server server, Duration limit) {
         this.masters = cluster.masters().stream()
-                .map(master -> new ReconnectingHost(transport, master))
+                .map(master -> new ReconnectingHost(host -> transport.connect(host, cluster), master))
                 .toList();
         this.ways = Way.all(masters, Way.targets(server, cluster));
         this.limit = limit;

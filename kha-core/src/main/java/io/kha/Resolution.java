@@ -1,0 +1,123 @@
+package io.kha;
+
+import io.kha.internal.model.Ip;
+import io.kha.internal.model.Shown;
+import io.kha.internal.model.Validation;
+import io.kha.internal.util.Lists;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/** Replaces the DNS names of a cluster's hosts by addresses, which are all that steps and checks ever see. */
+final class Resolution {
+    private Resolution() {}
+
+    /**
+     * Looks each name up once.
+     *
+     * @throws InvalidClusterException if a name has no usable address, or the addresses do not fit the definition
+     */
+    static Cluster of(Cluster cluster, Function<String, List<String>> resolver) {
+        var addresses = new HashMap<String, String>();
+        var problems = new ArrayList<Problem>();
+        for (var host : named(Objects.requireNonNull(cluster, "cluster"))) {
+            var answers = resolver.apply(host.address()).stream()
+                    .map(Ip::canonical)
+                    .distinct()
+                    .toList();
+            boolean six = cluster.clusterDns().contains(":");
+            var usable = answers.stream()
+                    .filter(answer -> answer.contains(":") == six)
+                    .toList();
+            trouble(answers, usable, six ? "IPv6" : "IPv4")
+                    .ifPresentOrElse(
+                            what -> problems.add(Problem.error(
+                                    host.name(),
+                                    host.address() + " " + what,
+                                    "correct the name or its record, or give the host's address: Host.of(\"" + host
+                                            + "\", address), in YAML {name: " + host + ", address: ..}")),
+                            () -> addresses.put(host.address(), usable.get(0)));
+        }
+        InvalidClusterException.throwIfInvalid(title(cluster), problems);
+        return with(cluster, addresses);
+    }
+
+    private static Optional<String> trouble(List<String> answers, List<String> usable, String family) {
+        if (answers.isEmpty()) {
+            return Optional.of("does not resolve");
+        }
+        var resolves = "resolves to " + Shown.plain(String.join(", ", usable.isEmpty() ? answers : usable));
+        if (usable.size() != 1) {
+            return Optional.of(resolves + ", but a host of this cluster needs exactly one " + family + " address");
+        }
+        // Debian gives a machine's own name the address 127.0.1.1.
+        return Ip.trouble(usable.get(0))
+                .or(() ->
+                        Ip.address(usable.get(0)).filter(ip -> ip.isLoopback()).map(ip -> "is a loopback address"))
+                .map(what -> resolves + ", which " + what);
+    }
+
+    /**
+     * Uses the addresses that a plan has recorded for the names.
+     *
+     * @throws KhaException if it has none for a name
+     */
+    static Cluster recorded(Cluster cluster, Map<String, String> addresses) {
+        for (var host : named(cluster)) {
+            if (Ip.address(addresses.getOrDefault(host.address(), "")).isEmpty()) {
+                throw new KhaException("the plan has no address for " + host.address()
+                        + ": use the cluster that it was made for, or plan again");
+            }
+        }
+        return with(cluster, addresses);
+    }
+
+    /** The addresses that the names of a resolved cluster had, in the order of its hosts. */
+    static Map<String, String> addresses(Cluster cluster) {
+        var addresses = new LinkedHashMap<String, String>();
+        all(cluster).forEach(host -> cluster.dnsName(host).ifPresent(name -> addresses.put(name, host.address())));
+        return addresses;
+    }
+
+    private static Cluster with(Cluster cluster, Map<String, String> addresses) {
+        var named = named(cluster);
+        if (named.isEmpty()) {
+            return cluster;
+        }
+        var resolved = new HashMap<Host, Host>();
+        var names = new HashMap<String, String>();
+        for (var host : named) {
+            var address = Ip.canonical(Objects.requireNonNull(addresses.get(host.address())));
+            resolved.put(host, new Host(host.name(), address, host.port()));
+            // Members of etcd may refer to a host by its DNS name alone.
+            resolved.putIfAbsent(Host.of(host.address()), resolved.get(host));
+            names.put(address, host.address());
+        }
+        UnaryOperator<Host> change = host -> resolved.getOrDefault(host, host);
+        var draft = cluster.draft.withHosts(change);
+        var problems = Validation.of(draft, Instant.now());
+        InvalidClusterException.throwIfInvalid(title(cluster), problems);
+        return new Cluster(draft, problems, names);
+    }
+
+    private static String title(Cluster cluster) {
+        return "cluster \"" + cluster.name() + "\" with the addresses of its DNS names";
+    }
+
+    private static List<Host> named(Cluster cluster) {
+        return all(cluster).stream()
+                .filter(host -> Ip.isDnsName(host.address()))
+                .toList();
+    }
+
+    private static List<Host> all(Cluster cluster) {
+        return Lists.concat(cluster.hosts(), cluster.leaving());
+    }
+}

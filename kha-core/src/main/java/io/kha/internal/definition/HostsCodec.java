@@ -1,0 +1,151 @@
+package io.kha.internal.definition;
+
+import io.kha.Host;
+import io.kha.internal.model.Ip;
+import io.kha.internal.model.Shown;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Reads and writes lists of hosts, in which an item with a {@link HostRange} stands for several.
+ *
+ * @param list reads and writes single hosts
+ */
+record HostsCodec(ListCodec<Host> list) implements Codec<List<Host>> {
+    private static final String ADDRESS = "address";
+    private static final String NAME = "name";
+
+    @Override
+    public Optional<List<Host>> read(Value value, String example, ReadContext context) {
+        if (!(value instanceof Value.Items given)) {
+            return list.read(value, example, context);
+        }
+        var items = new ArrayList<Value>();
+        boolean whole = true;
+        for (var item : given.items()) {
+            var hosts = expanded(item, context);
+            if (hosts.size() > 1 && items.size() + hosts.size() > HostRange.MOST) {
+                context.error(item, "the list has more than " + HostRange.MOST + " hosts", "use shorter ranges");
+                whole = false;
+                break;
+            }
+            if (hosts.isEmpty() || (hosts.size() > 1 && !isReadable(hosts.get(0), example, context))) {
+                whole = false;
+                // Keeps the numbers of the items after it.
+                items.add(new Value.Scalar(item.where(), item.position(), "unread", false));
+            } else {
+                items.addAll(hosts);
+            }
+        }
+        // The model's checks count hosts, not items.
+        var placed = IntStream.range(0, items.size())
+                .mapToObj(i -> placed(items.get(i), value.where() + "[" + i + "]", context))
+                .toList();
+        var read = list.read(new Value.Items(value.where(), value.position(), placed), example, context);
+        if (!whole) {
+            context.markInvalid(value.where());
+        }
+        return read;
+    }
+
+    /** Reports a mistake once, and not for each host of a range. */
+    private boolean isReadable(Value host, String example, ReadContext context) {
+        int before = context.count();
+        list.item().read(host, example, context);
+        return context.count() == before;
+    }
+
+    /** The items that an item stands for; none if its ranges are wrong. */
+    private static List<Value> expanded(Value item, ReadContext context) {
+        if (!(item instanceof Value.Fields host)) {
+            return expanded(item, true, context);
+        }
+        var address = host.fields().get(ADDRESS);
+        var name = host.fields().get(NAME);
+        if (address == null) {
+            return List.of(item);
+        }
+        var addresses = expanded(address, true, context);
+        var names = name == null ? addresses : expanded(name, false, context);
+        if (addresses.isEmpty() || names.isEmpty()) {
+            return List.of();
+        }
+        if (addresses.size() != names.size()) {
+            context.error(
+                    item,
+                    "the number of addresses is " + addresses.size() + ", but that of names is " + names.size(),
+                    "give both a range of the same length, such as w[1:3] for 10.0.0.[11:13]");
+            return List.of();
+        }
+        return IntStream.range(0, addresses.size())
+                .<Value>mapToObj(i -> {
+                    var fields = new LinkedHashMap<>(host.fields());
+                    fields.put(ADDRESS, addresses.get(i));
+                    fields.replace(NAME, names.get(i));
+                    return new Value.Fields(host.where(), host.position(), fields);
+                })
+                .toList();
+    }
+
+    private static List<Value> expanded(Value value, boolean isAddress, ReadContext context) {
+        if (!(value instanceof Value.Scalar scalar)) {
+            return List.of(value);
+        }
+        List<String> texts;
+        try {
+            texts = HostRange.expand(scalar.text());
+        } catch (IllegalArgumentException e) {
+            context.error(
+                    value,
+                    Shown.quoted(scalar.text()) + " " + e.getMessage(),
+                    "write a range as in 10.0.0.[11:20] or w[01:20].example.org");
+            return List.of();
+        }
+        var bad = texts.stream()
+                .filter(text ->
+                        isAddress && texts.size() > 1 && Ip.address(text).isEmpty() && !Ip.isDnsName(text))
+                .findFirst();
+        if (bad.isPresent()) {
+            context.error(
+                    value,
+                    "the range includes " + Shown.quoted(bad.get()) + ", which is neither an address nor a DNS name",
+                    "correct the range or the text around it");
+            return List.of();
+        }
+        return texts.stream()
+                .<Value>map(text -> new Value.Scalar(scalar.where(), scalar.position(), text, scalar.plain()))
+                .toList();
+    }
+
+    /** The same value as another setting, at the same place in the text. */
+    private static Value placed(Value value, String where, ReadContext context) {
+        context.position(where, value.position());
+        if (value instanceof Value.Fields host) {
+            var fields = new LinkedHashMap<String, Value>();
+            host.fields().forEach((key, field) -> fields.put(key, placed(field, Value.beneath(where, key), context)));
+            return new Value.Fields(where, value.position(), fields);
+        }
+        return value instanceof Value.Scalar scalar
+                ? new Value.Scalar(where, value.position(), scalar.text(), scalar.plain())
+                : new Value.Items(where, value.position(), ((Value.Items) value).items());
+    }
+
+    @Override
+    public Object write(List<Host> hosts, String where, SecretReferences references) {
+        return list.write(hosts, where, references);
+    }
+
+    @Override
+    public Map<String, Object> schema() {
+        return list.schema();
+    }
+
+    @Override
+    public List<Section<?, ?>> sections() {
+        return list.sections();
+    }
+}
