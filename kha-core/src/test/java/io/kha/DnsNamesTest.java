@@ -58,6 +58,18 @@ class DnsNamesTest {
     }
 
     @Test
+    void aPoolKeepsItsHosts() {
+        var pooled = cluster.with(c -> c.workers(List.of())
+                .pools(Pool.named("gpu").hosts("w1.example.org"), Pool.named("big").hosts("m1")));
+        var resolved = plan(pooled).cluster();
+        assertEquals(
+                List.of("10.0.0.1 big", "10.0.0.2 gpu"),
+                resolved.hosts().stream()
+                        .map(host -> host.address() + " " + resolved.node(host).pool().orElseThrow().name())
+                        .toList());
+    }
+
+    @Test
     void aClusterOfIpv6TakesTheOtherRecord() {
         var six = cluster.with(
                 c -> c.workers(List.of()).network(Cni.bridge("fd01::/56")).serviceSubnet("fd02::/112"));

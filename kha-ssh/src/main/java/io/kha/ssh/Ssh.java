@@ -1,5 +1,6 @@
 package io.kha.ssh;
 
+import io.kha.Pool;
 import io.github.resilience4j.core.IntervalFunction;
 import io.github.resilience4j.retry.Retry;
 import io.github.resilience4j.retry.RetryConfig;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
 import net.schmizz.sshj.Config;
 
 /**
- * Reaches hosts over SSH, with one login for all but those of {@link #forHost}. Each setting gives a new value:
+ * Reaches hosts over SSH, with one login for all but those of {@link #forHost} and {@link #forPool}. Each setting gives a new value:
  *
  * <pre>{@code
  * Ssh.as("ops").key("~/.ssh/id_ed25519").sudo()
@@ -93,6 +94,11 @@ public final class Ssh implements Transport {
                     "a host without a port was expected, not '" + host + "': set the port in the login, with port(..)");
         }
         return with(s -> s.hosts = Settings.with(s.hosts, address.name(), Objects.requireNonNull(login, "login")));
+    }
+
+    /** Reaches the hosts of a {@link Pool} with another login, as {@link #forHost} does. Hosts that are leaving are in no pool. */
+    public Ssh forPool(String pool, Ssh login) {
+        return with(s -> s.pools = Settings.with(s.pools, name("pool", pool), Objects.requireNonNull(login, "login")));
     }
 
     /**
@@ -237,14 +243,24 @@ public final class Ssh implements Transport {
 
     @Override
     public Connection connect(Host host) throws TransportException, InterruptedException {
-        return settings.loginOf(host, Optional.empty()).orElse(this).open(host, Optional.empty());
+        var login = settings.loginOf(host, Optional.empty());
+        if (login.isEmpty() && !settings.pools.isEmpty()) {
+            throw new TransportException(
+                    Kind.REFUSED,
+                    host.name(),
+                    "there are logins by pool, but the host's pool is unknown without its cluster: call connect(host, cluster), also from a transport that wraps Ssh");
+        }
+        return login.orElse(this).open(host, Optional.empty());
     }
 
     /** Connects to the address that the cluster has for the host. If that comes from a DNS name, the host's key must be known by the name. */
     @Override
     public Connection connect(Host host, Cluster cluster) throws TransportException, InterruptedException {
         var dnsName = cluster.dnsName(host);
-        return settings.loginOf(host, dnsName).orElse(this).open(host, dnsName);
+        return settings.loginOf(host, dnsName)
+                .or(() -> cluster.node(host).pool().map(Pool::name).map(settings.pools::get))
+                .orElse(this)
+                .open(host, dnsName);
     }
 
     private Connection open(Host host, Optional<String> dnsName) throws InterruptedException {
