@@ -60,12 +60,15 @@ class DnsNamesTest {
     @Test
     void aPoolKeepsItsHosts() {
         var pooled = cluster.with(c -> c.workers(List.of())
-                .pools(Pool.named("gpu").hosts("w1.example.org"), Pool.named("big").hosts("m1")));
+                .pools(
+                        Pool.named("gpu").hosts("w1.example.org"),
+                        Pool.named("big").hosts("m1")));
         var resolved = plan(pooled).cluster();
         assertEquals(
                 List.of("10.0.0.1 big", "10.0.0.2 gpu"),
                 resolved.hosts().stream()
-                        .map(host -> host.address() + " " + resolved.node(host).pool().orElseThrow().name())
+                        .map(host -> host.address() + " "
+                                + resolved.node(host).pool().orElseThrow().name())
                         .toList());
     }
 

@@ -1,11 +1,11 @@
 package io.kha.ssh;
 
-import io.kha.Pool;
 import io.github.resilience4j.core.IntervalFunction;
 import io.github.resilience4j.retry.Retry;
 import io.github.resilience4j.retry.RetryConfig;
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.Pool;
 import io.kha.Secret;
 import io.kha.internal.shell.BackgroundThreads;
 import io.kha.internal.shell.Elevation;

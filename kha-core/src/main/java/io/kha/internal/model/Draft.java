@@ -91,7 +91,9 @@ public record Draft(
                 version().map(Version::toString).orElse(kubernetes),
                 normalised(masters, change),
                 normalised(listedWorkers, change),
-                pools.stream().map(pool -> pool.hosts(normalised(pool.hosts(), change))).toList(),
+                pools.stream()
+                        .map(pool -> pool.hosts(normalised(pool.hosts(), change)))
+                        .toList(),
                 mastersRunPods,
                 etcd.members().isEmpty() ? mode : mode.members(normalised(etcd.members(), change)),
                 endpoint,
