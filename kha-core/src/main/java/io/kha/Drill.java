@@ -82,7 +82,7 @@ public final class Drill {
             case ETCD -> cluster.etcdMembers().size() > 2; // with two, the other has no quorum
             case LOAD_BALANCER, KEEPALIVED -> vip && cluster.masters().size() > 1;
             case HOST ->
-                vip
+                (vip || cluster.endpoint() instanceof NodeProxy)
                         && cluster.masters().size() > 2
                         && cluster.etcdMembers().size() > 2
                         && !cluster.workers().isEmpty(); // through one of them kha uses the API meanwhile

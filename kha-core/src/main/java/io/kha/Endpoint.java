@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** The address at which nodes and users reach the Kubernetes API. Immutable. Values are checked when a {@link Cluster} is built. */
-public sealed interface Endpoint permits Vip, ExistingEndpoint {
+public sealed interface Endpoint permits Vip, NodeProxy, ExistingEndpoint {
 
     /**
      * Returns a virtual IP address (VIP) that kha manages. keepalived moves the address between the masters, and nginx on each master
@@ -27,6 +27,11 @@ public sealed interface Endpoint permits Vip, ExistingEndpoint {
         return change.apply(vip(address));
     }
 
+    /** Returns a proxy on every node, which kha manages. It needs no address that moves, so it works in clouds and routed networks. */
+    static NodeProxy nodeProxy() {
+        return NodeProxy.DEFAULT;
+    }
+
     /**
      * Returns a load balancer that kha does not manage.
      *
@@ -43,9 +48,15 @@ public sealed interface Endpoint permits Vip, ExistingEndpoint {
     /** The port. */
     int port();
 
-    /** The virtual IP address with its settings; empty if kha does not manage this endpoint. */
+    /** The virtual IP address with its settings; empty for other kinds of endpoint. */
     default Optional<Vip> vip() {
         return Optional.empty();
+    }
+
+    /** Whether the address is a loopback address, at which each node reaches a proxy of its own: kha's, or one that exists. */
+    default boolean isLocal() {
+        return address().equals("localhost")
+                || Ip.address(address()).filter(ip -> ip.isLoopback()).isPresent();
     }
 
     /** The address and the port as in a URL, with IPv6 addresses in brackets. kubeadm calls this {@code controlPlaneEndpoint}. */

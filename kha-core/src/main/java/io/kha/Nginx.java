@@ -5,7 +5,7 @@ import io.kha.transport.Engine;
 import java.util.Objects;
 
 /**
- * The load balancer on every master: a separate nginx ({@code kha-nginx}), which does not touch any other nginx on the host. Immutable:
+ * The load balancer behind a {@link Vip} or a {@link NodeProxy}: a separate nginx ({@code kha-nginx}), which does not touch any other nginx on the host. Immutable:
  * every setter returns a new value.
  */
 public final class Nginx {

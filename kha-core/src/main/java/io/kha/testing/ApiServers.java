@@ -63,6 +63,15 @@ final class ApiServers {
                 || own.size() < all().size() && of(host).stream().limit(1).anyMatch(server -> !own.contains(server));
     }
 
+    /** The apiserver that answers a host at an address, which may be that of the host's own proxy. */
+    Optional<ApiServer> at(SimulatedHost from, String address, int port) {
+        return address.equals(NodeProxies.ADDRESS) && NodeProxies.exist(fleet, port)
+                ? all().stream()
+                        .filter(server -> NodeProxies.leads(from, port, server))
+                        .findFirst()
+                : at(address, port);
+    }
+
     /** The apiserver that answers for an address: a host's own, the one behind a VIP, or any behind an address nobody here has. */
     Optional<ApiServer> at(String address, int port) {
         var own =

@@ -172,10 +172,11 @@ final class ClusterPrograms {
         if (argv.get(2).contains("nsenter --net=")) { // the look-up of a name in the cluster's DNS
             return Program.ok("host 6b 68 85 80 00 01 00 01\n");
         }
-        if (argv.size() > 4 && argv.get(2).contains("/dev/tcp/$0/$1")) {
+        if (argv.size() > 4
+                && (argv.get(2).contains("/dev/tcp/$0/$1") || argv.get(2).contains("https://$0:$1/"))) {
             return fleet.world()
                             .apis
-                            .at(argv.get(3), Integer.parseInt(argv.get(4)))
+                            .at(host, argv.get(3), Integer.parseInt(argv.get(4)))
                             .isPresent()
                     ? Program.ok("")
                     : Program.failed(1, argv.get(3) + ": line 1: connect: Connection refused\n");

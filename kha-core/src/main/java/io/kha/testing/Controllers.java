@@ -82,6 +82,7 @@ final class Controllers {
                 .anyMatch(h -> h.name().equals(name)
                         && h.reachable()
                         && !fleet.world().apis.isElsewhere(h, objects)
+                        && !NodeProxies.cutOff(h)
                         && h.unit("kubelet.service").isActive()
                         && h.file(Kubelet.KUBECONFIG)
                                 .isFile())); // with less it asks for a certificate, and posts nothing

@@ -99,6 +99,7 @@ final class HostScripts implements Program {
     static ApiObjects objects(SimulatedHost host) {
         return host.fleet().world().apis.of(host).stream()
                 .findFirst()
+                .filter(any -> !NodeProxies.cutOff(host))
                 .orElseThrow(() -> new OpFailure(1, "the API does not answer"))
                 .etcd()
                 .objects;

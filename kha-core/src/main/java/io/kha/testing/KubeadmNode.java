@@ -40,7 +40,7 @@ final class KubeadmNode {
     Optional<ApiServer> at(String hostPort) {
         int colon = hostPort.lastIndexOf(':');
         var address = hostPort.substring(0, colon).replaceAll("[\\[\\]]", "");
-        return host.fleet().world().apis.at(address, Integer.parseInt(hostPort.substring(colon + 1)));
+        return host.fleet().world().apis.at(host, address, Integer.parseInt(hostPort.substring(colon + 1)));
     }
 
     OpFailure timedOut(String what) {

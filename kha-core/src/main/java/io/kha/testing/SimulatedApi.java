@@ -207,7 +207,12 @@ final class SimulatedApi implements Connection {
         if ("http".equals(url.getScheme()) && ApiDefaults.answers(fleet, server().etcd().objects, url)) {
             return new ApiAnswer(200, "ok");
         }
-        var server = fleet.world().apis.at(url.getHost(), port);
+        var apis = fleet.world().apis;
+        var server = url.getHost().equals(NodeProxies.ADDRESS) && !masters.isEmpty()
+                ? masters.stream()
+                        .flatMap(master -> apis.at(master, url.getHost(), port).stream())
+                        .findFirst()
+                : apis.at(url.getHost(), port);
         return server.map(s -> get(s, url.getRawPath() + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery())))
                 .orElseGet(() ->
                         new ApiAnswer(0, "connect to " + url.getHost() + " port " + port + ": connection refused"));

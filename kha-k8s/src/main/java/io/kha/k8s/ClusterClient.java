@@ -3,8 +3,10 @@ package io.kha.k8s;
 import io.kha.Access;
 import io.kha.Cluster;
 import io.kha.KhaException;
+import io.kha.NodeProxy;
 import io.kha.k8s.internal.client.Deadlines;
 import io.kha.k8s.internal.client.Kubeconfig;
+import io.kha.k8s.internal.client.Server;
 import io.kha.k8s.internal.client.SimulatedAnswers;
 import io.kha.k8s.internal.client.TunnelSocketFactory;
 import io.kha.testing.SimulatedFleet;
@@ -73,6 +75,12 @@ public final class ClusterClient implements AutoCloseable {
     public static ClusterClient through(Transport hosts, Cluster cluster, Access access) {
         var server = Kubeconfig.of(access.kubeconfig()).server();
         var api = direct(access);
+        if (cluster.endpoint() instanceof NodeProxy proxy) {
+            // The kubeconfig names one master, which may fail or leave. Every master has a proxy, and a certificate for
+            // it.
+            server = new Server(proxy.address(), proxy.port(), "", true);
+            api.setBasePath("https://" + proxy.hostPort());
+        }
         var sockets = new TunnelSocketFactory(hosts, cluster, server, Deadlines.DEFAULT.connect());
         var http = api.getHttpClient()
                 .newBuilder()

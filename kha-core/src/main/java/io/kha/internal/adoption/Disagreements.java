@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.InvalidClusterException;
 import io.kha.Kubeadm.Component;
+import io.kha.NodeProxy;
 import io.kha.Problem;
 import io.kha.internal.render.ApiNames;
 import io.kha.step.Seen;
@@ -93,7 +94,9 @@ public final class Disagreements {
                 "kubernetes",
                 cluster.kubernetes(),
                 "endpoint",
-                cluster.endpoint().hostPort() + (cluster.endpoint().vip().isPresent() ? " as kha's VIP" : ""),
+                cluster.endpoint().hostPort()
+                        + (cluster.endpoint().vip().isPresent() ? " as kha's VIP" : "")
+                        + (cluster.endpoint() instanceof NodeProxy ? " as kha's proxy" : ""),
                 "network",
                 network.kind().name().toLowerCase(Locale.ROOT) + " " + network.podSubnet() + " /"
                         + network.nodePrefix(),

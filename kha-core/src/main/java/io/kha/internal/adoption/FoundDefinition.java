@@ -68,7 +68,12 @@ public final class FoundDefinition {
         found.runtimes()
                 .forEach(runtime -> builder.runtime(
                         runtime.equals("docker") ? ContainerRuntime.docker() : ContainerRuntime.containerd()));
-        endpoint(found.settings().path("controlPlaneEndpoint").asText(), port).ifPresent(builder::endpoint);
+        endpoint(found.settings().path("controlPlaneEndpoint").asText(), port)
+                .map(endpoint -> nodes.get(0)
+                        .proxy()
+                        .filter(proxy -> proxy.hostPort().equals(endpoint.hostPort()))
+                        .orElse(endpoint))
+                .ifPresent(builder::endpoint);
         if (!List.of("registry.k8s.io", "k8s.gcr.io").contains(found.repository())) {
             builder.images(i -> i.repository(found.repository()));
         }

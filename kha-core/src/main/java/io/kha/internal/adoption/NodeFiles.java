@@ -1,11 +1,14 @@
 package io.kha.internal.adoption;
 
+import io.kha.Endpoint;
+import io.kha.internal.render.NginxConfig;
 import io.kha.internal.render.PkiFiles;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -13,6 +16,7 @@ import java.util.stream.Stream;
 public record NodeFiles(Seen seen) {
     static final Read.File FLAGS = Read.text("/var/lib/kubelet/kubeadm-flags.env");
     static final Read.File KUBELET = Read.text("/var/lib/kubelet/config.yaml");
+    private static final Read.File NGINX = Read.text(NginxConfig.PATH);
     static final Read.Certificates SERVING = new Read.Certificates(PkiFiles.FOLDER + "apiserver.crt");
     static final Read.Certificates AUTHORITY = new Read.Certificates(PkiFiles.CLUSTER_CA + PkiFiles.CERTIFICATE);
 
@@ -26,7 +30,7 @@ public record NodeFiles(Seen seen) {
     public static List<Read<?>> reads(boolean master) {
         var reads = new ArrayList<Read<?>>(List.of(FLAGS, KUBELET, AUTHORITY));
         if (master) {
-            reads.add(SERVING);
+            reads.addAll(List.of(SERVING, NGINX));
             StaticPod.PROGRAMS.forEach(program -> reads.add(StaticPod.file(program)));
         }
         return reads;
@@ -77,6 +81,11 @@ public record NodeFiles(Seen seen) {
     /** The values of the kubelet's flag {@code feature-gates} in these files. */
     public List<String> kubeletGates() {
         return flagFiles().stream().flatMap(file -> found(GATES, file)).toList();
+    }
+
+    /** kha's proxy for the API, if a master has one. */
+    Optional<Endpoint> proxy() {
+        return NginxConfig.proxyPort(seen.text(NGINX.path())).map(Endpoint.nodeProxy()::port);
     }
 
     String apiserver(String flag) {

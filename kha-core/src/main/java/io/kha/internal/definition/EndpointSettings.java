@@ -6,6 +6,7 @@ import static io.kha.internal.definition.Scalars.word;
 
 import io.kha.Endpoint;
 import io.kha.Nginx;
+import io.kha.NodeProxy;
 import io.kha.Vip;
 import io.kha.internal.model.Ip;
 import java.util.Optional;
@@ -73,6 +74,22 @@ final class EndpointSettings {
                     Vip::loadBalancer,
                     (vip, nginx) -> vip.nginx(old -> nginx));
 
+    private static final Section<NodeProxy, NodeProxy> NODE_PROXY = Section.<NodeProxy, Integer>by(
+                    Endpoint.nodeProxy().port(),
+                    "nodeProxy",
+                    "8443",
+                    "The port at 127.0.0.1 of a proxy that kha runs on every node. The word nodeProxy alone means 8443.",
+                    NUMBER,
+                    NodeProxy::port,
+                    port -> Endpoint.nodeProxy().port(port))
+            .key(
+                    "nginx",
+                    "{mode: packaged}",
+                    "The proxy's nginx.",
+                    new SectionCodec<>(NGINX),
+                    NodeProxy::loadBalancer,
+                    (proxy, nginx) -> proxy.nginx(old -> nginx));
+
     private static final Section<Endpoint, Endpoint> EXISTING = Section.<Endpoint, String>by(
                     "",
                     "existing",
@@ -91,7 +108,9 @@ final class EndpointSettings {
 
     static final ChoiceCodec<Endpoint> ENDPOINT = ChoiceCodec.<Endpoint>correcting(EndpointSettings::meant)
             .or(VIP, Endpoint::vip)
-            .or(EXISTING, endpoint -> Optional.of(endpoint).filter(e -> e.vip().isEmpty()));
+            .or(NODE_PROXY, endpoint -> endpoint instanceof NodeProxy proxy ? Optional.of(proxy) : Optional.empty())
+            .or(EXISTING, endpoint -> Optional.of(endpoint).filter(e -> e.vip().isEmpty() && !(e instanceof NodeProxy)))
+            .or("nodeProxy", Endpoint.nodeProxy());
 
     private EndpointSettings() {}
 

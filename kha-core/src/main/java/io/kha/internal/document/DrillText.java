@@ -16,7 +16,7 @@ public final class DrillText {
         var table = new TextTable();
         int number = 1;
         for (var part : drill.parts()) {
-            table.row(String.valueOf(number++), part, what(part));
+            table.row(String.valueOf(number++), part, what(part, drill));
         }
         return "drill of " + drill.cluster().name() + ": " + drill.parts().size()
                 + " parts, one after the other, about " + (drill.parts().size() + 1) + " minutes\n" + table
@@ -31,14 +31,17 @@ public final class DrillText {
                         + " and writes to the ConfigMap kube-system/kha-drill, which is removed at the end.");
     }
 
-    private static String what(String part) {
+    private static String what(String part, Drill drill) {
         return switch (part) {
             case Drill.CONTROLLER_MANAGER, Drill.SCHEDULER -> "stop the leader, then each next one";
             case Drill.APISERVER -> "stop one kube-apiserver";
             case Drill.LOAD_BALANCER -> "stop nginx on the master with the VIP";
             case Drill.KEEPALIVED -> "stop keepalived on the master with the VIP";
             case Drill.ETCD -> "stop the leading member";
-            default -> "switch off the master with the VIP";
+            default ->
+                drill.cluster().endpoint().vip().isPresent()
+                        ? "switch off the master with the VIP"
+                        : "switch off the first master";
         };
     }
 
@@ -66,7 +69,12 @@ public final class DrillText {
             table.row(
                     first ? act.part() : "",
                     failover.from(),
-                    failover.to().orElse(act.part().equals(Drill.APISERVER) ? "all others" : "nobody"),
+                    failover.to()
+                            .orElse(
+                                    act.part().equals(Drill.APISERVER)
+                                                    || act.problem().isEmpty()
+                                            ? "all others"
+                                            : "nobody"),
                     failover.after().map(DrillText::seconds).orElse(""),
                     first ? seconds(act.longestOutage()) : "",
                     first

@@ -139,8 +139,9 @@ public final class DrillRun {
 
     private void stop(String part, Stoppable what, Users users, List<Consumer<DrillAct.Builder>> events)
             throws InterruptedException {
-        if (part.equals(Drill.APISERVER)) {
-            stopApiserver(what, users, events);
+        if (part.equals(Drill.APISERVER)
+                || part.equals(Drill.HOST) && drill.cluster().endpoint().vip().isEmpty()) {
+            stopApiserver(part, what, users, events);
             return;
         }
         var gone = new HashSet<String>();
@@ -180,11 +181,11 @@ public final class DrillRun {
         return target.now();
     }
 
-    /** Nobody takes over from an apiserver: the others have to answer in its place. */
-    private void stopApiserver(Stoppable what, Users users, List<Consumer<DrillAct.Builder>> events)
+    /** Nobody takes over from an apiserver, or from a master without a VIP: the others have to answer in its place. */
+    private void stopApiserver(String part, Stoppable what, Users users, List<Consumer<DrillAct.Builder>> events)
             throws InterruptedException {
         var from = leader(Leader.VIP).orElse(drill.cluster().masters().get(0).name());
-        var at = stop(Drill.APISERVER, what, from);
+        var at = stop(part, what, from);
         events.add(act -> act.stopped(from, at));
         await(users, FELT, () -> {
             leader(Leader.VIP);

@@ -4,6 +4,7 @@ import inet.ipaddr.IPAddress;
 import io.kha.Endpoint;
 import io.kha.Host;
 import io.kha.Nginx;
+import io.kha.NodeProxy;
 import io.kha.Vip;
 import io.kha.transport.Engine;
 import java.util.Collection;
@@ -26,7 +27,11 @@ final class EndpointCheck implements Check {
             }
             return;
         }
-        findings.port("endpoint.port", endpoint.port());
+        findings.port(
+                endpoint instanceof NodeProxy
+                        ? findings.syntax("endpoint.port", "endpoint.nodeProxy")
+                        : "endpoint.port",
+                endpoint.port());
         if (endpoint instanceof Vip vip) {
             settings(vip, draft, findings);
             var address = Ip.address(vip.address());
@@ -39,6 +44,8 @@ final class EndpointCheck implements Check {
                                 + Ip.trouble(vip.address()).orElse("has a malformed prefix length"),
                         Corrections.vip(vip.notation()));
             }
+        } else if (endpoint instanceof NodeProxy proxy) {
+            nginx(proxy.loadBalancer(), draft, findings);
         } else if (Ip.trouble(endpoint.address()).isPresent() && !NameForms.dnsName(endpoint.address())) {
             findings.error(
                     "endpoint",
@@ -73,8 +80,18 @@ final class EndpointCheck implements Check {
             findings.error("endpoint.routerId", vip.routerId() + " is not a virtual router id", "use 1 to 255");
         }
         findings.port("endpoint.healthPort", vip.healthPort());
-        findings.image("endpoint.nginx.image", vip.loadBalancer().image());
-        if (vip.loadBalancer().mode() == Nginx.Mode.CONTAINER
+        nginx(vip.loadBalancer(), draft, findings);
+        if (draft.masters().size() == 1) {
+            findings.warning(
+                    "endpoint",
+                    "a VIP has no second master to move to",
+                    "define three masters, or remove the endpoint");
+        }
+    }
+
+    private static void nginx(Nginx nginx, Draft draft, Findings findings) {
+        findings.image("endpoint.nginx.image", nginx.image());
+        if (nginx.mode() == Nginx.Mode.CONTAINER
                 && draft.effectiveRuntime()
                         .filter(r -> r.engine() != Engine.DOCKER)
                         .isPresent()) {
@@ -83,21 +100,13 @@ final class EndpointCheck implements Check {
                     "nginx in a container needs Docker, but the runtime is containerd",
                     "use " + findings.syntax(".nginx(n -> n.packaged())", "nginx: {mode: packaged}"));
         }
-        if (!vip.loadBalancer().image().equals(Nginx.IMAGE)
-                && draft.effectiveRuntime()
-                        .filter(r -> !vip.loadBalancer().containers(r))
-                        .isPresent()) {
+        if (!nginx.image().equals(Nginx.IMAGE)
+                && draft.effectiveRuntime().filter(r -> !nginx.containers(r)).isPresent()) {
             findings.error(
                     "endpoint.nginx.image",
                     "nginx runs from the distribution's package, which uses no image",
                     "remove the image, or use Docker and "
                             + findings.syntax(".nginx(n -> n.container())", "nginx: {mode: container}"));
-        }
-        if (draft.masters().size() == 1) {
-            findings.warning(
-                    "endpoint",
-                    "a VIP has no second master to move to",
-                    "define three masters, or remove the endpoint");
         }
     }
 

@@ -1,6 +1,7 @@
 package io.kha.internal.model;
 
 import io.kha.Host;
+import io.kha.NodeProxy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -61,6 +62,9 @@ final class PortCheck implements Check {
             }
         }
         if (master || draft.workers().contains(host)) {
+            if (draft.endpoint() instanceof NodeProxy proxy) {
+                listen(at, proxy.port(), "nginx", 8443, "endpoint.nodeProxy");
+            }
             listen(at, 10248, "kubelet's health");
             listen(at, 10249, "kube-proxy's metrics");
             listen(at, 10250, "kubelet");

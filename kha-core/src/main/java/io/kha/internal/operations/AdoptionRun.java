@@ -86,7 +86,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         if (!claim.isEmpty()) {
             losses.add(Problem.warning(
                     claim,
-                    "kha keeps the cluster already, and a VIP, a network, programs, encryption keys, a proxy and logins are not read back; an apply removes the last two",
+                    "kha keeps the cluster already, and a VIP, nginx's settings, a network, programs, encryption keys, a proxy and logins are not read back; an apply removes the last two",
                     "use the cluster's own definition if you have it"));
         }
         var cluster = FoundDefinition.of(

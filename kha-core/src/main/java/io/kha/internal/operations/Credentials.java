@@ -9,11 +9,15 @@ import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Secret;
 import io.kha.internal.engine.Engine;
+import io.kha.internal.model.Balancer;
+import io.kha.internal.model.Release;
+import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.binaries.RequestsMade;
 import io.kha.internal.recipe.certificates.CertificatesPart;
 import io.kha.internal.recipe.certificates.PersonalKubeconfig;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.kubeadm.JoinToken;
+import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -63,9 +67,33 @@ public record Credentials(Engine engine, Cluster cluster) {
 
     /** The administrator's kubeconfig. */
     public Access admin() throws InterruptedException {
-        return new Access(kubeconfig()
+        return fromOutside(kubeconfig()
                 .orElseThrow(() -> new KhaException("no master of " + cluster.name()
                         + " that answers has a control plane: apply a plan first, or check the masters")));
+    }
+
+    /** The nodes' proxies serve nobody else, so others get the address of a master: the first whose apiserver is ready. */
+    private Access fromOutside(Secret kubeconfig) throws InterruptedException {
+        if (!cluster.endpoint().isLocal()
+                || cluster.masters().stream().anyMatch(master -> master.address()
+                        .equals(cluster.endpoint().address()))) {
+            return new Access(kubeconfig);
+        }
+        var fleet = engine.read(cluster, cluster.masters(), master -> List.of(ready(master)));
+        var answering = fleet.answering(cluster.masters());
+        var master = answering.stream()
+                .filter(each -> fleet.seen(each).get(ready(each)).ok())
+                .findFirst()
+                .orElse(cluster.masters().get(0));
+        return new Access(Kubeconfig.at(kubeconfig, Names.apiserver(master, cluster)));
+    }
+
+    private Read.Command ready(Host master) {
+        return Read.passing(Apiservers.get(
+                        Kubeconfig.ADMIN,
+                        Names.apiserver(master, cluster),
+                        Release.of(cluster).readiness())
+                .toArray(String[]::new));
     }
 
     /** The administrator's kubeconfig from any master that answers and has one. */
@@ -98,7 +126,7 @@ public record Credentials(Engine engine, Cluster cluster) {
     /** A new kubeconfig for a person. */
     public Access person(String user, Duration life, String... groups) throws InterruptedException {
         var request = PersonalKubeconfig.request(user, life, groups);
-        return new Access(PersonalKubeconfig.of(request, masters(PersonalKubeconfig.READS), engine.source()));
+        return fromOutside(PersonalKubeconfig.of(request, masters(PersonalKubeconfig.READS), engine.source()));
     }
 
     /** Creates a token for joining. Masters that do not answer are left out. */
@@ -106,6 +134,11 @@ public record Credentials(Engine engine, Cluster cluster) {
         if (cluster.binaries().isPresent()) {
             throw new KhaException(
                     "a cluster from binaries has no kubeadm to join with: add the host to the definition's workers");
+        }
+        if (Balancer.onEveryNode(cluster)) {
+            throw new KhaException(
+                    "the endpoint of " + cluster.name()
+                            + " is a proxy on every node, and a host that joins by a command has none: add the host to the definition's workers");
         }
         var token = JoinToken.create(engine.source(), life);
         var recipe = Recipe.of(List.of(Placement.onApi(token)));

@@ -5,6 +5,7 @@ import io.kha.internal.recipe.binaries.UnitsCheck;
 import io.kha.internal.recipe.certificates.CertificatesCheck;
 import io.kha.internal.recipe.certificates.CertificatesPart;
 import io.kha.internal.recipe.endpoint.EndpointReached;
+import io.kha.internal.recipe.endpoint.ProxyCheck;
 import io.kha.internal.recipe.endpoint.ReadyApiserversCheck;
 import io.kha.internal.recipe.endpoint.VipCheck;
 import io.kha.internal.recipe.endpoint.VipPart;
@@ -37,6 +38,7 @@ public final class StandardChecks {
                 new EtcdCheck(),
                 new EtcdServersCheck(),
                 new VipCheck(),
+                new ProxyCheck(),
                 new ReadyApiserversCheck(),
                 new EndpointReached(),
                 new BridgeCheck(),

@@ -6,6 +6,7 @@ import static io.kha.step.Placement.on;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.model.Balancer;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.backup.SnapshotBefore;
 import io.kha.internal.recipe.backup.SnapshotOccasion;
@@ -26,8 +27,10 @@ import io.kha.internal.recipe.certificates.KubectlUsers;
 import io.kha.internal.recipe.certificates.KubeletExpired;
 import io.kha.internal.recipe.certificates.NodeBack;
 import io.kha.internal.recipe.components.UnitsRestarted;
+import io.kha.internal.recipe.endpoint.AbsentProxiesNoted;
 import io.kha.internal.recipe.endpoint.KeepalivedRuns;
 import io.kha.internal.recipe.endpoint.NginxRuns;
+import io.kha.internal.recipe.endpoint.ProxyCheck;
 import io.kha.internal.recipe.endpoint.ReadyApiserversListed;
 import io.kha.internal.recipe.endpoint.VipGivenUp;
 import io.kha.internal.recipe.endpoint.VipReleased;
@@ -155,6 +158,8 @@ public final class StandardRecipe {
     private static final Function<Cluster, List<Host>> LEAVING = Cluster::leaving;
     private static final Function<Cluster, List<Host>> EXTERNAL_MEMBERS = Where.unlessStacked(MEMBERS);
     private static final Function<Cluster, List<Host>> STACKED_MASTERS = Where.stacked(MASTERS);
+    private static final Function<Cluster, List<Host>> UNLESS_PROXIES =
+            Where.when(cluster -> !Balancer.onEveryNode(cluster), MASTERS);
     private static final Function<Cluster, List<Host>> KUBEADM_MASTERS = Where.kubeadm(MASTERS);
     private static final Function<Cluster, List<Host>> KUBEADM_NODES = Where.kubeadm(NODES);
     private static final Function<Cluster, List<Host>> BINARIES_MASTERS = UnitProgram.APISERVER::hosts;
@@ -287,8 +292,11 @@ public final class StandardRecipe {
             // The endpoint, the bridge network, and kubeadm's first control plane.
             List.of(
                 on(LEAVING, new VipGivenUp()).after(ETCD),
-                on(MASTERS, new NginxRuns()).after("leaving/vip").rolling("endpoint/keepalived"),
-                on(MASTERS, new ReadyApiserversListed()),
+                on(Where.when(Balancer::onEveryNode, MASTERS), new AbsentProxiesNoted()).after("leaving/vip"),
+                on(ProxyCheck::nodes, NginxRuns.asProxy()).after(AbsentProxiesNoted.ID),
+                on(ProxyCheck::nodes, ReadyApiserversListed.forProxy()),
+                on(UNLESS_PROXIES, NginxRuns.behindVip()).after("leaving/vip").rolling("endpoint/keepalived"),
+                on(UNLESS_PROXIES, ReadyApiserversListed.behindVip()),
                 on(MASTERS, KeepalivedRuns.keepingPeers()),
                 on(NODES, new BridgeNetwork()),
                 on(KUBEADM_MASTERS, new KubeadmInit()).after(ETCD).after("endpoint/keepalived")),
@@ -300,7 +308,7 @@ public final class StandardRecipe {
                 oneAtATime(BINARIES_MASTERS, new UnitsRestarted("binaries/control-plane-set", "the control plane has its settings", UnitProgram.CONTROL_PLANE)).after("binaries/control-plane"),
                 on(BINARIES_NODES, new UnitsStarted(Names.NODE_UNITS_STEP, "the kubelet and kube-proxy run", UnitProgram.NODE)).after("binaries/control-plane", "binaries/control-plane-set")),
             // Changes of the nodes that exist, each on all hosts before the next.
-            inTurn(List.of(and(ETCD, "upgrade/dead-nodes", "settings/recovered", "settings/files", "images/loaded", "endpoint/keepalived", Names.NODE_UNITS_STEP)), List.of(
+            inTurn(List.of(and(ETCD, "upgrade/dead-nodes", "settings/recovered", "settings/files", "images/loaded", "endpoint/keepalived", ReadyApiserversListed.PROXY, Names.NODE_UNITS_STEP)), List.of(
                 on(KubeletExpired::nodes, new NodeBack()), // all at once: a stacked etcd needs the other masters
                 oneAtATime(STACKED_MASTERS, new DeadMembersRemoved()),
                 oneAtATime(Where.unlessStacked(KUBEADM_MASTERS), new EtcdServersListed()),

@@ -47,19 +47,24 @@ public final class Keepalived {
      *     peer that still runs and hears nothing would take the VIP too
      */
     public static String config(Cluster cluster, Host master, String device, String present) {
-        return config(cluster, master, device, present, Map.of());
+        return config(cluster, cluster.masters(), master, device, present, Map.of());
     }
 
-    /** The same with {@link #former} VIPs, which stay until all nodes have left them. */
+    /** The same with the masters in an order, which gives their priorities, and with {@link #former} VIPs, which stay until all nodes have left them. */
     public static String config(
-            Cluster cluster, Host master, String device, String present, Map<Integer, String> former) {
+            Cluster cluster,
+            List<Host> masters,
+            Host master,
+            String device,
+            String present,
+            Map<Integer, String> former) {
         var vip = cluster.endpoint().vip().orElseThrow();
         // With a shorter prefix, IPv6 uses the VIP as the source address of connections.
         var own = vip.address() + "/" + (vip.address().contains(":") ? 128 : vip.prefix());
         var instances = Stream.concat(Stream.of(Map.entry(vip.routerId(), own)), former.entrySet().stream())
                 .map(instance -> Map.of("routerId", instance.getKey(), "vip", instance.getValue()))
                 .toList();
-        var peers = cluster.masters().stream()
+        var peers = masters.stream()
                 .filter(m -> !m.equals(master))
                 .map(Host::address)
                 .toList();
@@ -73,7 +78,7 @@ public final class Keepalived {
                 "instances",
                 instances,
                 "priority",
-                200 - cluster.masters().indexOf(master),
+                200 - masters.indexOf(master),
                 "address",
                 master.address(),
                 "peers",

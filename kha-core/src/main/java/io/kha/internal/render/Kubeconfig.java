@@ -50,8 +50,12 @@ public final class Kubeconfig {
     public static Secret atEndpoint(Secret admin, Cluster cluster) {
         return Release.of(cluster).joins()
                 ? admin
-                : Secret.of(SERVER.matcher(admin.revealText())
-                        .replaceAll("$1https://" + cluster.endpoint().hostPort()));
+                : at(admin, "https://" + cluster.endpoint().hostPort());
+    }
+
+    /** A kubeconfig with another server, {@code https://...}. */
+    public static Secret at(Secret kubeconfig, String server) {
+        return Secret.of(SERVER.matcher(kubeconfig.revealText()).replaceAll("$1" + server));
     }
 
     private static Tree document(String cluster, String server, String ca, String user, Tree shown) {

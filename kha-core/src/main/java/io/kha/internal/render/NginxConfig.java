@@ -1,15 +1,22 @@
 package io.kha.internal.render;
 
 import io.kha.Cluster;
+import io.kha.Host;
 import io.kha.internal.model.Ip;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The load balancer in front of all apiservers: kha's own nginx, separate from any other nginx on the host. */
 public final class NginxConfig {
     /** The path of the configuration on the host. */
     public static final String PATH = "/etc/kha/nginx.conf";
+
+    /** All apiservers, for the proxy of a node. In a file of their own they can change without a restart of nginx. */
+    public static final String ALL = ReadyApiservers.FOLDER + "/all.conf";
 
     /** kha's unit for the distribution's nginx. */
     public static final String UNIT = "kha-nginx.service";
@@ -23,6 +30,10 @@ public final class NginxConfig {
     /** The same file in the RHEL family. */
     public static final String RPM_MODULE = "/usr/share/nginx/modules/mod-stream.con[f]";
 
+    private static final Pattern BACKUP = Pattern.compile("server \\[?([0-9a-f.:]+)]?:\\d+ max_fails=0 backup;");
+
+    private static final Pattern PROXY = Pattern.compile("listen 127\\.0\\.0\\.1:(\\d{1,5}) so_keepalive");
+
     private NginxConfig() {}
 
     /**
@@ -30,13 +41,13 @@ public final class NginxConfig {
      *
      * @param module the file that loads the stream module, as a pattern, because nginx.org's nginx has no such file
      */
-    public static String packaged(Cluster cluster, String module) {
-        return render(cluster, module);
+    public static String packaged(Cluster cluster, List<Host> masters, String module) {
+        return render(cluster, apiservers(masters, cluster), module);
     }
 
     /** The configuration for nginx's own image, which has the stream module built in. */
-    public static String container(Cluster cluster) {
-        return render(cluster, "");
+    public static String container(Cluster cluster, List<Host> masters) {
+        return render(cluster, apiservers(masters, cluster), "");
     }
 
     /** The unit's text: runs the distribution's nginx with {@link #packaged}. */
@@ -44,28 +55,56 @@ public final class NginxConfig {
         return Text.NGINX_UNIT.with(Map.of("config", PATH));
     }
 
-    private static String render(Cluster cluster, String module) {
-        var vip = cluster.endpoint().vip().orElseThrow();
-        List<String> listeners = new ArrayList<>(List.of(String.valueOf(vip.port())));
-        if (vip.address().contains(":")) {
-            listeners.add("[::]:" + vip.port() + " ipv6only=on");
-        }
-        return Text.NGINX.with(Map.of(
-                "module",
-                module,
-                "ready",
-                ReadyApiservers.LIST,
-                "apiservers",
-                apiservers(cluster),
-                "listeners",
-                listeners,
-                "healthPort",
-                vip.healthPort()));
+    private static String render(Cluster cluster, List<String> apiservers, String module) {
+        var endpoint = cluster.endpoint();
+        var values = new HashMap<String, Object>(Map.of("module", module, "ready", ReadyApiservers.LIST));
+        endpoint.vip()
+                .ifPresentOrElse(
+                        vip -> {
+                            var listeners = new ArrayList<>(List.of(String.valueOf(vip.port())));
+                            if (vip.address().contains(":")) {
+                                listeners.add("[::]:" + vip.port() + " ipv6only=on");
+                            }
+                            values.putAll(Map.of(
+                                    "listeners",
+                                    listeners,
+                                    "others",
+                                    backups(apiservers),
+                                    "healthPort",
+                                    vip.healthPort()));
+                        },
+                        () -> values.putAll(Map.of(
+                                "listeners", List.of(endpoint.hostPort()), "others", List.of("include " + ALL + ";"))));
+        return Text.NGINX.with(values);
+    }
+
+    private static List<String> backups(List<String> apiservers) {
+        return apiservers.stream()
+                .map(apiserver -> "server " + apiserver + " max_fails=0 backup;")
+                .toList();
+    }
+
+    /** The text of {@link #ALL}. */
+    public static String all(List<Host> masters, Cluster cluster) {
+        return String.join("\n", backups(apiservers(masters, cluster))) + "\n";
+    }
+
+    /** The addresses of all masters that a configuration or {@link #ALL} has, in its order. */
+    public static List<String> masters(String text) {
+        return BACKUP.matcher(text).results().map(found -> found.group(1)).toList();
+    }
+
+    /** The port of a node's proxy with this configuration; empty for any other text. */
+    public static Optional<Integer> proxyPort(String config) {
+        return PROXY.matcher(config)
+                .results()
+                .map(found -> Integer.valueOf(found.group(1)))
+                .findFirst();
     }
 
     /** The apiservers' addresses as {@code HOST:PORT}. */
-    static List<String> apiservers(Cluster cluster) {
-        return cluster.masters().stream()
+    static List<String> apiservers(List<Host> masters, Cluster cluster) {
+        return masters.stream()
                 .map(m -> Ip.bracketed(m.address()) + ":" + cluster.kubeadm().bindPort())
                 .toList();
     }

@@ -1,7 +1,9 @@
 package io.kha.internal.render;
 
 import io.kha.Cluster;
+import io.kha.Host;
 import io.kha.internal.model.Release;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -25,8 +27,8 @@ public final class ReadyApiservers {
     private ReadyApiservers() {}
 
     /** The first list, with all apiservers. */
-    public static String all(Cluster cluster) {
-        return NginxConfig.apiservers(cluster).stream()
+    public static String all(Cluster cluster, List<Host> masters) {
+        return NginxConfig.apiservers(masters, cluster).stream()
                 .map(apiserver -> "server " + apiserver + " max_fails=1 fail_timeout=5s;\n")
                 .collect(Collectors.joining());
     }
@@ -41,12 +43,12 @@ public final class ReadyApiservers {
      *
      * @param reload the command that makes nginx read the list again
      */
-    public static String unit(Cluster cluster, String reload) {
+    public static String unit(Cluster cluster, List<Host> masters, String reload) {
         return Text.APISERVERS_UNIT.with(Map.of(
                 "program",
                 PROGRAM,
                 "apiservers",
-                NginxConfig.apiservers(cluster),
+                NginxConfig.apiservers(masters, cluster),
                 "ready",
                 Release.of(cluster).readiness(),
                 "etcd",

@@ -3,7 +3,7 @@
 # Debian's nginx has streams in a module, and nginx.org's has them built in: then no such file is there, which a pattern allows.
 include ${module};
 </#if>
-worker_processes auto;
+worker_processes <#if healthPort??>auto<#else>1</#if>;
 worker_rlimit_nofile 65536;
 # Told of other apiservers nginx starts new workers; the old ones keep their connections for so long.
 worker_shutdown_timeout 3h;
@@ -20,8 +20,8 @@ stream {
         # Those that are ready, one after the other; kha-apiservers keeps the list.
         include ${ready};
         # Whoever answers, where none of those does.
-<#list apiservers as apiserver>
-        server ${apiserver} max_fails=0 backup;
+<#list others as line>
+        ${line}
 </#list>
     }
 
@@ -36,9 +36,11 @@ stream {
         proxy_timeout 3h;
     }
 
+<#if healthPort??>
     # What keepalived's check asks.
     server {
         listen 127.0.0.1:${healthPort};
         return "ok\n";
     }
+</#if>
 }

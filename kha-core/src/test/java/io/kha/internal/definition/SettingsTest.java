@@ -15,6 +15,7 @@ import io.kha.Images;
 import io.kha.Kubeadm;
 import io.kha.Maintenance;
 import io.kha.Nginx;
+import io.kha.NodeProxy;
 import io.kha.Pki;
 import io.kha.Pool;
 import io.kha.Programs;
@@ -35,6 +36,7 @@ class SettingsTest {
     private static final Set<String> OTHERS = Set.of(
             "Builder.controlPlane", // the same as masters
             "Vip.keepalived", // the only choice
+            "NodeProxy.port", // nodeProxy: PORT
             "Etcd.container", // mode: container
             "Etcd.unit", // mode: unit
             "Nginx.container", // mode: container
@@ -46,6 +48,7 @@ class SettingsTest {
             Etcd.class,
             Endpoint.class,
             Vip.class,
+            NodeProxy.class,
             Nginx.class,
             Cni.class,
             CloudProvider.class,

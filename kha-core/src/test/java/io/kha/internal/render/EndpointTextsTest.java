@@ -89,9 +89,9 @@ class EndpointTextsTest {
     void nginxTakesIt() throws IOException {
         var nginx = Tool.of("nginx");
         for (var each : List.of(cluster, six)) {
-            var text = NginxConfig.packaged(each, NginxConfig.DEBIAN_MODULE)
+            var text = NginxConfig.packaged(each, each.masters(), NginxConfig.DEBIAN_MODULE)
                     .replace("pid /run/kha-nginx.pid", "pid " + folder.resolve("nginx.pid"))
-                    .replace(ReadyApiservers.LIST, file("ready.conf", ReadyApiservers.all(each)));
+                    .replace(ReadyApiservers.LIST, file("ready.conf", ReadyApiservers.all(each, each.masters())));
             nginx.accepts("-t", "-c", file("nginx.conf", text));
             assertEquals(
                     1, nginx.run("-t", "-c", file("wrong.conf", text + "}")).exit());
@@ -100,15 +100,16 @@ class EndpointTextsTest {
 
     @Test
     void nginxKnowsEveryMaster() {
-        var text = NginxConfig.container(cluster);
+        var text = NginxConfig.container(cluster, cluster.masters());
         assertFalse(text.contains("mod-stream"), text);
         for (var address : List.of("10.0.0.11", "10.0.0.12", "10.0.0.13")) {
             assertTrue(text.contains("server " + address + ":6443 max_fails=0 backup;"), text);
         }
         assertTrue(text.contains("listen 8443 so_keepalive=60s:10s:6;"), text);
         assertTrue(text.contains("listen 127.0.0.1:8442;"), text);
-        assertTrue(NginxConfig.container(six).contains("server [fd00::11]:6443 max_fails=0 backup;"));
-        assertTrue(NginxConfig.container(six).contains("listen [::]:8443 ipv6only=on so_keepalive=60s:10s:6;"));
+        assertTrue(NginxConfig.container(six, six.masters()).contains("server [fd00::11]:6443 max_fails=0 backup;"));
+        assertTrue(NginxConfig.container(six, six.masters())
+                .contains("listen [::]:8443 ipv6only=on so_keepalive=60s:10s:6;"));
     }
 
     @Test

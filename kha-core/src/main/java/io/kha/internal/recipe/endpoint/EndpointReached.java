@@ -3,6 +3,7 @@ package io.kha.internal.recipe.endpoint;
 import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Host;
+import io.kha.internal.model.Balancer;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
 import io.kha.step.Fleet;
@@ -21,8 +22,9 @@ import java.util.List;
  */
 public final class EndpointReached extends NamedCheck {
     private static final String CONNECT = "exec 3<>\"/dev/tcp/$0/$1\"";
-    private static final String OR_SAY =
-            "timeout 5 bash -c '" + CONNECT + "' \"$0\" \"$1\" || { echo \"$2\"; exit 1; }";
+
+    /** A node's own proxy takes every connection, so only an answer shows that an apiserver is behind it. */
+    private static final String ASK = "curl --disable -sSk --noproxy \"*\" --output /dev/null \"https://$0:$1/\"";
 
     public EndpointReached() {
         super("endpoint/reached");
@@ -38,10 +40,14 @@ public final class EndpointReached extends NamedCheck {
         return List.of(connecting(scope.cluster()));
     }
 
+    private static String script(Cluster cluster) {
+        return Balancer.onEveryNode(cluster) ? ASK : CONNECT;
+    }
+
     private static Read.Command connecting(Cluster cluster) {
         var endpoint = cluster.endpoint();
         return new Read.Command(
-                List.of("bash", "-c", CONNECT, endpoint.address(), String.valueOf(endpoint.port())),
+                List.of("bash", "-c", script(cluster), endpoint.address(), String.valueOf(endpoint.port())),
                 Duration.ofSeconds(5),
                 true);
     }
@@ -50,14 +56,19 @@ public final class EndpointReached extends NamedCheck {
     public static Op.Await await(Cluster cluster) {
         var endpoint = cluster.endpoint();
         var words = "This host cannot reach the API at " + endpoint.hostPort() + ": " + remedy(cluster) + ".";
+        var orSay = "timeout 5 bash -c '" + script(cluster) + "' \"$0\" \"$1\" || { echo \"$2\"; exit 1; }";
         return new Op.Await(
                 "the host reaches the API at " + endpoint.hostPort(),
-                List.of("bash", "-c", OR_SAY, endpoint.address(), String.valueOf(endpoint.port()), words),
+                List.of("bash", "-c", orSay, endpoint.address(), String.valueOf(endpoint.port()), words),
                 Duration.ofSeconds(30),
                 Duration.ofSeconds(1));
     }
 
     private static String remedy(Cluster cluster) {
+        if (Balancer.onEveryNode(cluster)) {
+            return "check that kha-nginx runs on the host, and open TCP port "
+                    + cluster.kubeadm().bindPort() + " of the masters for it in firewalls";
+        }
         var port = cluster.endpoint().port();
         return cluster.endpoint().vip().isPresent()
                 ? "allow traffic and ARP for the VIP " + cluster.endpoint().address() + " to and from every master"

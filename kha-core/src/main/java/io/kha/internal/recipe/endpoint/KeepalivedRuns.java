@@ -50,12 +50,17 @@ public record KeepalivedRuns(boolean keepsPeers) implements Step {
     }
 
     private static Service service(
-            Cluster cluster, Host host, String device, String present, Map<Integer, String> former) {
+            Cluster cluster,
+            List<Host> masters,
+            Host host,
+            String device,
+            String present,
+            Map<Integer, String> former) {
         return new Service(
                 UNIT,
                 Map.of(
                         Keepalived.CONFIG,
-                        Keepalived.config(cluster, host, device, present, former),
+                        Keepalived.config(cluster, masters, host, device, present, former),
                         Keepalived.CHECK,
                         Keepalived.check(cluster),
                         Keepalived.UNIT_PATH,
@@ -118,8 +123,9 @@ public record KeepalivedRuns(boolean keepsPeers) implements Step {
             return List.of();
         }
         var reads = new ArrayList<>(states());
-        reads.addAll(service(scope.cluster(), scope.host(), "", "", Map.of()).reads());
-        reads.add(Read.text(Keepalived.PACKAGES_CHECK));
+        reads.addAll(service(scope.cluster(), scope.cluster().masters(), scope.host(), "", "", Map.of())
+                .reads());
+        reads.addAll(List.of(Read.text(Keepalived.PACKAGES_CHECK), MasterOrder.READ));
         if (vip.get().interfaceName().isEmpty()) {
             reads.add(HostAddresses.READ);
         }
@@ -209,7 +215,13 @@ public record KeepalivedRuns(boolean keepsPeers) implements Step {
         }
         var ops = withPackages(
                 seen,
-                service(fleet.cluster(), seen.host(), device.get(), keepsPeers ? present(seen) : "", former)
+                service(
+                                fleet.cluster(),
+                                MasterOrder.of(seen, fleet),
+                                seen.host(),
+                                device.get(),
+                                keepsPeers ? present(seen) : "",
+                                former)
                         .ops(seen));
         if (runs(seen) && ops.contains(new Op.Unit(UNIT, Op.Unit.Action.RESTART))) {
             ops.add(CAN_TAKE_VIP);

@@ -1,7 +1,8 @@
 package io.kha.internal.recipe.endpoint;
 
 import io.kha.Cluster;
-import io.kha.Vip;
+import io.kha.Host;
+import io.kha.internal.model.Balancer;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.ModeChange;
 import io.kha.internal.recipe.base.NeededOps;
@@ -9,6 +10,7 @@ import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.base.PackageUnit;
 import io.kha.internal.recipe.base.Service;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.NginxConfig;
 import io.kha.internal.render.ReadyApiservers;
 import io.kha.internal.step.NamedStep;
@@ -29,7 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Runs nginx on every master as the load balancer for all apiservers. This instance is separate from any other nginx on the host. */
+/** Runs nginx as the load balancer for all apiservers. This instance is separate from any other nginx on the host. */
 public final class NginxRuns extends NamedStep {
     private static final String CONFIG = NginxConfig.PATH;
     private static final String NAME = "kha-nginx";
@@ -38,34 +40,37 @@ public final class NginxRuns extends NamedStep {
 
     private static final PackageUnit PACKAGES = new PackageUnit("nginx.service");
 
-    public NginxRuns() {
-        super("endpoint/nginx", "the load balancer runs");
+    private NginxRuns(String id, String title) {
+        super(id, title);
     }
 
-    private static Service service(Cluster cluster, String module) {
-        return new Service(
-                UNIT,
-                Map.of(CONFIG, NginxConfig.packaged(cluster, module), NginxConfig.UNIT_PATH, NginxConfig.unit()),
-                List.of());
+    /** The step for the masters of a cluster with a VIP. */
+    public static NginxRuns behindVip() {
+        return new NginxRuns("endpoint/nginx", "the load balancer runs");
     }
 
-    private static boolean container(Cluster cluster, Vip vip) {
-        return vip.loadBalancer().containers(cluster.runtime());
+    /** The step for the nodes of a cluster with a proxy on every node. */
+    public static NginxRuns asProxy() {
+        return new NginxRuns("endpoint/proxy", "the node's proxy for the API runs");
+    }
+
+    private static Service service(String config) {
+        return new Service(UNIT, Map.of(CONFIG, config, NginxConfig.UNIT_PATH, NginxConfig.unit()), List.of());
     }
 
     /** The command that makes nginx reload its configuration. */
-    static String reload(Cluster cluster, Vip vip) {
-        return container(cluster, vip) ? "docker kill --signal HUP " + NAME : "systemctl reload " + UNIT;
+    static String reload(Balancer balancer) {
+        return balancer.inContainer() ? "docker kill --signal HUP " + NAME : "systemctl reload " + UNIT;
     }
 
     /** The reads for {@link #runs}. */
-    static List<Read<?>> states(Cluster cluster, Vip vip) {
-        return container(cluster, vip) ? List.of(new Read.Container(NAME)) : units();
+    static List<Read<?>> states(Balancer balancer) {
+        return balancer.inContainer() ? List.of(new Read.Container(NAME)) : units();
     }
 
     /** Whether a host's load balancer runs. */
-    static boolean runs(Seen seen, Cluster cluster, Vip vip) {
-        return container(cluster, vip) ? seen.get(new Read.Container(NAME)).running() : unit(seen);
+    static boolean runs(Seen seen, Balancer balancer) {
+        return balancer.inContainer() ? seen.get(new Read.Container(NAME)).running() : unit(seen);
     }
 
     private static List<Read<?>> units() {
@@ -79,32 +84,32 @@ public final class NginxRuns extends NamedStep {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var cluster = scope.cluster();
-        var vip = cluster.endpoint().vip();
-        if (vip.isEmpty()) {
-            return List.of();
-        }
-        return Lists.concat(
-                states(cluster, vip.get()),
-                container(cluster, vip.get())
-                        ? List.of(Read.text(CONFIG))
-                        : service(cluster, "").reads(),
-                OsRelease.READS,
-                List.of(Read.file(ReadyApiservers.LIST)),
-                modeReads(cluster, vip.get()),
-                KeepalivedRuns.keepingPeers().reads(scope));
+        return Balancer.of(cluster)
+                .map(balancer -> Lists.<Read<?>>concat(
+                        states(balancer),
+                        balancer.inContainer()
+                                ? List.of(Read.text(CONFIG))
+                                : service("").reads(),
+                        OsRelease.READS,
+                        List.of(Read.file(ReadyApiservers.LIST)),
+                        modeReads(cluster, balancer),
+                        Balancer.onEveryNode(cluster)
+                                ? Lists.with(Roles.reads(), Read.text(NginxConfig.ALL))
+                                : KeepalivedRuns.keepingPeers().reads(scope)))
+                .orElse(List.of());
     }
 
     /** The reads that show whether nginx runs as a container but should be a unit, or the reverse. Only Docker allows both. */
-    private static List<Read<?>> modeReads(Cluster cluster, Vip vip) {
+    private static List<Read<?>> modeReads(Cluster cluster, Balancer balancer) {
         if (cluster.runtime().engine() != Engine.DOCKER) {
             return List.of();
         }
-        return container(cluster, vip) ? units() : List.of(new Read.Container(NAME));
+        return balancer.inContainer() ? units() : List.of(new Read.Container(NAME));
     }
 
     /** Refuses when nginx runs as a unit but should be a container. Both would use the same ports. */
-    private static Optional<Decision> modeChange(Seen seen, Cluster cluster, Vip vip) {
-        return container(cluster, vip) && unit(seen)
+    private static Optional<Decision> modeChange(Seen seen, Balancer balancer) {
+        return balancer.inContainer() && unit(seen)
                 ? Optional.of(ModeChange.refused(
                         seen.host().name(),
                         "the load balancer",
@@ -114,38 +119,63 @@ public final class NginxRuns extends NamedStep {
                 : Optional.empty();
     }
 
+    /** Refuses another port for the proxy of a running master. All nodes would lose the API until their kubeconfigs had followed. */
+    private static Optional<Decision> portChange(Seen seen, Cluster cluster) {
+        return NginxConfig.proxyPort(seen.text(CONFIG))
+                .filter(port -> Balancer.onEveryNode(cluster)
+                        && port != cluster.endpoint().port()
+                        && Roles.isMaster(seen))
+                .map(port -> Decision.refused(
+                        "endpoint",
+                        "the nodes' proxies have the port " + port + ", which a running cluster keeps",
+                        "set the port to " + port + " again"));
+    }
+
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
+        return Balancer.of(fleet.cluster())
+                .map(balancer -> modeChange(seen, balancer)
+                        .or(() -> portChange(seen, fleet.cluster()))
+                        .orElseGet(() -> decide(seen, fleet, balancer)))
+                .orElse(Decision.satisfied());
+    }
+
+    private static Decision decide(Seen seen, Fleet fleet, Balancer balancer) {
         var cluster = fleet.cluster();
-        var vip = cluster.endpoint().vip();
-        if (vip.isEmpty()) {
-            return Decision.satisfied();
+        var masters = MasterOrder.of(seen, fleet);
+        var ops = balancer.inContainer()
+                ? container(seen, balancer.nginx().image(), NginxConfig.container(cluster, masters))
+                : packaged(seen, cluster, masters);
+        var config = ops.stream()
+                .anyMatch(op -> op instanceof Op.WriteFile w && w.path().equals(CONFIG));
+        // nginx needs the lists to start; later they are kept with kha-apiservers.
+        if (config || !seen.file(ReadyApiservers.LIST).exists()) {
+            ops.add(
+                    0,
+                    NeededOps.written(ReadyApiservers.LIST, "0644", Content.of(ReadyApiservers.all(cluster, masters))));
         }
-        return modeChange(seen, cluster, vip.get()).orElseGet(() -> {
-            var ops = container(cluster, vip.get()) ? container(seen, cluster, vip.get()) : packaged(seen, cluster);
-            var config = ops.stream()
-                    .anyMatch(op -> op instanceof Op.WriteFile w && w.path().equals(CONFIG));
-            if (config
-                    || !seen.file(ReadyApiservers.LIST)
-                            .exists()) { // nginx needs the list to start; later kha-apiservers updates it
-                ops.add(0, NeededOps.written(ReadyApiservers.LIST, "0644", Content.of(ReadyApiservers.all(cluster))));
-            }
-            return Decision.of(
-                    "the load balancer is missing or runs with another configuration",
-                    interrupts(seen, cluster, vip.get(), ops) ? KeepalivedRuns.withoutVip(seen, fleet, ops) : ops);
-        });
+        if (Balancer.onEveryNode(cluster)
+                && (!ops.isEmpty() || seen.text(NginxConfig.ALL).isEmpty())) {
+            ops.addAll(0, NeededOps.text(seen, NginxConfig.ALL, NginxConfig.all(masters, cluster)));
+        }
+        return Decision.of(
+                "the load balancer is missing or runs with another configuration",
+                !Balancer.onEveryNode(cluster) && interrupts(seen, balancer, ops)
+                        ? KeepalivedRuns.withoutVip(seen, fleet, ops)
+                        : ops);
     }
 
     /** Whether operations end a load balancer that runs. */
-    private static boolean interrupts(Seen seen, Cluster cluster, Vip vip, List<Op> ops) {
+    private static boolean interrupts(Seen seen, Balancer balancer, List<Op> ops) {
         boolean starts = ops.contains(new Op.Unit(UNIT, Op.Unit.Action.RESTART))
                 || ops.stream().anyMatch(Op.RunContainer.class::isInstance);
-        return starts && (runs(seen, cluster, vip) || ops.containsAll(NeededOps.containerRemoved(NAME)));
+        return starts && (runs(seen, balancer) || ops.containsAll(NeededOps.containerRemoved(NAME)));
     }
 
-    private static List<Op> packaged(Seen seen, Cluster cluster) {
+    private static List<Op> packaged(Seen seen, Cluster cluster, List<Host> masters) {
         var module = Distribution.of(seen).isRedHat() ? NginxConfig.RPM_MODULE : NginxConfig.DEBIAN_MODULE;
-        var ops = new ArrayList<>(service(cluster, module).ops(seen));
+        var ops = new ArrayList<>(
+                service(NginxConfig.packaged(cluster, masters, module)).ops(seen));
         if (!ops.isEmpty()
                 && (cluster.runtime().engine() == Engine.DOCKER || Pending.moveToContainerd(seen, cluster))
                 && seen.get(new Read.Container(NAME)).exists()) {
@@ -163,16 +193,15 @@ public final class NginxRuns extends NamedStep {
         return ops;
     }
 
-    private static List<Op> container(Seen seen, Cluster cluster, Vip vip) {
-        var config = NginxConfig.container(cluster);
+    private static List<Op> container(Seen seen, String image, String config) {
         var spec = new ContainerSpec(
                 NAME,
-                vip.loadBalancer().image(),
+                image,
                 List.of(),
                 Map.of(CONFIG, "/etc/nginx/nginx.conf:ro", ReadyApiservers.FOLDER, ReadyApiservers.FOLDER + ":ro"),
                 Map.of(
                         LABEL,
-                        Digests.sha256((vip.loadBalancer().image() + config).getBytes(StandardCharsets.UTF_8))
+                        Digests.sha256((image + config).getBytes(StandardCharsets.UTF_8))
                                 .substring(0, 16)));
         var ops = new ArrayList<Op>(NeededOps.text(seen, CONFIG, config));
         var state = seen.get(new Read.Container(NAME));

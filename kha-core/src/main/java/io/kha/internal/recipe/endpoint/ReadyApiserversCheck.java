@@ -10,7 +10,7 @@ import io.kha.transport.Read;
 import java.util.Collection;
 import java.util.List;
 
-/** Checks that kha-apiservers runs on every master, which removes apiservers that are not ready from the load balancer's list. */
+/** Checks that kha-apiservers runs beside every nginx, where it removes apiservers that are not ready from the load balancer's list. */
 public final class ReadyApiserversCheck extends NamedCheck {
     public ReadyApiserversCheck() {
         super("endpoint/apiservers");
@@ -18,7 +18,7 @@ public final class ReadyApiserversCheck extends NamedCheck {
 
     @Override
     public Collection<Host> hosts(Cluster cluster) {
-        return cluster.endpoint().vip().isPresent() ? cluster.masters() : List.of();
+        return cluster.endpoint().vip().isPresent() ? cluster.masters() : ProxyCheck.nodes(cluster);
     }
 
     @Override
@@ -29,12 +29,11 @@ public final class ReadyApiserversCheck extends NamedCheck {
     /** The findings are warnings, because the endpoint works while no master is down. */
     @Override
     public List<Finding> findings(Fleet fleet) {
-        var masters = fleet.answering(List.copyOf(hosts(fleet.cluster())));
-        return masters.stream()
-                .filter(master ->
-                        !fleet.seen(master).get(ReadyApiserversListed.UNIT).isActive())
-                .map(master -> warning(
-                        master.name(),
+        return fleet.answering(List.copyOf(hosts(fleet.cluster()))).stream()
+                .filter(host ->
+                        !fleet.seen(host).get(ReadyApiserversListed.UNIT).isActive())
+                .map(host -> warning(
+                        host.name(),
                         ReadyApiserversListed.UNIT.name() + " does not run, so requests through this"
                                 + " load balancer become slow or fail when a master is down",
                         "apply a plan, or run `systemctl start " + ReadyApiserversListed.UNIT.name() + "` on the host"))

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.endpoint;
 import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Host;
+import io.kha.internal.model.Balancer;
 import io.kha.internal.recipe.base.HostAddresses;
 import io.kha.internal.recipe.base.IpFailure;
 import io.kha.internal.recipe.base.NamedCheck;
@@ -29,8 +30,11 @@ public final class VipCheck extends NamedCheck {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var vip = scope.cluster().endpoint().vip().orElseThrow();
-        return Lists.concat(NginxRuns.states(scope.cluster(), vip), KeepalivedRuns.states(), List.of(ADDRESSES));
+
+        return Lists.concat(
+                NginxRuns.states(Balancer.of(scope.cluster()).orElseThrow()),
+                KeepalivedRuns.states(),
+                List.of(ADDRESSES));
     }
 
     /** Whether the output of {@link HostAddresses#READ} contains an address. */
@@ -63,7 +67,7 @@ public final class VipCheck extends NamedCheck {
                         "keepalived does not run",
                         "apply a plan, or read the log on the host: `journalctl -u kha-keepalived`"));
             }
-            if (!NginxRuns.runs(seen, fleet.cluster(), vip.get())) {
+            if (!NginxRuns.runs(seen, Balancer.of(fleet.cluster()).orElseThrow())) {
                 findings.add(error(
                         host.name(),
                         "the load balancer does not run",

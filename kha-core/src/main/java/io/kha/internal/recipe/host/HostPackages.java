@@ -2,6 +2,7 @@ package io.kha.internal.recipe.host;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.model.Balancer;
 import io.kha.internal.recipe.base.AptSource;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.HostFiles;
@@ -47,9 +48,10 @@ public final class HostPackages extends NamedStep {
         if (cluster.masters().contains(host) || cluster.workers().contains(host)) {
             names.addAll(List.of("conntrack", "ethtool", "iptables", "socat"));
         }
-        cluster.endpoint().vip().filter(v -> cluster.masters().contains(host)).ifPresent(vip -> {
-            names.addAll(List.of("curl", "keepalived"));
-            if (!vip.loadBalancer().containers(cluster.runtime())) {
+        Balancer.on(host, cluster).ifPresent(balancer -> {
+            names.add("curl");
+            cluster.endpoint().vip().ifPresent(vip -> names.add("keepalived"));
+            if (!balancer.inContainer()) {
                 names.addAll(List.of("nginx-light", "libnginx-mod-stream"));
             }
         });

@@ -1,8 +1,6 @@
 package io.kha.internal.recipe.host;
 
-import io.kha.Cluster;
-import io.kha.Host;
-import io.kha.Vip;
+import io.kha.internal.model.Balancer;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.step.NamedStep;
@@ -19,7 +17,6 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Lets nginx and keepalived do their work where SELinux is in force: nginx may listen on the definition's ports, connect to apiservers
@@ -49,16 +46,12 @@ public final class Selinux extends NamedStep {
         super("host/selinux", "SELinux lets the load balancer work");
     }
 
-    private static Stream<Vip> vip(Host host, Cluster cluster) {
-        return cluster.masters().contains(host) ? cluster.endpoint().vip().stream() : Stream.of();
-    }
-
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<Read<?>>(List.of(ENFORCE));
         if (scope.cluster().system().isSelinuxPermissive()) {
             reads.add(CONFIG);
-        } else if (vip(scope.host(), scope.cluster()).findAny().isPresent()) {
+        } else if (Balancer.on(scope.host(), scope.cluster()).isPresent()) {
             reads.addAll(List.of(PORTS, new Read.Package(TOOLS)));
             NEEDED.forEach(name -> reads.add(Read.text(BOOLEANS + name)));
         }
@@ -73,9 +66,8 @@ public final class Selinux extends NamedStep {
         }
         return fleet.cluster().system().isSelinuxPermissive()
                 ? permissive(seen, mode)
-                : vip(seen.host(), fleet.cluster())
-                        .findAny()
-                        .map(vip -> allowed(seen, vip))
+                : Balancer.on(seen.host(), fleet.cluster())
+                        .map(balancer -> allowed(seen, balancer))
                         .orElseGet(Decision::satisfied);
     }
 
@@ -92,9 +84,9 @@ public final class Selinux extends NamedStep {
         return Decision.of("SELinux is enforcing, and the definition wants it permissive", ops);
     }
 
-    private static Decision allowed(Seen seen, Vip vip) {
+    private static Decision allowed(Seen seen, Balancer balancer) {
         var ops = new ArrayList<Op>();
-        var ports = new TreeSet<>(List.of(vip.port(), vip.healthPort()));
+        var ports = new TreeSet<>(balancer.ports());
         ports.removeIf(port -> WEB.contains(port)
                 || Pattern.compile("(?m)^portcon tcp " + port + " \\S*:http_port_t:")
                         .matcher(seen.text(PORTS.path()))

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.node;
 import io.kha.Cluster;
 import io.kha.Nginx;
 import io.kha.Problem;
+import io.kha.internal.model.Balancer;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.render.Flannel;
@@ -97,11 +98,10 @@ public final class PulledImages {
                 && cluster.etcd().image().isEmpty()) {
             others.add(cluster.etcd().image(cluster.kubernetes()));
         }
-        cluster.endpoint()
-                .vip()
-                .map(vip -> vip.loadBalancer())
-                .filter(nginx ->
-                        nginx.containers(cluster.runtime()) && nginx.image().equals(Nginx.IMAGE))
+        Balancer.of(cluster)
+                .filter(Balancer::inContainer)
+                .map(Balancer::nginx)
+                .filter(nginx -> nginx.image().equals(Nginx.IMAGE))
                 .ifPresent(nginx -> others.add(nginx.image()));
         others.removeIf(image -> mirrored.contains(ImagesLoaded.registry(image)));
         all.addAll(others);

@@ -1,7 +1,9 @@
 package io.kha.internal.recipe.settings;
 
 import io.kha.Cluster;
+import io.kha.Endpoint;
 import io.kha.Host;
+import io.kha.internal.model.Balancer;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.BatchedStep;
 import io.kha.internal.recipe.base.Disruptive;
@@ -15,6 +17,7 @@ import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.Keepalived;
+import io.kha.internal.render.NginxConfig;
 import io.kha.internal.render.SettingGroup;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -66,6 +69,17 @@ public final class EndpointMoved extends SettingsStep implements BatchedStep, Di
                     "endpoint",
                     "a move of the endpoint needs all nodes, and some do not answer or are leaving",
                     "make these hosts reachable, or take them out first"));
+        }
+        var proxy = inUse(seen, fleet)
+                .filter(former -> former.startsWith(Endpoint.nodeProxy().address() + ":")
+                        && !Balancer.onEveryNode(cluster)
+                        && !seen.text(NginxConfig.ALL).isEmpty())
+                .findFirst();
+        if (proxy.isPresent()) {
+            return Optional.of(Decision.refused(
+                    "endpoint",
+                    "the cluster has a proxy on every node at " + proxy.get() + ", and cannot move to another endpoint",
+                    "keep the endpoint nodeProxy; a load balancer for users needs only its name in kubeadm.certSans"));
         }
         var keepalived = seen.text(KeepalivedRuns.config(seen));
         return inUse(seen, fleet)

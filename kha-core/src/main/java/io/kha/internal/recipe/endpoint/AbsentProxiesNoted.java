@@ -1,0 +1,76 @@
+package io.kha.internal.recipe.endpoint;
+
+import io.kha.Host;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.NginxConfig;
+import io.kha.internal.render.ReadyApiservers;
+import io.kha.internal.step.NamedStep;
+import io.kha.internal.util.Lists;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Notes on the masters which masters the proxy of an absent node knows, because the node misses their changes. Refuses to let the last of
+ * these leave: the node would not find the cluster when it comes back.
+ */
+public final class AbsentProxiesNoted extends NamedStep {
+    public static final String ID = "endpoint/absent-proxies";
+
+    /** A line for each node: its name, and the addresses of the masters that it knows. */
+    private static final String NOTE = ReadyApiservers.FOLDER + "/absent";
+
+    public AbsentProxiesNoted() {
+        super(ID, "absent nodes still know a master");
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return Lists.with(Roles.reads(), Read.text(NOTE), Read.text(NginxConfig.ALL));
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var masters = cluster.masters().stream().map(Host::address).sorted().toList();
+        var note = new StringBuilder();
+        for (var node : Where.nodes(cluster)) {
+            var known = fleet.answers(node) ? masters : known(node, fleet).orElse(masters);
+            if (Collections.disjoint(known, masters)) {
+                return Decision.refused(
+                        node.name(),
+                        "the host does not answer, and its proxy knows only the masters " + String.join(", ", known)
+                                + ", of which none stays",
+                        "make the host reachable, or name it in .leaving(..)");
+            }
+            if (!known.equals(masters)) {
+                note.append(node.name() + " " + String.join(" ", known) + "\n");
+            }
+        }
+        return Decision.of(
+                "other nodes than before miss a change of the masters",
+                note.isEmpty() ? NeededOps.removed(seen, NOTE) : NeededOps.text(seen, NOTE, note.toString()));
+    }
+
+    /** A node without a line in the note has missed nothing, and knows what the masters' own proxies know. */
+    private static Optional<List<String>> known(Host node, Fleet fleet) {
+        var masters = Apiservers.existing(fleet).stream().map(fleet::seen).toList();
+        var noted = masters.stream()
+                .flatMap(master -> master.text(NOTE).lines())
+                .map(line -> List.of(line.split(" ", -1)))
+                .filter(words -> words.size() > 1 && words.get(0).equals(node.name()))
+                .map(words -> words.subList(1, words.size()));
+        return Stream.concat(noted, masters.stream().map(master -> NginxConfig.masters(master.text(NginxConfig.ALL))))
+                .filter(known -> !known.isEmpty())
+                .findFirst();
+    }
+}

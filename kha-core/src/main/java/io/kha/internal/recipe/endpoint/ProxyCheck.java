@@ -1,0 +1,61 @@
+package io.kha.internal.recipe.endpoint;
+
+import io.kha.Cluster;
+import io.kha.Finding;
+import io.kha.Host;
+import io.kha.internal.model.Balancer;
+import io.kha.internal.recipe.base.NamedCheck;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.render.NginxConfig;
+import io.kha.internal.util.Lists;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/** Checks that the proxy of every node runs, and that it knows the definition's masters and no others. */
+public final class ProxyCheck extends NamedCheck {
+    public ProxyCheck() {
+        super("endpoint/proxy");
+    }
+
+    /** The hosts on which kha runs a proxy. */
+    public static List<Host> nodes(Cluster cluster) {
+        return Balancer.onEveryNode(cluster) ? Where.nodes(cluster) : List.of();
+    }
+
+    @Override
+    public Collection<Host> hosts(Cluster cluster) {
+        return nodes(cluster);
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return Lists.with(NginxRuns.states(Balancer.of(scope.cluster()).orElseThrow()), Read.text(NginxConfig.ALL));
+    }
+
+    @Override
+    public List<Finding> findings(Fleet fleet) {
+        var cluster = fleet.cluster();
+        var masters = cluster.masters().stream().map(Host::address).sorted().toList();
+        var findings = new ArrayList<Finding>();
+        for (var node : fleet.answering(nodes(cluster))) {
+            var seen = fleet.seen(node);
+            var known = NginxConfig.masters(seen.text(NginxConfig.ALL));
+            if (!NginxRuns.runs(seen, Balancer.of(cluster).orElseThrow())) {
+                findings.add(error(
+                        node.name(),
+                        "the node's proxy for the API does not run",
+                        "apply a plan, or read the log of kha-nginx on the host"));
+            } else if (!known.equals(masters)) {
+                findings.add(error(
+                        node.name(),
+                        "the node's proxy knows the masters " + known + ", but the definition has " + masters,
+                        "apply a plan"));
+            }
+        }
+        return findings;
+    }
+}
