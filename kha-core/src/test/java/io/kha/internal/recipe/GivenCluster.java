@@ -82,7 +82,7 @@ final class GivenCluster {
                                 : Endpoint.vip("10.0.0.80", v -> v.on("eth0")
                                         .nginx(n -> text.equals("packaged") ? n.packaged() : n.container())));
             case "proxy" -> c.endpoint(Endpoint.nodeProxy().port(node.asInt()));
-case "vip" -> c.endpoint(Endpoint.vip(text).on("eth0"));
+            case "vip" -> c.endpoint(Endpoint.vip(text).on("eth0"));
             case "vip-anywhere" -> c.endpoint(Endpoint.vip(text));
             case "network" -> c.network(Cni.flannel("10.244.0.0/16"));
             case "shares" -> {
