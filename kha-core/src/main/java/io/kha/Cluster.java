@@ -122,7 +122,7 @@ public final class Cluster {
         return draft.mastersRunPods();
     }
 
-    /** The hosts that run etcd members. The default is the masters. */
+    /** The hosts that run etcd members. The default is the masters; none for an {@linkplain Etcd#existing() existing etcd}. */
     public List<Host> etcdMembers() {
         return etcdMembers;
     }

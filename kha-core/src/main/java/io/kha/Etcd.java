@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * The settings of etcd. kha runs etcd beside Kubernetes, or kubeadm as static pods; always with TLS. Immutable: every setter returns a new value. Values are checked
+ * The settings of etcd. kha runs etcd beside Kubernetes, or kubeadm as static pods, or it exists already; always with TLS. Immutable: every setter returns a new value. Values are checked
  * when a {@link Cluster} is built.
  */
 public final class Etcd {
@@ -26,7 +26,8 @@ public final class Etcd {
         UNIT
     }
 
-    private final boolean stacked;
+    private final Optional<ExistingEtcd> existing;
+private final boolean stacked;
     private final List<Host> members;
     private final Mode mode;
     private final Optional<String> image;
@@ -36,8 +37,7 @@ public final class Etcd {
     private final int peerPort;
     private final Map<String, String> extraArgs;
 
-    private Etcd(
-            boolean stacked,
+    private Etcd(Optional<ExistingEtcd> existing, boolean stacked,
             List<Host> members,
             Mode mode,
             Optional<String> image,
@@ -46,7 +46,8 @@ public final class Etcd {
             int clientPort,
             int peerPort,
             Map<String, String> extraArgs) {
-        this.stacked = stacked;
+        this.existing = existing;
+this.stacked = stacked;
         this.members = members;
         this.mode = mode;
         this.image = image;
@@ -59,7 +60,7 @@ public final class Etcd {
 
     /** Runs an etcd member on every master. The default. */
     public static Etcd external() {
-        return defaults(false);
+        return defaults(Optional.empty(), false);
     }
 
     /**
@@ -67,12 +68,20 @@ public final class Etcd {
      * Of the other settings only {@link #dataDir(String)} and {@link #extraArgs(Map)} apply.
      */
     public static Etcd stacked() {
-        return defaults(true);
+        return defaults(Optional.empty(), true);
     }
 
-    private static Etcd defaults(boolean stacked) {
+    /**
+     * Uses an etcd that kha does not run, with TLS and a client certificate. Needs kubeadm and Kubernetes 1.22 or later. None of the other
+     * settings apply. Its members, backups and certificates stay its owner's work.
+     */
+    public static Etcd existing(UnaryOperator<ExistingEtcd> settings) {
+        return defaults(Optional.of(settings.apply(ExistingEtcd.DEFAULTS)), false);
+    }
+
+    private static Etcd defaults(Optional<ExistingEtcd> existing, boolean stacked) {
         return new Etcd(
-                stacked,
+                existing, stacked,
                 List.of(),
                 Mode.AUTO,
                 Optional.empty(),
@@ -108,7 +117,7 @@ public final class Etcd {
     /** Sets the hosts that run etcd members. */
     public Etcd members(Collection<Host> members) {
         return new Etcd(
-                stacked,
+                existing, stacked,
                 Given.list("members", members),
                 mode,
                 image,
@@ -121,12 +130,12 @@ public final class Etcd {
 
     /** Runs members in Docker containers. */
     public Etcd container() {
-        return new Etcd(stacked, members, Mode.CONTAINER, image, programs, dataDir, clientPort, peerPort, extraArgs);
+        return new Etcd(existing, stacked, members, Mode.CONTAINER, image, programs, dataDir, clientPort, peerPort, extraArgs);
     }
 
     /** Runs members as systemd units. */
     public Etcd unit() {
-        return new Etcd(stacked, members, Mode.UNIT, image, programs, dataDir, clientPort, peerPort, extraArgs);
+        return new Etcd(existing, stacked, members, Mode.UNIT, image, programs, dataDir, clientPort, peerPort, extraArgs);
     }
 
     /**
@@ -135,7 +144,7 @@ public final class Etcd {
      */
     public Etcd image(String image) {
         return new Etcd(
-                stacked,
+                existing, stacked,
                 members,
                 mode,
                 Optional.of(Given.word("image", image)),
@@ -156,7 +165,7 @@ public final class Etcd {
      */
     public Etcd programs(Path folder) {
         return new Etcd(
-                stacked,
+                existing, stacked,
                 members,
                 mode,
                 image,
@@ -173,7 +182,7 @@ public final class Etcd {
      */
     public Etcd dataDir(String dataDir) {
         return new Etcd(
-                stacked,
+                existing, stacked,
                 members,
                 mode,
                 image,
@@ -186,12 +195,12 @@ public final class Etcd {
 
     /** Sets the port for clients. The default is 2379. */
     public Etcd clientPort(int clientPort) {
-        return new Etcd(stacked, members, mode, image, programs, dataDir, clientPort, peerPort, extraArgs);
+        return new Etcd(existing, stacked, members, mode, image, programs, dataDir, clientPort, peerPort, extraArgs);
     }
 
     /** Sets the port for other members. The default is 2380. */
     public Etcd peerPort(int peerPort) {
-        return new Etcd(stacked, members, mode, image, programs, dataDir, clientPort, peerPort, extraArgs);
+        return new Etcd(existing, stacked, members, mode, image, programs, dataDir, clientPort, peerPort, extraArgs);
     }
 
     /**
@@ -200,7 +209,7 @@ public final class Etcd {
      */
     public Etcd extraArgs(Map<String, String> extraArgs) {
         return new Etcd(
-                stacked,
+                existing, stacked,
                 members,
                 mode,
                 image,
@@ -221,6 +230,11 @@ public final class Etcd {
         return stacked;
     }
 
+    /** The etcd that kha does not run; empty if kha or kubeadm runs the members. */
+    public Optional<ExistingEtcd> existing() {
+        return existing;
+    }
+
     /** How members run, unless they are stacked. */
     public Mode mode() {
         return mode;
@@ -233,7 +247,7 @@ public final class Etcd {
 
     /** Returns whether members run in containers if this is the cluster's runtime. */
     public boolean containers(ContainerRuntime runtime) {
-        return mode == Mode.CONTAINER || (mode == Mode.AUTO && !stacked && runtime.engine() == Engine.DOCKER);
+        return mode == Mode.CONTAINER || (mode == Mode.AUTO && !stacked && existing.isEmpty() && runtime.engine() == Engine.DOCKER);
     }
 
     /** The image of members in containers; empty if none was set. */
@@ -272,7 +286,7 @@ public final class Etcd {
     @Override
     public boolean equals(Object o) {
         return o instanceof Etcd e
-                && stacked == e.stacked
+                && existing.equals(e.existing) && stacked == e.stacked
                 && members.equals(e.members)
                 && mode == e.mode
                 && image.equals(e.image)
@@ -285,11 +299,11 @@ public final class Etcd {
 
     @Override
     public int hashCode() {
-        return Objects.hash(stacked, members, mode, image, programs, dataDir, clientPort, peerPort, extraArgs);
+        return Objects.hash(existing, stacked, members, mode, image, programs, dataDir, clientPort, peerPort, extraArgs);
     }
 
     @Override
     public String toString() {
-        return (stacked ? "stacked" : "external") + (members.isEmpty() ? "" : " " + members);
+        return existing.map(ExistingEtcd::toString).orElse(stacked ? "stacked" : "external") + (members.isEmpty() ? "" : " " + members);
     }
 }

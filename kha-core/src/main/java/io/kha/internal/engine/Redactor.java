@@ -3,6 +3,7 @@ package io.kha.internal.engine;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.kha.ExistingEtcd;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -71,7 +72,8 @@ public final class Redactor {
                 .flatMap(text -> Logins.passwords(text).stream())
                 .forEach(this::password);
         cluster.kubeadm().encryptionKeys().forEach(this::learn);
-        var pki = cluster.pki();
+        cluster.etcd().existing().flatMap(ExistingEtcd::credentials).ifPresent(given -> learn(given.key()));
+var pki = cluster.pki();
         Stream.of(pki.clusterCa(), pki.etcdCa(), pki.frontProxyCa())
                 .flatMap(Optional::stream)
                 .forEach(authority -> learn(authority.key()));

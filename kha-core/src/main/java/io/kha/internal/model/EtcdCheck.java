@@ -32,7 +32,8 @@ final class EtcdCheck implements Check {
     @Override
     public void check(Draft draft, Findings findings) {
         Etcd etcd = draft.etcd();
-        int count = draft.etcdMembers().size();
+        if (etcd.existing().isPresent()) { return; }
+int count = draft.etcdMembers().size();
         var where = etcd.members().isEmpty() ? "masters" : "etcd.members";
         if (count == 2 && draft.binaries() != null) {
             findings.warning(

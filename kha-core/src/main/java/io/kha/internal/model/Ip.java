@@ -111,4 +111,9 @@ public final class Ip {
                 .getParentBuilder()
                 .toParams();
     }
+
+    /** Whether an address or a name means the host itself. */
+    public static boolean isLoopback(String host) {
+        return host.equals("localhost") || address(host).filter(IPAddress::isLoopback).isPresent();
+    }
 }

@@ -27,7 +27,7 @@ public final class Validation {
                 new NameCheck(),
                 new VersionCheck(),
                 new HostCheck(),
-                new EtcdCheck(),
+                new EtcdCheck(), new ExistingEtcdCheck(now),
                 new EndpointCheck(),
                 new NetworkCheck(),
                 new ServiceProxyCheck(),

@@ -1,5 +1,6 @@
 package io.kha.internal.operations;
 
+import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Backup;
 import io.kha.Cluster;
@@ -47,7 +48,9 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
     /** Pieces of a megabyte in one execution, and so in memory. */
     private static final int AT_ONCE = 16;
 
-    /** A backup from the first healthy member. */
+    public BackupRun { ExistingEtcdLimits.requireOwnEtcd(cluster); }
+
+/** A backup from the first healthy member. */
     public long run() throws InterruptedException {
         return made(part -> {
             var fleet = read(false);

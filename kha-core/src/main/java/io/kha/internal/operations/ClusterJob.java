@@ -1,5 +1,6 @@
 package io.kha.internal.operations;
 
+import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
 import io.kha.Cluster;
 import io.kha.Failure;
 import io.kha.Host;
@@ -164,7 +165,7 @@ public record ClusterJob(
             problems.addAll(NodeMarks.warnings(recipe, fleet));
             problems.addAll(NoWorkers.warnings(fleet, steps));
             problems.addAll(NodeAdopted.warnings(fleet, steps));
-            problems.addAll(ResetScope.warnings(fleet, steps));
+            problems.addAll(ResetScope.warnings(fleet, steps)); problems.addAll(ExistingEtcdLimits.warnings(fleet.cluster(), steps));
             if (has(recipe, "kubernetes/packages")) {
                 problems.addAll(SigningKeys.warnings(fleet));
             }

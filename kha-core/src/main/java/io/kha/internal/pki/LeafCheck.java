@@ -1,5 +1,6 @@
 package io.kha.internal.pki;
 
+import io.kha.Secret;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
@@ -83,6 +84,15 @@ public final class LeafCheck {
         return Keys.write(Certificates.first(certificate).getPublicKey())
                 .strip()
                 .equals(publicKey.strip());
+    }
+
+    /**
+     * Whether the first certificate of a text is for a private key.
+     *
+     * @throws BadPemException if either cannot be read
+     */
+    public static boolean isFor(String certificate, Secret key) {
+        return Certificates.first(certificate).getPublicKey().equals(Keys.read(key).getPublic());
     }
 
     private static Optional<String> reasonInContent(X509Certificate leaf, LeafRequest wanted) {

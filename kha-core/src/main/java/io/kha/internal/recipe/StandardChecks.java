@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import io.kha.internal.recipe.foreign.ExistingEtcdReached;
 import io.kha.internal.recipe.binaries.ControllerManagerCheck;
 import io.kha.internal.recipe.binaries.UnitsCheck;
 import io.kha.internal.recipe.certificates.CertificatesCheck;
@@ -36,7 +37,7 @@ public final class StandardChecks {
                 new HostFitCheck(),
                 new IdentityCheck(),
                 new EtcdCheck(),
-                new EtcdServersCheck(),
+                new ExistingEtcdReached(), new EtcdServersCheck(),
                 new VipCheck(),
                 new ProxyCheck(),
                 new ReadyApiserversCheck(),

@@ -4,6 +4,8 @@ import static io.kha.internal.recipe.base.Order.inTurn;
 import static io.kha.internal.recipe.base.Order.oneAtATime;
 import static io.kha.step.Placement.on;
 
+import io.kha.internal.recipe.foreign.EtcdDataOurs;
+import io.kha.internal.recipe.foreign.EtcdFilesPlaced;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Balancer;
@@ -174,7 +176,7 @@ public final class StandardRecipe {
 
     // spotless:off
     /** After these steps etcd is healthy and accepts writes. */
-    private static final String[] ETCD = {EtcdFlagsKnown.ID, "etcd/healthy", "stacked/flags", "etcd/defragmented", "etcd/writable", "stacked/flags-stored"};
+    private static final String[] ETCD = {EtcdFlagsKnown.ID, "etcd/healthy", "stacked/flags", "etcd/defragmented", "etcd/writable", "stacked/flags-stored", EtcdDataOurs.ID};
     /** The steps that change settings or certificates. */
     private static final String[] SETTINGS = {NodeBack.ID, "kubeadm/renewed", "settings/control-plane", "settings/endpoint", "settings/address", "settings/kubelet", "encryption/keys", "encryption/first"};
     /** After these steps the control plane is as defined, and hosts can join it. */
@@ -245,7 +247,7 @@ public final class StandardRecipe {
                 on(BINARIES_NODES, new UnitsExpired()),
                 on(BINARIES_NODES, new UnitCertificatesIssued()),
                 on(MASTERS, new ApiserverFilesPlaced()),
-                on(Where.unlessStacked(MASTERS), new EtcdClientCertificate()),
+                on(Where.ownEtcd(Where.unlessStacked(MASTERS)), new EtcdClientCertificate()),
                 on(EXTERNAL_MEMBERS, new EtcdCertificates()).after("pki/authorities")),
             // Kubernetes' programs, the kubelet and images.
             List.of(
@@ -274,6 +276,10 @@ public final class StandardRecipe {
                 on(EXTERNAL_MEMBERS, new EtcdMembersKnown()).after("etcd/formed"),
                 on(EXTERNAL_MEMBERS, new EtcdConfigured()).after("etcd/formed").rolling("etcd/healthy"),
                 on(EXTERNAL_MEMBERS, new EtcdHealthy()).after("etcd/formed")),
+            // An etcd that kha does not run is only asked.
+            List.of(
+                oneAtATime(Where.existingEtcd(MASTERS), new EtcdFilesPlaced()),
+                on(Where.existingEtcd(MASTERS), new EtcdDataOurs())),
             // A stacked etcd gets its flags, and an etcd that has reached its quota accepts writes again.
             inTurn(List.of(EtcdFlagsKnown.ID, "etcd/healthy"), List.of(
                 oneAtATime(STACKED_MASTERS, new StackedFlagsSet()),

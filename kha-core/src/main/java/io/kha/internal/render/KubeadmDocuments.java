@@ -1,5 +1,6 @@
 package io.kha.internal.render;
 
+import io.kha.ExistingEtcd;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
@@ -126,7 +127,8 @@ public final class KubeadmDocuments {
     }
 
     /** The client URLs of etcd's members, for the apiservers. */
-    public static List<String> etcdEndpoints(Cluster cluster) {
+    public static List<String> etcdEndpoints(Cluster cluster) { if (cluster.etcd().existing().isPresent()) { return cluster.etcd().existing().get().endpoints(); }
+
         return cluster.etcdMembers().stream()
                 .map(m -> EtcdArguments.url(cluster, m.address(), cluster.etcd().clientPort()))
                 .toList();
@@ -142,12 +144,13 @@ public final class KubeadmDocuments {
                                 .setFilled("extraArgs", api.extraArgs(new TreeMap<>(etcd.extraArgs()))));
     }
 
-    private static Tree etcd(Cluster cluster) {
+    private static Tree etcd(Cluster cluster) { var existing = cluster.etcd().existing();
+
         return new Tree()
                 .set("endpoints", etcdEndpoints(cluster))
-                .set("caFile", PkiFiles.ETCD_CA + PkiFiles.CERTIFICATE)
-                .set("certFile", PkiFiles.ETCD_CLIENT + PkiFiles.CERTIFICATE)
-                .set("keyFile", PkiFiles.ETCD_CLIENT + PkiFiles.KEY);
+                .set("caFile", existing.map(ExistingEtcd::caFile).orElse(PkiFiles.ETCD_CA + PkiFiles.CERTIFICATE))
+                .set("certFile", existing.map(ExistingEtcd::certFile).orElse(PkiFiles.ETCD_CLIENT + PkiFiles.CERTIFICATE))
+                .set("keyFile", existing.map(ExistingEtcd::keyFile).orElse(PkiFiles.ETCD_CLIENT + PkiFiles.KEY));
     }
 
     private static Tree component(Cluster cluster, KubeadmApi api, Component which, Map<String, String> flags) {

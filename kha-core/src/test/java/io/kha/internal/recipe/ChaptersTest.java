@@ -39,7 +39,7 @@ class ChaptersTest {
             "components",
             "certificates",
             "upgrade",
-            "settings",
+            "settings", "foreign",
             "backup",
             "removal",
             "rotation",

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.backup;
 
+import io.kha.internal.recipe.base.Where;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.recipe.base.CommandOutput;
@@ -60,8 +61,8 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements Safeguard {
     public static List<Placement> placements(SnapshotOccasion occasion, String... after) {
         var step = new SnapshotBefore(occasion);
         return List.of(
-                Placement.on(Cluster::masters, step).after(after).rolling(""),
-                Placement.on(Cluster::hosts, new Awaited(step.id())).after(step.id()));
+                Placement.on(Where.ownEtcd(Cluster::masters), step).after(after).rolling(""),
+                Placement.on(Where.ownEtcd(Cluster::hosts), new Awaited(step.id())).after(step.id()));
     }
 
     /** Also announces what the masters' step reads of members. */

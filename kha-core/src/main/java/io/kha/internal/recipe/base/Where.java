@@ -48,6 +48,16 @@ public final class Where {
         return Where.when(cluster -> !cluster.etcd().isStacked(), hosts);
     }
 
+    /** Selects hosts only if kha does not run etcd. */
+    public static Function<Cluster, List<Host>> existingEtcd(Function<Cluster, List<Host>> hosts) {
+        return Where.when(cluster -> cluster.etcd().existing().isPresent(), hosts);
+    }
+
+    /** Selects hosts only if kha or kubeadm runs etcd. */
+    public static Function<Cluster, List<Host>> ownEtcd(Function<Cluster, List<Host>> hosts) {
+        return Where.when(cluster -> cluster.etcd().existing().isEmpty(), hosts);
+    }
+
     /** Selects hosts only while some host leaves. */
     public static Function<Cluster, List<Host>> whileLeaving(Function<Cluster, List<Host>> hosts) {
         return cluster -> cluster.leaving().isEmpty() ? List.of() : hosts.apply(cluster);

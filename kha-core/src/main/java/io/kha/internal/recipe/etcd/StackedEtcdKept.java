@@ -1,5 +1,8 @@
 package io.kha.internal.recipe.etcd;
 
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.base.Names;
 import io.kha.internal.adoption.StaticPod;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
@@ -20,9 +23,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Refuses to turn a stacked etcd into an external one or back, and to move the data or the probes of a stacked one. */
+/** Refuses to change between a stacked, an external and an existing etcd, and to move the data or the probes of a stacked one. */
 public final class StackedEtcdKept extends NamedStep implements MaintenanceStep {
-    private static final Pattern PROBED =
+    private static final Read.File EXISTING = Read.file(Names.EXISTING_ETCD);
+private static final Pattern PROBED =
             Pattern.compile("http://(127\\.0\\.0\\.1|localhost|0\\.0\\.0\\.0|\\[::1?]):2381(,.*)?");
 
     public StackedEtcdKept() {
@@ -31,7 +35,7 @@ public final class StackedEtcdKept extends NamedStep implements MaintenanceStep 
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return Lists.with(StackedFlags.READS, Apiservers.MANIFEST, Ownership.CLAIM);
+        return Lists.with(StackedFlags.READS, Apiservers.MANIFEST, Ownership.CLAIM, EXISTING);
     }
 
     @Override
@@ -40,6 +44,12 @@ public final class StackedEtcdKept extends NamedStep implements MaintenanceStep 
             return Decision.satisfied();
         }
         var etcd = fleet.cluster().etcd();
+ if (seen.get(EXISTING).exists()) {
+   return etcd.existing().isPresent() ? Decision.satisfied() : Decision.refused(seen.host().name(), "the cluster has an existing etcd, but the definition has not", "define Etcd.existing(..); only after kha.resetCluster can the hosts get another kind of etcd");
+ }
+ if (etcd.existing().isPresent()) {
+   return Roles.isMaster(seen) || seen.file(Notes.ETCD_FORMED).exists() ? otherKind(seen, seen.get(StackedEtcd.MANIFEST).exists() ? "stacked" : "external") : Decision.satisfied();
+ }
         if (!seen.get(StackedEtcd.MANIFEST).exists()) {
             // An interrupted upgrade leaves a stacked member without its manifest, too.
             var servers = EtcdServersCheck.servers(seen);

@@ -48,7 +48,8 @@ public final class HostPackages extends NamedStep {
         if (cluster.masters().contains(host) || cluster.workers().contains(host)) {
             names.addAll(List.of("conntrack", "ethtool", "iptables", "socat"));
         }
-        Balancer.on(host, cluster).ifPresent(balancer -> {
+        if (cluster.etcd().existing().isPresent() && cluster.masters().contains(host)) { names.add("curl"); }
+Balancer.on(host, cluster).ifPresent(balancer -> {
             names.add("curl");
             cluster.endpoint().vip().ifPresent(vip -> names.add("keepalived"));
             if (!balancer.inContainer()) {

@@ -1,5 +1,7 @@
 package io.kha.internal.recipe.identity;
 
+import io.kha.internal.render.PkiFiles;
+import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
@@ -37,9 +39,10 @@ public final class FoundingAllowed extends NamedStep {
         var nodes = Where.nodes(fleet.cluster()).stream()
                 .filter(host -> Ownership.hasName(host, fleet) && Roles.isNode(fleet.seen(host)))
                 .toList();
-        if (nodes.isEmpty()) {
-            return Decision.satisfied();
-        }
+        var existing = fleet.cluster().etcd().existing().isPresent();
+ if (nodes.isEmpty() || existing && CaFiles.CLUSTER.masterWithKey(fleet).filter(master -> fleet.seen(master).file(PkiFiles.TOKEN_KEY).exists()).isPresent()) {
+   return Decision.satisfied(); // with the keys back, existing-etcd/data refuses unless etcd has the cluster
+ }
         var others =
                 nodes.stream().filter(host -> !Ownership.isOurs(host, fleet)).toList();
         return Decision.refused(
@@ -47,7 +50,7 @@ public final class FoundingAllowed extends NamedStep {
                 "no master has the cluster any more, but these hosts are nodes of one: "
                         + (others.isEmpty() ? nodes : others) + ". An apply would found a new, empty cluster",
                 others.isEmpty()
-                        ? "bring the cluster back by kha.restore(cluster, backup), which keeps the pods running. If nobody needs the cluster any more, kha.resetCluster(cluster) removes it from the hosts"
+                        ? (existing ? "put your copy of " + PkiFiles.FOLDER + " on one master, and plan again: etcd still has the cluster" : "bring the cluster back by kha.restore(cluster, backup), which keeps the pods running") + ". If nobody needs the cluster any more, kha.resetCluster(cluster) removes it from the hosts"
                         : "first solve the problems that are listed for these hosts");
     }
 }

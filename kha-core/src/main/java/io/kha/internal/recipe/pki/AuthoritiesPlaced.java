@@ -31,7 +31,7 @@ public final class AuthoritiesPlaced extends NamedStep {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<Read<?>>();
-        for (var ca : CaFiles.values()) {
+        for (var ca : CaFiles.of(scope.cluster())) {
             reads.add(Read.file(ca.certificate()));
             reads.add(Read.file(ca.key()));
         }
@@ -42,7 +42,7 @@ public final class AuthoritiesPlaced extends NamedStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var ops = new ArrayList<Op>();
-        for (var ca : CaFiles.values()) {
+        for (var ca : CaFiles.of(fleet.cluster())) {
             var present = ca.present(fleet);
             var given = ca.given(fleet.cluster());
             given.ifPresent(g -> {

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.pki;
 
+import java.util.List;
 import io.kha.Authority;
 import io.kha.Binaries;
 import io.kha.Cluster;
@@ -156,6 +157,11 @@ public enum CaFiles {
                                 .flatMap(note -> masterWithKey(fleet))
                                 .map(master -> fleet.seen(master).text(certificate()))
                                 .orElse(ca.certificate())));
+    }
+
+    /** The authorities whose keys the masters have. */
+    public static List<CaFiles> of(Cluster cluster) {
+        return cluster.etcd().existing().isPresent() ? List.of(CLUSTER, FRONT_PROXY) : List.of(values());
     }
 
     /** The authority of a key; empty for the key of service accounts. */

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.removal;
 
+import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Loss;
@@ -58,7 +59,7 @@ public record HostReset(String id, String title) implements MaintenanceStep, Des
                 EtcdData.reads(scope.cluster()),
                 RuntimeAccess.none(scope.cluster()).reads(),
                 new DockerLogins(scope.cluster()).reads(),
-                ResetLosses.reads(scope.cluster()));
+                ExistingEtcdLimits.resetReads(scope.cluster()), ResetLosses.reads(scope.cluster()));
     }
 
     @Override
@@ -83,7 +84,9 @@ public record HostReset(String id, String title) implements MaintenanceStep, Des
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        for (var certificate : membership(seen.host(), cluster)) {
+        var member = ExistingEtcdLimits.resetRefusal(seen, cluster);
+if (member.isPresent()) { return member.get(); }
+for (var certificate : membership(seen.host(), cluster)) {
             // Only what is read here binds a saved plan. A broken certificate must not stop the reset.
             Ownership.ifKnown(() -> Optional.of(seen.get(certificate)));
         }

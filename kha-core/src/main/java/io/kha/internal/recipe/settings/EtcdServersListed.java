@@ -1,5 +1,7 @@
 package io.kha.internal.recipe.settings;
 
+import java.util.function.Predicate;
+import java.util.Collections;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
@@ -57,15 +59,17 @@ public final class EtcdServersListed extends NamedStep implements MaintenanceSte
             return Decision.satisfied();
         }
         var wanted = KubeadmDocuments.etcdEndpoints(cluster);
-        var outdated = !has.containsAll(wanted)
-                || cluster.leaving().stream().anyMatch(host -> has.contains(Etcdctl.url(host.address(), cluster)));
+        var existing = cluster.etcd().existing().isPresent();
+ var outdated = !has.containsAll(wanted) || (existing ? !wanted.containsAll(has) : cluster.leaving().stream().anyMatch(host -> has.contains(Etcdctl.url(host.address(), cluster))));
         var reason = UNFINISHED.or(
                 seen, outdated ? Optional.of("the apiserver uses " + String.join(",", has)) : Optional.empty());
         if (reason.isEmpty()) {
             return Decision.satisfied();
         }
-        var change = change(String.join(",", wanted), true, seen, cluster);
-        return Decision.change(reason.get(), Components.inTurn(UNFINISHED, List.of(change), seen, fleet));
+        // An existing etcd that has moved altogether may have left no member at the former addresses.
+ Predicate<Host> down = master -> existing && Collections.disjoint(EtcdServersCheck.servers(fleet.seen(master)), wanted);
+ var change = change(String.join(",", wanted), !down.test(seen.host()), seen, cluster);
+ return Decision.change(reason.get(), Components.inTurn(UNFINISHED, List.of(change), seen, fleet, down));
     }
 
     /**

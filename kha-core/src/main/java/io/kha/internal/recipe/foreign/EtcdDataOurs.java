@@ -1,0 +1,116 @@
+package io.kha.internal.recipe.foreign;
+
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Settled;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.identity.ClusterIdentity;
+import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.pki.CaFiles;
+import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.util.Lists;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.CommandAnswer;
+import io.kha.transport.Read;
+import io.kha.transport.RunState;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Refuses an existing etcd that a master cannot use, that has another cluster's data, or that lacks the data of a cluster which exists. */
+public final class EtcdDataOurs extends NamedStep {
+    public static final String ID = "existing-etcd/data";
+    static final String REACH =
+            "check that etcd runs with a quorum, that the master reaches its port, and that the credentials are for this etcd";
+
+    private static final Read.Run INIT = new Read.Run(Names.INIT_RUN);
+    private static final String WHERE = "etcd.existing";
+
+    public EtcdDataOurs() {
+        super(ID, "etcd answers, and has no other data than the cluster's");
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return Lists.with(Ownership.READS, INIT, EtcdAnswers.read(scope.cluster()));
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var now = PlannedFleet.unchanged(fleet);
+        var unasked = seen.get(EtcdAnswers.read(cluster)).exit() == CommandAnswer.NO_PROGRAM
+                || EtcdFilesPlaced.paths(cluster).stream()
+                        .anyMatch(path -> !seen.file(path).equals(now.seen(seen.host()).file(path)));
+        if (unasked) {
+            return later(fleet);
+        }
+        var answers = EtcdAnswers.of(seen, cluster);
+        if (answers.data().isEmpty()) {
+            return Decision.refused(seen.host().name(), "no member of etcd answers: " + answers.failures(), REACH);
+        }
+        return refusal(answers, now).map(Decision.class::cast).orElseGet(Decision::satisfied);
+    }
+
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        return unknown.why() == UnknownRead.Why.UNSETTLED ? later(fleet) : super.bound(seen, fleet, unknown);
+    }
+
+    private static Decision later(Fleet fleet) {
+        return Decision.change(
+                "the master can ask etcd only when it has its files and curl",
+                EtcdAnswers.await("a member of etcd answers", fleet.cluster(), ""));
+    }
+
+    /** Judges the answers of at least one member. */
+    static Optional<Decision.Refused> refusal(EtcdAnswers answers, Fleet fleet) {
+        var cluster = fleet.cluster();
+        if (answers.data().values().stream().map(EtcdAnswers.Data::etcd).distinct().count() > 1) {
+            return refused(
+                    "the endpoints " + String.join(", ", answers.data().keySet()) + " are members of different etcds",
+                    "name only the members of the etcd that has the cluster's data");
+        }
+        var data = answers.data().values().iterator().next();
+        var masters = fleet.answering(cluster.masters()).stream().map(fleet::seen).toList();
+        var ours = ClusterIdentity.of("", masters.stream().map(master -> master.text(CaFiles.CLUSTER.certificate())));
+        var prefix = EtcdAnswers.prefix(cluster);
+        var exists = fleet.answering(Where.nodes(cluster)).stream().anyMatch(node -> Roles.isNode(fleet.seen(node)))
+                || masters.stream().anyMatch(master -> master.get(Roles.KUBELET).exists() && !isBegun(master));
+        if (data.keys() == 0) {
+            return exists
+                    ? refused(
+                            "the cluster exists, but etcd has no keys in " + prefix + ", so the cluster would be empty",
+                            "name the etcd that has the cluster's data, or restore etcd from its backup")
+                    : Optional.empty();
+        }
+        var other = data.owner().trustsOthers(ours);
+        // Only this cluster has an authority that kha made. A given one may serve several.
+        var proven = !data.owner().authorities().isEmpty()
+                && !ours.authorities().isEmpty()
+                && cluster.pki().clusterCa().isEmpty();
+        if (!other && (exists || proven || masters.stream().anyMatch(EtcdDataOurs::isBegun))) {
+            return Optional.empty();
+        }
+        return refused(
+                "etcd has " + data.keys() + " keys of another cluster in " + prefix,
+                exists
+                        ? "name the etcd that has this cluster's data"
+                        : "name another etcd, or give the apiserver the flag etcd-prefix with a path of its own; or, if nobody needs that cluster any more, run `etcdctl del --prefix "
+                                + prefix + "`");
+    }
+
+    private static boolean isBegun(Seen master) {
+        return master.get(INIT).status() != RunState.Status.ABSENT;
+    }
+
+    private static Optional<Decision.Refused> refused(String what, String remedy) {
+        return Optional.of(new Decision.Refused(WHERE, what, remedy));
+    }
+}

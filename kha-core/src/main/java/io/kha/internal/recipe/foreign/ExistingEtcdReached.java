@@ -1,0 +1,48 @@
+package io.kha.internal.recipe.foreign;
+
+import io.kha.Cluster;
+import io.kha.Finding;
+import io.kha.Host;
+import io.kha.internal.recipe.base.NamedCheck;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.identity.IdentityCheck;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.transport.Read;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+
+/** Checks that every master can read from every member of an existing etcd, and that the data is the cluster's. */
+public final class ExistingEtcdReached extends NamedCheck {
+    public ExistingEtcdReached() {
+        super("etcd/existing");
+    }
+
+    @Override
+    public Collection<Host> hosts(Cluster cluster) {
+        return Where.existingEtcd(Cluster::masters).apply(cluster);
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return new EtcdDataOurs().reads(scope);
+    }
+
+    @Override
+    public List<Finding> findings(Fleet fleet) {
+        var cluster = fleet.cluster();
+        var findings = new LinkedHashSet<Finding>();
+        for (var master : fleet.answering(List.copyOf(hosts(cluster)))) {
+            var answers = EtcdAnswers.of(fleet.seen(master), cluster);
+            if (!answers.silent().isEmpty()) {
+                findings.add(error(
+                        master.name(), "these members of etcd do not answer: " + answers.failures(), EtcdDataOurs.REACH));
+            }
+            if (!answers.data().isEmpty()) {
+                EtcdDataOurs.refusal(answers, fleet).ifPresent(why -> findings.add(IdentityCheck.finding(id(), why, cluster)));
+            }
+        }
+        return List.copyOf(findings);
+    }
+}
