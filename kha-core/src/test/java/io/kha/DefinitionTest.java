@@ -122,7 +122,7 @@ class DefinitionTest {
                         "line 6, column 8, etcd.clientPort: port 6443 is used by kube-apiserver and etcd's clients"),
                 say(
                         ONE.replace("10.0.0.1]", "10.0.0.1, 10.0.0.2]") + "endpoint: {vip: 10.9.0.10/24}\n",
-                        "line 4, column 1, masters: etcd needs an odd number of members, got 2",
+                        "line 4, column 1, masters: etcd with two members loses its quorum whenever one restarts",
                         "line 6, column 12, endpoint: "),
                 say(
                         ONE + "kubeadm: {kubelet: {failSwapOn: no, mode: 0644}}\n",

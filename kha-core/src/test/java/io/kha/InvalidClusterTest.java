@@ -139,10 +139,8 @@ class InvalidClusterTest {
                         "etcd.members[0]: 10.0.0.1 is also the address of masters[0]"),
 
                 // etcd.
-                say(c -> c.masters("10.0.0.1", "10.0.0.2"), "masters: etcd needs an odd number of members, got 2"),
-                say(
-                        c -> c.etcd(Etcd.external("10.0.0.31", "10.0.0.32", "10.0.0.33", "10.0.0.34")),
-                        "etcd.members: etcd needs an odd number of members, got 4"),
+                say(c -> c.masters("10.0.0.1", "10.0.0.2"), "masters: etcd with two members loses its quorum whenever one restarts"),
+                
                 say(
                         c -> c.etcd(Etcd.external(e -> e.dataDir("var/lib/etcd"))),
                         "etcd.dataDir: \"var/lib/etcd\" is not an absolute path of letters, digits, ., _ and -"),
@@ -378,7 +376,7 @@ class InvalidClusterTest {
         assertEquals("""
                 cluster "prod" is not valid:
                   - kubernetes: no version is set: set a version, for example .kubernetes("1.36.2")
-                  - masters: etcd needs an odd number of members, got 2: add or remove a member, \
+                  - masters: etcd with two members loses its quorum whenever one restarts: add or remove a member, \
                 or run etcd on other hosts: .etcd(Etcd.external(a, b, c))
                   - endpoint: several masters need a common address: set an endpoint, for example \
                 .endpoint(Endpoint.vip("10.0.0.10"))
@@ -415,6 +413,7 @@ class InvalidClusterTest {
                 say(
                         c -> c.etcd(Etcd.external(e -> e.members(Hosts.range("10.0.0.31", 9)))),
                         "etcd.members: 9 etcd members make each write slow"),
+ say(c -> c.etcd(Etcd.external("10.0.0.31", "10.0.0.32", "10.0.0.33", "10.0.0.34")), "etcd.members: etcd with 4 members survives no more failures than with 3"),
                 say(
                         c -> c.kubernetes("1.38.0"),
                         "kubernetes: Kubernetes 1.38.0 is newer than 1.37, the newest version that this kha knows, and is"

@@ -17,7 +17,7 @@ final class EtcdTxn {
 
     /** The arguments are the three files, the request, and the members. */
     static CommandAnswer run(SimulatedHost host, List<String> arguments) {
-        if (!host.hasProgram("curl")) {
+        if (!host.installed("curl").installed()) {
             return Program.failed(127, "");
         }
         var out = new StringBuilder();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Test;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Etcd;
@@ -41,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Whatever state the members of etcd are in, nothing that kha does to one of them costs the quorum: every state of every member times
  * everything that makes kha touch one, against {@link #allows}. Of seven members it is every multiset of states in some orders, the best
- * first and the worst first among them (kha goes through members in their order). kha refuses an even number of members before it looks
+ * first and the worst first among them (kha goes through members in their order). kha refuses two members before it looks
  * at any.
  */
 class QuorumGateTest {
@@ -316,11 +317,11 @@ class QuorumGateTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 3, 5, 7})
+    @ValueSource(ints = {1, 3, 4, 5, 7})
     void nothingCostsTheQuorum(int n) throws Exception {
         var all = orders(n);
         assertTrue(n > 5 || all.size() == 1 << 2 * n);
-        int step = n < 5 || Boolean.getBoolean("kha.orders.all") ? 1 : 17; // prime to how the orders repeat
+        int step = n < 4 || Boolean.getBoolean("kha.orders.all") ? 1 : 17; // prime to how the orders repeat
         var orders = IntStream.range(0, (all.size() + step - 1) / step)
                 .mapToObj(i -> all.get(i * step))
                 .toList();
@@ -340,11 +341,10 @@ class QuorumGateTest {
                         + String.join("\n", wrong.subList(0, Math.min(20, wrong.size()))));
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {2, 4, 6})
-    void anEvenNumberIsRefusedBeforeAnythingIsLookedAt(int n) {
-        assertTrue(assertThrows(RuntimeException.class, () -> cluster(n, Etcd.external()))
+    @Test
+void twoMembersAreRefusedBeforeAnythingIsLookedAt() {
+        assertTrue(assertThrows(RuntimeException.class, () -> cluster(2, Etcd.external()))
                 .getMessage()
-                .contains("odd number"));
+                .contains("two members"));
     }
 }

@@ -3,6 +3,7 @@ package io.kha.examples;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import java.util.stream.Stream;
 import io.kha.Backup;
 import io.kha.Binaries;
 import io.kha.Cluster;
@@ -97,6 +98,8 @@ final class SampleOperations {
                         .etcd(Etcd.external())),
                 host -> {});
         planOn(packaged.with(c -> c.etcd(Etcd.stacked())), host -> {});
+ planOn(packaged.with(c -> c.etcd(Etcd.existing(e -> e.endpoints("https://10.0.0.31:2379"))).masters(MASTER, SPARE)),
+   host -> Stream.of("ca.crt", "client.crt", "client.key").filter(file -> host.name().equals(SPARE.name())).forEach(file -> host.write("/etc/kubernetes/pki/existing-etcd/" + file, file)));
         planOn(
                 packaged.with(c -> c.kubernetes("1.22.17")
                         .runtime(ContainerRuntime.containerd())

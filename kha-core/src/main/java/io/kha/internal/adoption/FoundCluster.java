@@ -93,7 +93,15 @@ public record FoundCluster(JsonNode settings, JsonNode kubelet, JsonNode kubePro
         return settings.path("networking").path(field).asText();
     }
 
-    /** The settings of one of {@link StaticPod#PROGRAMS}. */
+    /** The ClusterConfiguration's part on an etcd that kubeadm does not run; a missing node for a stacked one. */
+ JsonNode externalEtcd() { return settings.at("/etcd/external"); }
+
+ List<String> etcdEndpoints() { return Documents.items(externalEtcd().path("endpoints")).map(JsonNode::asText).toList(); }
+
+ /** The static pods that kubeadm has made on every master. */
+ List<String> programs() { return StaticPod.PROGRAMS.stream().filter(program -> !program.equals("etcd") || !externalEtcd().isObject()).toList(); }
+
+ /** The settings of one of {@link StaticPod#PROGRAMS}. */
     JsonNode section(String program) {
         return settings.at(
                 switch (program) {

@@ -45,9 +45,7 @@ public final class FoundDefinition {
                 .masters(masters)
                 .workers(workers)
                 .programs(Programs.present())
-                .etcd(Etcd.stacked()
-                        .dataDir(found.section("etcd").path("dataDir").asText("/var/lib/etcd"))
-                        .extraArgs(flags(found, "etcd")))
+                .etcd(etcd(found))
                 .network(network(found, manager))
                 .serviceSubnet(found.network("serviceSubnet"))
                 .dnsDomain(found.network("dnsDomain"))
@@ -80,7 +78,14 @@ public final class FoundDefinition {
         return withFields(builder.build(), found);
     }
 
-    private static Map<String, String> flags(FoundCluster found, String program) {
+    private static Etcd etcd(FoundCluster found) {
+ var external = found.externalEtcd();
+ return external.isObject()
+   ? Etcd.existing(e -> e.endpoints(found.etcdEndpoints().toArray(String[]::new)).caFile(external.path("caFile").asText()).certFile(external.path("certFile").asText()).keyFile(external.path("keyFile").asText()))
+   : Etcd.stacked().dataDir(found.section("etcd").path("dataDir").asText("/var/lib/etcd")).extraArgs(flags(found, "etcd"));
+ }
+
+ private static Map<String, String> flags(FoundCluster found, String program) {
         return KubeadmSettings.arguments(found.section(program).path("extraArgs"));
     }
 

@@ -54,7 +54,7 @@ public final class Losses {
         if (!found.name().equals(cluster.name())) {
             lost.add("clusterName");
         }
-        for (var program : StaticPod.PROGRAMS) {
+        for (var program : found.programs()) {
             var flags = found.section(program).path("extraArgs").findValuesAsText("name");
             flags.stream()
                     .filter(flag -> Collections.frequency(flags, flag) > 1)
@@ -109,7 +109,7 @@ public final class Losses {
     }
 
     private void manifests(Seen master) {
-        for (var program : StaticPod.PROGRAMS) {
+        for (var program : found.programs()) {
             warn(
                     master.host().name(),
                     "the manifest of " + program

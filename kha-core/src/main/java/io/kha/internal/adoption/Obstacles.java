@@ -1,5 +1,6 @@
 package io.kha.internal.adoption;
 
+import java.util.Set;
 import io.kha.Problem;
 import io.kha.internal.model.Ip;
 import io.kha.internal.render.PkiFiles;
@@ -22,12 +23,6 @@ public final class Obstacles {
                     "run `kubeadm init phase upload-config all --config FILE`; kha adopts only clusters of kubeadm"));
         }
         var all = new ArrayList<Problem>();
-        if (found.settings().path("etcd").has("external")) {
-            all.add(Problem.error(
-                    CONFIG,
-                    "the cluster has an external etcd, and kha adopts only kubeadm's own",
-                    "use the cluster's own definition if kha made it; otherwise move the workloads to a new cluster"));
-        }
         if (found.network("podSubnet").isEmpty()) {
             all.add(Problem.error(
                     CONFIG,
@@ -71,7 +66,7 @@ public final class Obstacles {
         var all = new ArrayList<Problem>();
         for (var master : masters) {
             var host = master.seen().host();
-            var missing = StaticPod.PROGRAMS.stream()
+            var missing = found.programs().stream()
                     .filter(program ->
                             StaticPod.of(master.seen(), program).flags().isEmpty())
                     .toList();
@@ -82,7 +77,11 @@ public final class Obstacles {
                         "repair the master, or remove it from the cluster"));
                 continue;
             }
-            var advertised = master.apiserver("advertise-address");
+            var servers = List.of(master.apiserver("etcd-servers").split(","));
+ if (!found.etcdEndpoints().isEmpty() && !Set.copyOf(servers).equals(Set.copyOf(found.etcdEndpoints()))) {
+   all.add(Problem.error(host.name(), "the apiserver uses other members of etcd than " + CONFIG + " names", "make etcd.external.endpoints in the ConfigMap and --etcd-servers in the manifest the same"));
+ }
+ var advertised = master.apiserver("advertise-address");
             if (!Ip.canonical(advertised).equals(host.address())) {
                 all.add(Problem.error(
                         host.name(),

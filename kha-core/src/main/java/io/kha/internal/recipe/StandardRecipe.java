@@ -194,8 +194,8 @@ public final class StandardRecipe {
         return Stream.of(
             // An adoption comes first: all other steps would take its nodes for bare hosts.
             List.of(
-                on(Where.stacked(theApi), new KubeProxyAdopted()),
-                on(Where.stacked(NODES), new NodeAdopted()).after("adopt/kube-proxy"),
+                on(Where.adoptable(theApi), new KubeProxyAdopted()),
+                on(Where.adoptable(NODES), new NodeAdopted()).after("adopt/kube-proxy"),
                 on(KUBEADM_MASTERS, new StackedEtcdKept()).after("adopt/node")),
             // What forbids the work is found while the cluster is as it was.
             List.of(

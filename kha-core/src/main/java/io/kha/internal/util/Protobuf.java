@@ -19,7 +19,11 @@ public final class Protobuf {
         this.fields = fields;
     }
 
-    /** @throws IllegalArgumentException if the bytes are no such message */
+    /**
+     * Reads a message.
+     *
+     * @throws IllegalArgumentException if the bytes are no such message
+     */
     public static Protobuf of(byte[] bytes) {
         var fields = new ArrayList<Field>();
         var in = ByteBuffer.wrap(bytes.clone());

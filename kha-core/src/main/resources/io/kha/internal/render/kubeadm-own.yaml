@@ -46,7 +46,7 @@ kubelet:
 
 # Other parts of static pods
 volumes:
-  - ca-certs|k8s-certs|kubeconfig|flexvolume-dir|etcd-(data|certs)|etc-pki(-ca-trust|-tls-certs)?|(etc|usr-share|usr-local-share)-ca-certificates
+  - ca-certs|k8s-certs|kubeconfig|flexvolume-dir|etcd-(data|certs(-\d+)?)|etc-pki(-ca-trust|-tls-certs)?|(etc|usr-share|usr-local-share)-ca-certificates
 requests:
   - kube-apiserver 250m|kube-controller-manager 200m|kube-scheduler 100m|etcd 100(m|Mi)
 
@@ -72,7 +72,7 @@ addon:
 # Fields. The first lines of each list are those that the definition has elsewhere, or that kha finds out on the host.
 ClusterConfiguration:
   - (apiVersion|kind|clusterName|kubernetesVersion|controlPlaneEndpoint|imageRepository|networking|apiServer.certSANs)=.*
-  - (apiServer|controllerManager|scheduler|etcd.local).extra(Args|Volumes)=.*|etcd.local.dataDir=.*
+  - (apiServer|controllerManager|scheduler|etcd.local).extra(Args|Volumes)=.*|etcd.(local.dataDir|external)=.*
   - apiServer.timeoutForControlPlane=.*
   - caCertificateValidityPeriod=87600h0m0s|certificateValidityPeriod=8760h0m0s
   - certificatesDir=/etc/kubernetes/pki

@@ -38,9 +38,10 @@ public final class Names {
 
     public static final String RESTORE_DONE_STEP = "restore/done";
 
-    /** The documents with which kubeadm has made the host a node. */
     /** Marks a master whose etcd kha does not run. */
 public static final String EXISTING_ETCD = "/etc/kubernetes/kha-existing-etcd";
+
+/** The documents with which kubeadm has made the host a node. */
 
 public static final String INIT_DOCUMENT = "/etc/kubernetes/kha-init.yaml";
 

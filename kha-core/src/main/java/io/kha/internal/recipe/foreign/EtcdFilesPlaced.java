@@ -107,25 +107,33 @@ public final class EtcdFilesPlaced extends NamedStep implements Disruptive {
                 .toList();
     }
 
+    /** Writes those files that differ. */
+    private static List<Op> needed(String suffix, List<Content> contents, Seen seen, Cluster cluster) {
+        var paths = paths(cluster);
+        var all = written(paths, suffix, contents);
+        return IntStream.range(0, 3)
+                .filter(i -> !seen.file(paths.get(i) + suffix).sha256().equals(contents.get(i).sha256()))
+                .mapToObj(all::get)
+                .toList();
+    }
+
     private static Decision given(List<Content> contents, List<Op> ops, Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        var paths = paths(cluster);
-        var tried = paths.stream().map(path -> path + NEW).toArray(String[]::new);
-        var differ = IntStream.range(0, 3)
-                .anyMatch(i -> !seen.file(paths.get(i)).sha256().equals(contents.get(i).sha256()));
-        var writes = differ ? written(paths, "", contents) : List.<Op>of();
-        if (!Roles.isMaster(seen) || !differ && !seen.get(UNFINISHED.read()).exists()) {
-            return Decision.of("files are missing or differ", Lists.concat(ops, NeededOps.removed(seen, tried), writes));
+        var tried = paths(cluster).stream().map(path -> path + NEW).toList();
+        var writes = needed("", contents, seen, cluster);
+        if (!Roles.isMaster(seen) || (writes.isEmpty() && !seen.get(UNFINISHED.read()).exists())) {
+            return Decision.of(
+                    "files are missing or differ", Lists.concat(ops, writes, NeededOps.removed(seen, tried.toArray(String[]::new))));
         }
-        ops.addAll(written(paths, NEW, contents));
+        ops.addAll(needed(NEW, contents, seen, cluster));
         ops.add(EtcdAnswers.await("etcd accepts the definition's credentials", cluster, NEW));
-        List.of(tried).forEach(path -> ops.add(new Op.Remove(path)));
         ops.addAll(Components.inTurn(
                 UNFINISHED,
                 Lists.with(writes, Components.of(cluster).restartApiserver(seen.host())),
                 seen,
                 fleet,
                 master -> !fleet.seen(master).get(EtcdAnswers.read(cluster)).ok()));
-        return Decision.change(differ ? "the definition has other credentials" : "an earlier run did not finish", ops);
+        tried.forEach(path -> ops.add(new Op.Remove(path)));
+        return Decision.change(writes.isEmpty() ? "an earlier run did not finish" : "the definition has other credentials", ops);
     }
 }

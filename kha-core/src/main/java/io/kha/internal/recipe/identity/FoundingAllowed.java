@@ -29,7 +29,12 @@ public final class FoundingAllowed extends NamedStep {
         return Ownership.READS;
     }
 
-    /** Runs on masters, so that leaving a worker out is no way around it. */
+    /** Whether the keys were put back on a master. Then existing-etcd/data refuses unless etcd has their cluster. */
+ public static boolean hasKeysForExistingEtcd(Fleet fleet) {
+   return fleet.cluster().etcd().existing().isPresent() && CaFiles.CLUSTER.masterWithKey(fleet).filter(master -> fleet.seen(master).file(PkiFiles.TOKEN_KEY).exists()).isPresent();
+ }
+
+ /** Runs on masters, so that leaving a worker out is no way around it. */
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         if (ControlPlane.existingCluster(fleet).isPresent()
@@ -40,8 +45,8 @@ public final class FoundingAllowed extends NamedStep {
                 .filter(host -> Ownership.hasName(host, fleet) && Roles.isNode(fleet.seen(host)))
                 .toList();
         var existing = fleet.cluster().etcd().existing().isPresent();
- if (nodes.isEmpty() || existing && CaFiles.CLUSTER.masterWithKey(fleet).filter(master -> fleet.seen(master).file(PkiFiles.TOKEN_KEY).exists()).isPresent()) {
-   return Decision.satisfied(); // with the keys back, existing-etcd/data refuses unless etcd has the cluster
+ if (nodes.isEmpty() || hasKeysForExistingEtcd(fleet)) {
+   return Decision.satisfied(); 
  }
         var others =
                 nodes.stream().filter(host -> !Ownership.isOurs(host, fleet)).toList();

@@ -99,7 +99,7 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep {
                     Names.INIT_DOCUMENT,
                     "0600",
                     KubeadmDocuments.init(cluster, host, RuntimeReady.cgroupDriver(seen, cluster))));
-            ops.add(write(Notes.ETCD_FORMED, "0644", ""));
+            ops.add(write(cluster.etcd().isStacked() ? Notes.ETCD_FORMED : Names.EXISTING_ETCD, "0644", ""));
         } else {
             ops.add(write(Names.JOIN_DOCUMENT, "0600", KubeadmDocuments.join(cluster, host, KubeadmJoin.DISCOVERY)));
         }

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.removal;
 
+import io.kha.internal.recipe.identity.FoundingAllowed;
 import io.kha.Host;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.identity.Ownership;
@@ -35,9 +36,8 @@ public final class ClusterStays extends NamedStep implements MaintenanceStep {
                                                 .file(Notes.ETCD_FORMED)
                                                 .exists()))
                 .toList();
-        if (holding.isEmpty()
-                || ControlPlane.existing(fleet).isPresent()
-                        && ControlPlane.existingEtcd(fleet).isPresent()) {
+        if (holding.isEmpty() || FoundingAllowed.hasKeysForExistingEtcd(fleet) || (ControlPlane.existing(fleet).isPresent()
+                        && ControlPlane.existingEtcd(fleet).isPresent())) {
             return Decision.satisfied();
         }
         return Decision.refused(
