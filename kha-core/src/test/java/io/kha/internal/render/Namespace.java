@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A network, mounts and processes of its own for a script: nothing it sets or starts is left when it ends. */
-final class Namespace {
+public final class Namespace {
     private static final String APART = "unshare --net --uts --ipc --pid --fork --kill-child --mount-proc";
 
     private final Tool timeout = Tool.of("timeout");
@@ -22,7 +22,7 @@ final class Namespace {
                 .findFirst();
     }
 
-    Namespace() {
+    public Namespace() {
         assumeTrue(Command.WORKING.isPresent(), "this user may not make namespaces");
     }
 
@@ -32,7 +32,7 @@ final class Namespace {
     }
 
     /** Runs a script of bash that must succeed; its output. */
-    String run(Path folder, String script) throws IOException {
+    public String run(Path folder, String script) throws IOException {
         return runFile(Files.writeString(folder.resolve("script"), "set -euo pipefail\n" + script));
     }
 
