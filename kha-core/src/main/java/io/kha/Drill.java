@@ -63,7 +63,9 @@ public final class Drill {
                 throw new IllegalArgumentException(cluster.name() + " cannot have a drill of the part " + part + ": "
                         + (part.equals(HOST)
                                 ? "the part needs a VIP, three masters, three etcd members and a worker"
-                                : part.equals(ETCD) && cluster.etcd().existing().isPresent() ? "kha does not run an existing etcd" : "no second host could take over"));
+                                : part.equals(ETCD) && cluster.etcd().existing().isPresent()
+                                        ? "kha does not run an existing etcd"
+                                        : "no second host could take over"));
             }
         }
         if (drill.parts.contains(HOST) && drill.power == null) {
@@ -84,7 +86,8 @@ public final class Drill {
             case HOST ->
                 (vip || cluster.endpoint() instanceof NodeProxy)
                         && cluster.masters().size() > 2
-                        && cluster.etcdMembers().size() > 2 && !cluster.workers().isEmpty(); // through one of them kha uses the API meanwhile
+                        && cluster.etcdMembers().size() > 2
+                        && !cluster.workers().isEmpty(); // through one of them kha uses the API meanwhile
             default -> cluster.masters().size() > 1;
         };
     }

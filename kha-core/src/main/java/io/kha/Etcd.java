@@ -27,7 +27,7 @@ public final class Etcd {
     }
 
     private final Optional<ExistingEtcd> existing;
-private final boolean stacked;
+    private final boolean stacked;
     private final List<Host> members;
     private final Mode mode;
     private final Optional<String> image;
@@ -37,7 +37,9 @@ private final boolean stacked;
     private final int peerPort;
     private final Map<String, String> extraArgs;
 
-    private Etcd(Optional<ExistingEtcd> existing, boolean stacked,
+    private Etcd(
+            Optional<ExistingEtcd> existing,
+            boolean stacked,
             List<Host> members,
             Mode mode,
             Optional<String> image,
@@ -47,7 +49,7 @@ private final boolean stacked;
             int peerPort,
             Map<String, String> extraArgs) {
         this.existing = existing;
-this.stacked = stacked;
+        this.stacked = stacked;
         this.members = members;
         this.mode = mode;
         this.image = image;
@@ -81,7 +83,8 @@ this.stacked = stacked;
 
     private static Etcd defaults(Optional<ExistingEtcd> existing, boolean stacked) {
         return new Etcd(
-                existing, stacked,
+                existing,
+                stacked,
                 List.of(),
                 Mode.AUTO,
                 Optional.empty(),
@@ -117,7 +120,8 @@ this.stacked = stacked;
     /** Sets the hosts that run etcd members. */
     public Etcd members(Collection<Host> members) {
         return new Etcd(
-                existing, stacked,
+                existing,
+                stacked,
                 Given.list("members", members),
                 mode,
                 image,
@@ -130,12 +134,14 @@ this.stacked = stacked;
 
     /** Runs members in Docker containers. */
     public Etcd container() {
-        return new Etcd(existing, stacked, members, Mode.CONTAINER, image, programs, dataDir, clientPort, peerPort, extraArgs);
+        return new Etcd(
+                existing, stacked, members, Mode.CONTAINER, image, programs, dataDir, clientPort, peerPort, extraArgs);
     }
 
     /** Runs members as systemd units. */
     public Etcd unit() {
-        return new Etcd(existing, stacked, members, Mode.UNIT, image, programs, dataDir, clientPort, peerPort, extraArgs);
+        return new Etcd(
+                existing, stacked, members, Mode.UNIT, image, programs, dataDir, clientPort, peerPort, extraArgs);
     }
 
     /**
@@ -144,7 +150,8 @@ this.stacked = stacked;
      */
     public Etcd image(String image) {
         return new Etcd(
-                existing, stacked,
+                existing,
+                stacked,
                 members,
                 mode,
                 Optional.of(Given.word("image", image)),
@@ -165,7 +172,8 @@ this.stacked = stacked;
      */
     public Etcd programs(Path folder) {
         return new Etcd(
-                existing, stacked,
+                existing,
+                stacked,
                 members,
                 mode,
                 image,
@@ -182,7 +190,8 @@ this.stacked = stacked;
      */
     public Etcd dataDir(String dataDir) {
         return new Etcd(
-                existing, stacked,
+                existing,
+                stacked,
                 members,
                 mode,
                 image,
@@ -209,7 +218,8 @@ this.stacked = stacked;
      */
     public Etcd extraArgs(Map<String, String> extraArgs) {
         return new Etcd(
-                existing, stacked,
+                existing,
+                stacked,
                 members,
                 mode,
                 image,
@@ -247,7 +257,8 @@ this.stacked = stacked;
 
     /** Returns whether members run in containers if this is the cluster's runtime. */
     public boolean containers(ContainerRuntime runtime) {
-        return mode == Mode.CONTAINER || (mode == Mode.AUTO && !stacked && existing.isEmpty() && runtime.engine() == Engine.DOCKER);
+        return mode == Mode.CONTAINER
+                || (mode == Mode.AUTO && !stacked && existing.isEmpty() && runtime.engine() == Engine.DOCKER);
     }
 
     /** The image of members in containers; empty if none was set. */
@@ -286,7 +297,8 @@ this.stacked = stacked;
     @Override
     public boolean equals(Object o) {
         return o instanceof Etcd e
-                && existing.equals(e.existing) && stacked == e.stacked
+                && existing.equals(e.existing)
+                && stacked == e.stacked
                 && members.equals(e.members)
                 && mode == e.mode
                 && image.equals(e.image)
@@ -299,11 +311,13 @@ this.stacked = stacked;
 
     @Override
     public int hashCode() {
-        return Objects.hash(existing, stacked, members, mode, image, programs, dataDir, clientPort, peerPort, extraArgs);
+        return Objects.hash(
+                existing, stacked, members, mode, image, programs, dataDir, clientPort, peerPort, extraArgs);
     }
 
     @Override
     public String toString() {
-        return existing.map(ExistingEtcd::toString).orElse(stacked ? "stacked" : "external") + (members.isEmpty() ? "" : " " + members);
+        return existing.map(ExistingEtcd::toString).orElse(stacked ? "stacked" : "external")
+                + (members.isEmpty() ? "" : " " + members);
     }
 }

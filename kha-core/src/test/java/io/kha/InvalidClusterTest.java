@@ -139,8 +139,9 @@ class InvalidClusterTest {
                         "etcd.members[0]: 10.0.0.1 is also the address of masters[0]"),
 
                 // etcd.
-                say(c -> c.masters("10.0.0.1", "10.0.0.2"), "masters: etcd with two members loses its quorum whenever one restarts"),
-                
+                say(
+                        c -> c.masters("10.0.0.1", "10.0.0.2"),
+                        "masters: etcd with two members loses its quorum whenever one restarts"),
                 say(
                         c -> c.etcd(Etcd.external(e -> e.dataDir("var/lib/etcd"))),
                         "etcd.dataDir: \"var/lib/etcd\" is not an absolute path of letters, digits, ., _ and -"),
@@ -413,7 +414,9 @@ class InvalidClusterTest {
                 say(
                         c -> c.etcd(Etcd.external(e -> e.members(Hosts.range("10.0.0.31", 9)))),
                         "etcd.members: 9 etcd members make each write slow"),
- say(c -> c.etcd(Etcd.external("10.0.0.31", "10.0.0.32", "10.0.0.33", "10.0.0.34")), "etcd.members: etcd with 4 members survives no more failures than with 3"),
+                say(
+                        c -> c.etcd(Etcd.external("10.0.0.31", "10.0.0.32", "10.0.0.33", "10.0.0.34")),
+                        "etcd.members: etcd with 4 members survives no more failures than with 3"),
                 say(
                         c -> c.kubernetes("1.38.0"),
                         "kubernetes: Kubernetes 1.38.0 is newer than 1.37, the newest version that this kha knows, and is"

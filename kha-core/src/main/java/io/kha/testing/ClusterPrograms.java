@@ -154,8 +154,10 @@ final class ClusterPrograms {
         if (argv.get(2).startsWith("[ ! -e \"$0\" ] || exit 0")) {
             return Program.ok(""); // no firewall
         }
-        if (argv.indexOf("etcd-txn") == 3) { return EtcdTxn.run(host, argv.subList(4, argv.size())); }
-if (argv.indexOf("etcd-versions") == 3) {
+        if (argv.indexOf("etcd-txn") == 3) {
+            return EtcdTxn.run(host, argv.subList(4, argv.size()));
+        }
+        if (argv.indexOf("etcd-versions") == 3) {
             return UnitPrograms.etcdVersions(host, argv.get(4));
         }
         if (argv.indexOf("diagnose") == 3) {

@@ -34,7 +34,9 @@ final class EtcdTxn {
         if (member == null) {
             return "failed curl: (7) Couldn't connect to server";
         }
-        var trusted = member.settings().certificates().stream().map(member.host()::text).toList();
+        var trusted = member.settings().certificates().stream()
+                .map(member.host()::text)
+                .toList();
         if (trusted.stream().map(String::strip).noneMatch(host.text(files.get(0))::contains)) {
             return "failed curl: (60) SSL certificate problem: unable to get local issuer certificate";
         }
@@ -45,14 +47,16 @@ final class EtcdTxn {
         if (!etcd.hasQuorum(member.cluster())) {
             return "failed curl: (28) Operation timed out";
         }
-        var http = "HTTP/2 200\r\n\r\n" + new String(response(member.cluster()).grpc(), ISO_8859_1) + "grpc-status: 0\r\n";
+        var http =
+                "HTTP/2 200\r\n\r\n" + new String(response(member.cluster()).grpc(), ISO_8859_1) + "grpc-status: 0\r\n";
         return "ok " + Base64.getEncoder().encodeToString(http.getBytes(ISO_8859_1));
     }
 
     /** The authority is that of cluster-info: simulated apiservers publish none themselves. */
     private static Protobuf response(EtcdCluster etcd) {
         var info = etcd.objects.get("configmaps", "kube-public", "cluster-info");
-        var authority = AUTHORITY.matcher(info == null ? "" : info.at("/data/kubeconfig").asText());
+        var authority = AUTHORITY.matcher(
+                info == null ? "" : info.at("/data/kubeconfig").asText());
         var value = authority.find() ? Base64.getDecoder().decode(authority.group(1)) : new byte[0];
         var count = Protobuf.EMPTY.with(4, etcd.objects.get("namespaces", "", "kube-system") == null ? 0 : 200);
         var owner = Protobuf.EMPTY.with(2, Protobuf.EMPTY.with(5, value));

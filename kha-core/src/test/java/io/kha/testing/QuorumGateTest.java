@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.junit.jupiter.api.Test;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Etcd;
@@ -35,6 +34,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -342,7 +342,7 @@ class QuorumGateTest {
     }
 
     @Test
-void twoMembersAreRefusedBeforeAnythingIsLookedAt() {
+    void twoMembersAreRefusedBeforeAnythingIsLookedAt() {
         assertTrue(assertThrows(RuntimeException.class, () -> cluster(2, Etcd.external()))
                 .getMessage()
                 .contains("two members"));

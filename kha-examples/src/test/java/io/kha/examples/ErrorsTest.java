@@ -84,7 +84,9 @@ class ErrorsTest extends OnTheLab {
                 InvalidClusterException.class,
                 () -> cluster.with(c -> c.etcd(Etcd.external("192.168.60.71", "192.168.60.72"))));
         System.out.println(e.getMessage().indent(4));
-        assertTrue(e.getMessage().contains("loses its quorum whenever one restarts: add or remove a member"), e::getMessage);
+        assertTrue(
+                e.getMessage().contains("loses its quorum whenever one restarts: add or remove a member"),
+                e::getMessage);
     }
 
     @Test

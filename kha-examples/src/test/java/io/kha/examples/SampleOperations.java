@@ -3,7 +3,6 @@ package io.kha.examples;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import java.util.stream.Stream;
 import io.kha.Backup;
 import io.kha.Binaries;
 import io.kha.Cluster;
@@ -33,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The steps and the written files of every layout and operation, on simulated hosts. To save time, a plan is applied only if a later one
@@ -98,8 +98,12 @@ final class SampleOperations {
                         .etcd(Etcd.external())),
                 host -> {});
         planOn(packaged.with(c -> c.etcd(Etcd.stacked())), host -> {});
- planOn(packaged.with(c -> c.etcd(Etcd.existing(e -> e.endpoints("https://10.0.0.31:2379"))).masters(MASTER, SPARE)),
-   host -> Stream.of("ca.crt", "client.crt", "client.key").filter(file -> host.name().equals(SPARE.name())).forEach(file -> host.write("/etc/kubernetes/pki/existing-etcd/" + file, file)));
+        planOn(
+                packaged.with(c -> c.etcd(Etcd.existing(e -> e.endpoints("https://10.0.0.31:2379")))
+                        .masters(MASTER, SPARE)),
+                host -> Stream.of("ca.crt", "client.crt", "client.key")
+                        .filter(file -> host.name().equals(SPARE.name()))
+                        .forEach(file -> host.write("/etc/kubernetes/pki/existing-etcd/" + file, file)));
         planOn(
                 packaged.with(c -> c.kubernetes("1.22.17")
                         .runtime(ContainerRuntime.containerd())

@@ -181,15 +181,15 @@ class AdoptedClusterTest {
     }
 
     @Test
- void twoMastersAreAdoptedAndUpgraded() {
-   var two = cluster.with(c -> c.masters(hosts.subList(0, 2)));
-   byHand(two);
-   var found = kha.adopt(hosts.get(0));
-   says(Converged.to(kha, found).problems(), "two members");
-   Converged.to(kha, found.with(c -> c.kubernetes("1.36.3").programs(two.programs())));
- }
+    void twoMastersAreAdoptedAndUpgraded() {
+        var two = cluster.with(c -> c.masters(hosts.subList(0, 2)));
+        byHand(two);
+        var found = kha.adopt(hosts.get(0));
+        says(Converged.to(kha, found).problems(), "two members");
+        Converged.to(kha, found.with(c -> c.kubernetes("1.36.3").programs(two.programs())));
+    }
 
- @Test
+    @Test
     void aStackedEtcdGetsAnotherAuthority() {
         Converged.to(kha, cluster);
         says(

@@ -91,7 +91,9 @@ class ExistingEtcdTest {
     }
 
     private String failure(Cluster cluster) {
-        return assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(cluster))).failure().message();
+        return assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(cluster)))
+                .failure()
+                .message();
     }
 
     @Test
@@ -106,7 +108,8 @@ class ExistingEtcdTest {
         Converged.to(kha, moved);
         assertEquals(ETCD.credentials().orElseThrow().key().revealText(), host(3).text(ETCD.keyFile()));
         assertEquals(List.of(), host(0).below("/etc/kubernetes"));
-        assertFalse(host(1).text("/etc/kubernetes/manifests/kube-apiserver.yaml").contains("10.0.0.5"));
+        assertFalse(
+                host(1).text("/etc/kubernetes/manifests/kube-apiserver.yaml").contains("10.0.0.5"));
         fleet.advance(Duration.ofDays(400));
         Converged.to(kha, moved);
         assertEquals(List.of(), kha.status(moved).unknown());
@@ -122,9 +125,14 @@ class ExistingEtcdTest {
                         () -> kha.restore(CLUSTER, backup),
                         () -> kha.undoRestore(CLUSTER))
                 .forEach(call -> says(assertThrows(KhaException.class, call::run), "restores an existing etcd"));
-        says(assertThrows(IllegalArgumentException.class, () -> kha.drill(CLUSTER, d -> d.parts(Drill.ETCD))), "existing etcd");
+        says(
+                assertThrows(IllegalArgumentException.class, () -> kha.drill(CLUSTER, d -> d.parts(Drill.ETCD))),
+                "existing etcd");
         says(kha.rotate(CLUSTER, Rotation.TRUST_BOTH, Rotation.Key.values()).errors(), "leave ETCD_CA out");
-        says(kha.plan(CLUSTER.with(c -> c.etcd(Etcd.external().members(HOSTS.get(3))))).errors(), "has an existing etcd");
+        says(
+                kha.plan(CLUSTER.with(c -> c.etcd(Etcd.external().members(HOSTS.get(3)))))
+                        .errors(),
+                "has an existing etcd");
         says(kha.plan(with(e -> e.keyFile("/etc/key"))).errors(), "etcd.existing.keyFile");
         host(0).write("/etc/kubernetes/manifests/etcd.yaml", "");
         says(kha.resetCluster(CLUSTER).errors(), "would destroy a member");
@@ -135,7 +143,8 @@ class ExistingEtcdTest {
     @Test
     void theOtherKeysAreRotated() {
         for (var stage : Rotation.values()) {
-            kha.apply(kha.rotate(CLUSTER, stage, Rotation.Key.CLUSTER_CA, Rotation.Key.SERVICE_ACCOUNTS)).orThrow();
+            kha.apply(kha.rotate(CLUSTER, stage, Rotation.Key.CLUSTER_CA, Rotation.Key.SERVICE_ACCOUNTS))
+                    .orThrow();
         }
         Converged.check(kha, CLUSTER);
     }
@@ -148,9 +157,19 @@ class ExistingEtcdTest {
         assertFalse(host(0).file(ETCD.keyFile() + ".kha-new").exists());
         var renewed = with(e -> OutsideEtcd.withClient(e, OutsideEtcd.CA));
         var plan = kha.plan(renewed);
-        var key = renewed.etcd().existing().orElseThrow().credentials().orElseThrow().key();
-        assertFalse((plan.diff() + plan.toJson()).contains(key.revealText().lines().toList().get(1)));
-        Converged.stumbling(kha, fleet, plan, () -> assertTrue(fleet.ask("GET", "/api/v1/nodes", "", "").found()));
+        var key = renewed.etcd()
+                .existing()
+                .orElseThrow()
+                .credentials()
+                .orElseThrow()
+                .key();
+        assertFalse((plan.diff() + plan.toJson())
+                .contains(key.revealText().lines().toList().get(1)));
+        Converged.stumbling(
+                kha,
+                fleet,
+                plan,
+                () -> assertTrue(fleet.ask("GET", "/api/v1/nodes", "", "").found()));
         Converged.check(kha, renewed);
     }
 
@@ -168,13 +187,18 @@ class ExistingEtcdTest {
     @Test
     void noClusterTakesTheDataOfAnother() {
         says(kha.plan(with(e -> e.endpoints(OutsideEtcd.urls(OTHER_ETCD)))).errors(), "would be empty");
-        says(kha.plan(with(e -> e.endpoints(OutsideEtcd.urls(HOSTS.subList(6, 8))))).errors(), "different etcds");
-        var second = CLUSTER.with(c -> c.masters(HOSTS.get(3)).workers(List.of()).endpoint(Endpoint.vip("10.0.0.81")));
+        says(
+                kha.plan(with(e -> e.endpoints(OutsideEtcd.urls(HOSTS.subList(6, 8)))))
+                        .errors(),
+                "different etcds");
+        var second =
+                CLUSTER.with(c -> c.masters(HOSTS.get(3)).workers(List.of()).endpoint(Endpoint.vip("10.0.0.81")));
         says(failure(second), "keys of another cluster");
         says(kha.plan(second).errors(), "keys of another cluster");
         Converged.check(kha, CLUSTER);
 
-        kha.apply(kha.plan(second.with(c -> c.etcd(OutsideEtcd.at(OTHER_ETCD))))).orThrow();
+        kha.apply(kha.plan(second.with(c -> c.etcd(OutsideEtcd.at(OTHER_ETCD)))))
+                .orThrow();
         says(kha.plan(with(e -> e.endpoints(OutsideEtcd.urls(OTHER_ETCD)))).errors(), "has this cluster's data");
 
         var reset = kha.resetCluster(CLUSTER);
@@ -206,7 +230,8 @@ class ExistingEtcdTest {
         fleet.failAlways(
                 point -> point.host().equals(HOSTS.get(0).name())
                         && (point.op() != null || point.kind() == Point.Kind.PHASE)
-                        && passed.add(point.op() == null ? point.phase() : point.op().describe())
+                        && passed.add(
+                                point.op() == null ? point.phase() : point.op().describe())
                         && (passed.size() % stride == 0 || point.phase().equals("init/addon")),
                 Failure.of(Failure.Kind.CRASH_BEFORE));
         int cuts = 0;
@@ -221,7 +246,11 @@ class ExistingEtcdTest {
 
     @Test
     void itIsAdoptedWithoutItsKey() {
-        HOSTS.forEach(host -> Stream.of("/var/lib/kha", "/etc/kubernetes/kha-init.yaml", "/etc/kubernetes/kha-join.yaml", "/etc/kubernetes/kha-existing-etcd")
+        HOSTS.forEach(host -> Stream.of(
+                        "/var/lib/kha",
+                        "/etc/kubernetes/kha-init.yaml",
+                        "/etc/kubernetes/kha-join.yaml",
+                        "/etc/kubernetes/kha-existing-etcd")
                 .forEach(fleet.host(host.name())::delete));
         var found = kha.adopt(HOSTS.get(0));
         assertEquals(Etcd.existing(e -> e.endpoints(OutsideEtcd.urls(MEMBERS))), found.etcd());
@@ -244,16 +273,36 @@ class ExistingEtcdTest {
         var yaml = Definition.toYaml(CLUSTER, where -> Map.of("file", key.toString()));
         assertEquals(CLUSTER, Definition.parse(yaml));
         says(
-                assertThrows(InvalidClusterException.class, () -> CLUSTER.with(c -> c.kubernetes("1.21.1")
-                        .binaries(Binaries.units())
-                        .maintenance(m -> m.hostUpdate("first"))
-                        .kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("etcd-cafile", "/ca")))
-                        .etcd(Etcd.existing(e -> e.endpoints("http://a:1", "https://10.0.0.1:2379", "https://10.0.0.1:2379", "https://a:0")
-                                        .caFile("ca")
-                                        .credentials("", given.certificate(), OutsideEtcd.CA.key()))
-                                .clientPort(1)))),
-                "endpoints[0]: the URL is not https", "listed twice", "0 is not a port", "caFile", "has no certificate", "does not match",
-                "no effect", "needs kubeadm", "1.22", "hostUpdate", "etcd-cafile");
-        says(assertThrows(InvalidClusterException.class, () -> with(e -> e.endpoints(new String[0]).credentials(key, folder.resolve("none"), key))), "no member", "none");
+                assertThrows(
+                        InvalidClusterException.class,
+                        () -> CLUSTER.with(c -> c.kubernetes("1.21.1")
+                                .binaries(Binaries.units())
+                                .maintenance(m -> m.hostUpdate("first"))
+                                .kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("etcd-cafile", "/ca")))
+                                .etcd(Etcd.existing(e -> e.endpoints(
+                                                        "http://a:1",
+                                                        "https://10.0.0.1:2379",
+                                                        "https://10.0.0.1:2379",
+                                                        "https://a:0")
+                                                .caFile("ca")
+                                                .credentials("", given.certificate(), OutsideEtcd.CA.key()))
+                                        .clientPort(1)))),
+                "endpoints[0]: the URL is not https",
+                "listed twice",
+                "0 is not a port",
+                "caFile",
+                "has no certificate",
+                "does not match",
+                "no effect",
+                "needs kubeadm",
+                "1.22",
+                "hostUpdate",
+                "etcd-cafile");
+        says(
+                assertThrows(
+                        InvalidClusterException.class,
+                        () -> with(e -> e.endpoints(new String[0]).credentials(key, folder.resolve("none"), key))),
+                "no member",
+                "none");
     }
 }

@@ -40,7 +40,9 @@ final class OutsideEtcd {
     }
 
     static String[] urls(List<Host> members) {
-        return members.stream().map(member -> "https://" + member.address() + ":2379").toArray(String[]::new);
+        return members.stream()
+                .map(member -> "https://" + member.address() + ":2379")
+                .toArray(String[]::new);
     }
 
     /** Starts a new etcd. */

@@ -108,7 +108,11 @@ public final class Disagreements {
                 cluster.runtime(),
                 "images.repository",
                 cluster.images().repository().orElse("kubeadm's default"),
-                "etcd", cluster.etcd().existing().map(etcd -> etcd + " with " + List.of(etcd.caFile(), etcd.certFile(), etcd.keyFile())).orElse("stacked with the dataDir " + cluster.etcd().dataDir()),
+                "etcd",
+                cluster.etcd()
+                        .existing()
+                        .map(etcd -> etcd + " with " + List.of(etcd.caFile(), etcd.certFile(), etcd.keyFile()))
+                        .orElse("stacked with the dataDir " + cluster.etcd().dataDir()),
                 "kubeadm.bindPort",
                 cluster.kubeadm().bindPort(),
                 "kubeadm.certSans",

@@ -94,14 +94,24 @@ public record FoundCluster(JsonNode settings, JsonNode kubelet, JsonNode kubePro
     }
 
     /** The ClusterConfiguration's part on an etcd that kubeadm does not run; a missing node for a stacked one. */
- JsonNode externalEtcd() { return settings.at("/etcd/external"); }
+    JsonNode externalEtcd() {
+        return settings.at("/etcd/external");
+    }
 
- List<String> etcdEndpoints() { return Documents.items(externalEtcd().path("endpoints")).map(JsonNode::asText).toList(); }
+    List<String> etcdEndpoints() {
+        return Documents.items(externalEtcd().path("endpoints"))
+                .map(JsonNode::asText)
+                .toList();
+    }
 
- /** The static pods that kubeadm has made on every master. */
- List<String> programs() { return StaticPod.PROGRAMS.stream().filter(program -> !program.equals("etcd") || !externalEtcd().isObject()).toList(); }
+    /** The static pods that kubeadm has made on every master. */
+    List<String> programs() {
+        return StaticPod.PROGRAMS.stream()
+                .filter(program -> !program.equals("etcd") || !externalEtcd().isObject())
+                .toList();
+    }
 
- /** The settings of one of {@link StaticPod#PROGRAMS}. */
+    /** The settings of one of {@link StaticPod#PROGRAMS}. */
     JsonNode section(String program) {
         return settings.at(
                 switch (program) {

@@ -79,13 +79,18 @@ public final class FoundDefinition {
     }
 
     private static Etcd etcd(FoundCluster found) {
- var external = found.externalEtcd();
- return external.isObject()
-   ? Etcd.existing(e -> e.endpoints(found.etcdEndpoints().toArray(String[]::new)).caFile(external.path("caFile").asText()).certFile(external.path("certFile").asText()).keyFile(external.path("keyFile").asText()))
-   : Etcd.stacked().dataDir(found.section("etcd").path("dataDir").asText("/var/lib/etcd")).extraArgs(flags(found, "etcd"));
- }
+        var external = found.externalEtcd();
+        return external.isObject()
+                ? Etcd.existing(e -> e.endpoints(found.etcdEndpoints().toArray(String[]::new))
+                        .caFile(external.path("caFile").asText())
+                        .certFile(external.path("certFile").asText())
+                        .keyFile(external.path("keyFile").asText()))
+                : Etcd.stacked()
+                        .dataDir(found.section("etcd").path("dataDir").asText("/var/lib/etcd"))
+                        .extraArgs(flags(found, "etcd"));
+    }
 
- private static Map<String, String> flags(FoundCluster found, String program) {
+    private static Map<String, String> flags(FoundCluster found, String program) {
         return KubeadmSettings.arguments(found.section(program).path("extraArgs"));
     }
 

@@ -1,11 +1,11 @@
 package io.kha.internal.adoption;
 
-import java.util.Set;
 import io.kha.Problem;
 import io.kha.internal.model.Ip;
 import io.kha.internal.render.PkiFiles;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The reasons why kha cannot keep a cluster. */
@@ -78,10 +78,13 @@ public final class Obstacles {
                 continue;
             }
             var servers = List.of(master.apiserver("etcd-servers").split(","));
- if (!found.etcdEndpoints().isEmpty() && !Set.copyOf(servers).equals(Set.copyOf(found.etcdEndpoints()))) {
-   all.add(Problem.error(host.name(), "the apiserver uses other members of etcd than " + CONFIG + " names", "make etcd.external.endpoints in the ConfigMap and --etcd-servers in the manifest the same"));
- }
- var advertised = master.apiserver("advertise-address");
+            if (!found.etcdEndpoints().isEmpty() && !Set.copyOf(servers).equals(Set.copyOf(found.etcdEndpoints()))) {
+                all.add(Problem.error(
+                        host.name(),
+                        "the apiserver uses other members of etcd than " + CONFIG + " names",
+                        "make etcd.external.endpoints in the ConfigMap and --etcd-servers in the manifest the same"));
+            }
+            var advertised = master.apiserver("advertise-address");
             if (!Ip.canonical(advertised).equals(host.address())) {
                 all.add(Problem.error(
                         host.name(),

@@ -76,10 +76,14 @@ public record StaticPod(String program, JsonNode spec) {
         var extra = KubeadmSettings.arguments(section.path("extraArgs"));
         var has = flags();
         var edits = new ArrayList<String>();
- if (program.equals("kube-apiserver") && found.externalEtcd().isObject()) {
-   has.remove("etcd-servers"); // another list is an obstacle
-   for (var file : List.of("ca", "cert", "key")) { extra.putIfAbsent("etcd-" + file + "file", found.externalEtcd().path(file + "File").asText()); }
- }
+        if (program.equals("kube-apiserver") && found.externalEtcd().isObject()) {
+            has.remove("etcd-servers"); // another list is an obstacle
+            for (var file : List.of("ca", "cert", "key")) {
+                extra.putIfAbsent(
+                        "etcd-" + file + "file",
+                        found.externalEtcd().path(file + "File").asText());
+            }
+        }
         has.entrySet().removeIf(flag -> !extra.containsKey(flag.getKey()) && KubeadmsOwn.has(program, flag.toString()));
         Documents.differences(has, extra).forEach(flag -> edits.add("--" + flag));
         flags().keySet().stream()

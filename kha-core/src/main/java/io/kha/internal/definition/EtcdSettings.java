@@ -5,35 +5,84 @@ import static io.kha.internal.definition.Scalars.PATH;
 import static io.kha.internal.definition.Scalars.TEXT;
 import static io.kha.internal.definition.Scalars.word;
 
-import io.kha.Secret;
-import io.kha.ExistingEtcd.Credentials;
-import io.kha.ExistingEtcd;
 import io.kha.Etcd;
+import io.kha.ExistingEtcd;
+import io.kha.ExistingEtcd.Credentials;
+import io.kha.Secret;
 import java.util.Locale;
 
 /** The keys for etcd. */
 final class EtcdSettings {
-    private static final Section<Credentials, Credentials> CREDENTIALS = Section.of(() -> new Credentials("", "", Secret.of(""), ""))
- .required("authority", "{file: etcd-ca.crt}", "The certificate of the authority that has signed the members' certificates.", ContentCodec.CERTIFICATE,
-   Credentials::authority, (all, authority) -> new Credentials(authority, all.certificate(), all.key(), ""))
- .required("certificate", "{file: etcd-client.crt}", "The apiservers' client certificate.", ContentCodec.CERTIFICATE,
-   Credentials::certificate, (all, certificate) -> new Credentials(all.authority(), certificate, all.key(), ""))
- .required("key", "{file: etcd-client.key}", "Where the client's private key is. The key itself is not allowed here.", ContentCodec.KEY,
-   Credentials::key, (all, key) -> new Credentials(all.authority(), all.certificate(), key, ""));
+    private static final Section<Credentials, Credentials> CREDENTIALS = Section.of(
+                    () -> new Credentials("", "", Secret.of(""), ""))
+            .required(
+                    "authority",
+                    "{file: etcd-ca.crt}",
+                    "The certificate of the authority that has signed the members' certificates.",
+                    ContentCodec.CERTIFICATE,
+                    Credentials::authority,
+                    (all, authority) -> new Credentials(authority, all.certificate(), all.key(), ""))
+            .required(
+                    "certificate",
+                    "{file: etcd-client.crt}",
+                    "The apiservers' client certificate.",
+                    ContentCodec.CERTIFICATE,
+                    Credentials::certificate,
+                    (all, certificate) -> new Credentials(all.authority(), certificate, all.key(), ""))
+            .required(
+                    "key",
+                    "{file: etcd-client.key}",
+                    "Where the client's private key is. The key itself is not allowed here.",
+                    ContentCodec.KEY,
+                    Credentials::key,
+                    (all, key) -> new Credentials(all.authority(), all.certificate(), key, ""));
 
-private static final Section<ExistingEtcd, ExistingEtcd> EXISTING = Section.of(() -> Etcd.existing(e -> e).existing().orElseThrow())
- .required("endpoints", "[https://192.168.60.21:2379]", "The members' URLs for clients.", new ListCodec<>(TEXT),
-   ExistingEtcd::endpoints, (etcd, urls) -> etcd.endpoints(urls.toArray(String[]::new)))
- .optional("credentials", "{authority: {file: etcd-ca.crt}, certificate: {file: etcd-client.crt}, key: {file: etcd-client.key}}",
-   "What kha sends to the masters. Default: the files that a master has already.", new SectionCodec<>(CREDENTIALS),
-   ExistingEtcd::credentials, (etcd, all) -> etcd.credentials(all.authority(), all.certificate(), all.key()))
- .key("caFile", "/etc/ssl/etcd/ca.pem", "Where the masters have etcd's authority. Default: /etc/kubernetes/pki/existing-etcd/ca.crt.", TEXT, ExistingEtcd::caFile, ExistingEtcd::caFile)
- .key("certFile", "/etc/ssl/etcd/client.pem", "Where the masters have the client's certificate. Default: /etc/kubernetes/pki/existing-etcd/client.crt.", TEXT, ExistingEtcd::certFile, ExistingEtcd::certFile)
- .key("keyFile", "/etc/ssl/etcd/client-key.pem", "Where the masters have the client's key. Default: /etc/kubernetes/pki/existing-etcd/client.key.", TEXT, ExistingEtcd::keyFile, ExistingEtcd::keyFile);
+    private static final Section<ExistingEtcd, ExistingEtcd> EXISTING = Section.of(
+                    () -> Etcd.existing(e -> e).existing().orElseThrow())
+            .required(
+                    "endpoints",
+                    "[https://192.168.60.21:2379]",
+                    "The members' URLs for clients.",
+                    new ListCodec<>(TEXT),
+                    ExistingEtcd::endpoints,
+                    (etcd, urls) -> etcd.endpoints(urls.toArray(String[]::new)))
+            .optional(
+                    "credentials",
+                    "{authority: {file: etcd-ca.crt}, certificate: {file: etcd-client.crt}, key: {file: etcd-client.key}}",
+                    "What kha sends to the masters. Default: the files that a master has already.",
+                    new SectionCodec<>(CREDENTIALS),
+                    ExistingEtcd::credentials,
+                    (etcd, all) -> etcd.credentials(all.authority(), all.certificate(), all.key()))
+            .key(
+                    "caFile",
+                    "/etc/ssl/etcd/ca.pem",
+                    "Where the masters have etcd's authority. Default: /etc/kubernetes/pki/existing-etcd/ca.crt.",
+                    TEXT,
+                    ExistingEtcd::caFile,
+                    ExistingEtcd::caFile)
+            .key(
+                    "certFile",
+                    "/etc/ssl/etcd/client.pem",
+                    "Where the masters have the client's certificate. Default: /etc/kubernetes/pki/existing-etcd/client.crt.",
+                    TEXT,
+                    ExistingEtcd::certFile,
+                    ExistingEtcd::certFile)
+            .key(
+                    "keyFile",
+                    "/etc/ssl/etcd/client-key.pem",
+                    "Where the masters have the client's key. Default: /etc/kubernetes/pki/existing-etcd/client.key.",
+                    TEXT,
+                    ExistingEtcd::keyFile,
+                    ExistingEtcd::keyFile);
 
-static final Section<Etcd, Etcd> ETCD = Section.of(Etcd::external)
- .optional("existing", "{endpoints: [https://192.168.60.21:2379]}", "An etcd that kha does not run. No other key of etcd applies then.",
-   new SectionCodec<>(EXISTING), Etcd::existing, (etcd, existing) -> Etcd.existing(any -> existing))
+    static final Section<Etcd, Etcd> ETCD = Section.of(Etcd::external)
+            .optional(
+                    "existing",
+                    "{endpoints: [https://192.168.60.21:2379]}",
+                    "An etcd that kha does not run. No other key of etcd applies then.",
+                    new SectionCodec<>(EXISTING),
+                    Etcd::existing,
+                    (etcd, existing) -> Etcd.existing(any -> existing))
             .key(
                     "stacked",
                     "true",
@@ -41,7 +90,8 @@ static final Section<Etcd, Etcd> ETCD = Section.of(Etcd::external)
                     Scalars.SWITCH,
                     Etcd::isStacked,
                     // Beside existing, the other kind stays as a setting that the check refuses.
-(etcd, stacked) -> !stacked ? etcd : etcd.existing().isPresent() ? etcd.container() : Etcd.stacked())
+                    (etcd, stacked) ->
+                            !stacked ? etcd : etcd.existing().isPresent() ? etcd.container() : Etcd.stacked())
             .key(
                     "members",
                     "[192.168.60.71, 192.168.60.72, 192.168.60.73]",

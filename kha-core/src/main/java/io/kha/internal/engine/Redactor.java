@@ -3,7 +3,6 @@ package io.kha.internal.engine;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.kha.ExistingEtcd;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,6 +10,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.kha.CloudProvider;
 import io.kha.Cluster;
+import io.kha.ExistingEtcd;
 import io.kha.Finding;
 import io.kha.Problem;
 import io.kha.Secret;
@@ -73,7 +73,7 @@ public final class Redactor {
                 .forEach(this::password);
         cluster.kubeadm().encryptionKeys().forEach(this::learn);
         cluster.etcd().existing().flatMap(ExistingEtcd::credentials).ifPresent(given -> learn(given.key()));
-var pki = cluster.pki();
+        var pki = cluster.pki();
         Stream.of(pki.clusterCa(), pki.etcdCa(), pki.frontProxyCa())
                 .flatMap(Optional::stream)
                 .forEach(authority -> learn(authority.key()));

@@ -85,7 +85,11 @@ public record Draft(
 
     /** The normalised definition with a change of each host, wherever it is named. */
     public Draft withHosts(UnaryOperator<Host> change) {
-        var mode = binaries != null && etcd.mode() == Etcd.Mode.AUTO && etcd.existing().isEmpty() ? etcd.unit() : etcd;
+        var mode = binaries != null
+                        && etcd.mode() == Etcd.Mode.AUTO
+                        && etcd.existing().isEmpty()
+                ? etcd.unit()
+                : etcd;
         return new Draft(
                 name.strip(),
                 version().map(Version::toString).orElse(kubernetes),
@@ -188,7 +192,8 @@ public record Draft(
 
     /** etcd's members; the masters by default. A member given by address alone is the master or worker with that address. */
     public List<Host> etcdMembers() {
-        if (etcd.members().isEmpty()) { return etcd.existing().isPresent() ? List.of() : masters;
+        if (etcd.members().isEmpty()) {
+            return etcd.existing().isPresent() ? List.of() : masters;
         }
         Map<String, Host> known = new LinkedHashMap<>();
         masters.forEach(h -> known.putIfAbsent(h.address(), h));

@@ -32,17 +32,30 @@ final class EtcdCheck implements Check {
     @Override
     public void check(Draft draft, Findings findings) {
         Etcd etcd = draft.etcd();
-        if (etcd.existing().isPresent()) { return; }
-int count = draft.etcdMembers().size();
+        if (etcd.existing().isPresent()) {
+            return;
+        }
+        int count = draft.etcdMembers().size();
         var where = etcd.members().isEmpty() ? "masters" : "etcd.members";
         if (count == 2 && (draft.binaries() != null || etcd.isStacked())) {
- findings.warning(where, "etcd with two members stops while either is down or restarts", "use 1 or 3 members");
- } else if (count == 2) {
- findings.error(where, "etcd with two members loses its quorum whenever one restarts", "add or remove a member"
-   + (etcd.members().isEmpty() ? ", or run etcd on other hosts: " + findings.syntax(".etcd(Etcd.external(a, b, c))", "etcd: {members: [a, b, c]}") : ""));
- } else if (count > 0 && count < 7 && count % 2 == 0) {
- findings.warning(where, "etcd with " + count + " members survives no more failures than with " + (count - 1), "use " + (count - 1) + " or " + (count + 1) + " members");
- } else if (count > 7) {
+            findings.warning(
+                    where, "etcd with two members stops while either is down or restarts", "use 1 or 3 members");
+        } else if (count == 2) {
+            findings.error(
+                    where,
+                    "etcd with two members loses its quorum whenever one restarts",
+                    "add or remove a member"
+                            + (etcd.members().isEmpty()
+                                    ? ", or run etcd on other hosts: "
+                                            + findings.syntax(
+                                                    ".etcd(Etcd.external(a, b, c))", "etcd: {members: [a, b, c]}")
+                                    : ""));
+        } else if (count > 0 && count < 7 && count % 2 == 0) {
+            findings.warning(
+                    where,
+                    "etcd with " + count + " members survives no more failures than with " + (count - 1),
+                    "use " + (count - 1) + " or " + (count + 1) + " members");
+        } else if (count > 7) {
             findings.warning(where, count + " etcd members make each write slow", "use 3, 5 or 7 members");
         }
         dataDir(etcd.dataDir(), findings);

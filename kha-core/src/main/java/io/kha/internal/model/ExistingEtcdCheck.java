@@ -135,6 +135,8 @@ record ExistingEtcdCheck(Instant now) implements Check {
         Stream.of("etcd-servers", "etcd-cafile", "etcd-certfile", "etcd-keyfile")
                 .filter(draft.kubeadm().extraArgs(Kubeadm.Component.APISERVER)::containsKey)
                 .forEach(flag -> findings.error(
-                        "kubeadm.extraArgs.apiserver", flag + " would replace what " + WHERE + " says", "remove the flag"));
+                        "kubeadm.extraArgs.apiserver",
+                        flag + " would replace what " + WHERE + " says",
+                        "remove the flag"));
     }
 }

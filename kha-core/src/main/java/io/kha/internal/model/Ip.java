@@ -114,6 +114,7 @@ public final class Ip {
 
     /** Whether an address or a name means the host itself. */
     public static boolean isLoopback(String host) {
-        return host.equals("localhost") || address(host).filter(IPAddress::isLoopback).isPresent();
+        return host.equals("localhost")
+                || address(host).filter(IPAddress::isLoopback).isPresent();
     }
 }

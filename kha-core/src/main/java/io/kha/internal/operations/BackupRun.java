@@ -1,6 +1,5 @@
 package io.kha.internal.operations;
 
-import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Backup;
 import io.kha.Cluster;
@@ -18,6 +17,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
+import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
 import io.kha.internal.recipe.restore.RestoreFinished;
 import io.kha.internal.recipe.restore.RestoreProgress;
 import io.kha.step.Fleet;
@@ -48,9 +48,11 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
     /** Pieces of a megabyte in one execution, and so in memory. */
     private static final int AT_ONCE = 16;
 
-    public BackupRun { ExistingEtcdLimits.requireOwnEtcd(cluster); }
+    public BackupRun {
+        ExistingEtcdLimits.requireOwnEtcd(cluster);
+    }
 
-/** A backup from the first healthy member. */
+    /** A backup from the first healthy member. */
     public long run() throws InterruptedException {
         return made(part -> {
             var fleet = read(false);

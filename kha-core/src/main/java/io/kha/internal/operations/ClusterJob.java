@@ -1,6 +1,5 @@
 package io.kha.internal.operations;
 
-import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
 import io.kha.Cluster;
 import io.kha.Failure;
 import io.kha.Host;
@@ -14,6 +13,7 @@ import io.kha.internal.recipe.Outages;
 import io.kha.internal.recipe.PlanIdentity;
 import io.kha.internal.recipe.WaitedFor;
 import io.kha.internal.recipe.etcd.StackedEtcdFollows;
+import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
 import io.kha.internal.recipe.host.ClosedPorts;
 import io.kha.internal.recipe.identity.FoundingAllowed;
 import io.kha.internal.recipe.identity.Ownership;
@@ -165,7 +165,8 @@ public record ClusterJob(
             problems.addAll(NodeMarks.warnings(recipe, fleet));
             problems.addAll(NoWorkers.warnings(fleet, steps));
             problems.addAll(NodeAdopted.warnings(fleet, steps));
-            problems.addAll(ResetScope.warnings(fleet, steps)); problems.addAll(ExistingEtcdLimits.warnings(fleet.cluster(), steps));
+            problems.addAll(ResetScope.warnings(fleet, steps));
+            problems.addAll(ExistingEtcdLimits.warnings(fleet.cluster(), steps));
             if (has(recipe, "kubernetes/packages")) {
                 problems.addAll(SigningKeys.warnings(fleet));
             }

@@ -1,6 +1,5 @@
 package io.kha.internal.operations;
 
-import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
 import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.KhaException;
@@ -9,6 +8,7 @@ import io.kha.Problem;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.Job;
 import io.kha.internal.inventory.TemporaryFolder;
+import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
 import io.kha.internal.recipe.restore.Restore;
 import io.kha.internal.recipe.restore.RestoreFinished;
 import io.kha.internal.recipe.restore.RestoreRecipe;
@@ -51,7 +51,8 @@ public final class Restores implements AutoCloseable {
     }
 
     /** The plan that gives the last restore up, or undoes it. */
-    public Plan undo(Cluster cluster, Job apply) throws InterruptedException { ExistingEtcdLimits.requireOwnEtcd(cluster);
+    public Plan undo(Cluster cluster, Job apply) throws InterruptedException {
+        ExistingEtcdLimits.requireOwnEtcd(cluster);
         var members = members(cluster);
         var restore = Restore.undoing(members);
         if (restore.isPresent()) {
@@ -76,7 +77,8 @@ public final class Restores implements AutoCloseable {
         return plan.with(plan.steps(), Lists.concat(plan.problems(), warnings), plan.executions());
     }
 
-    public Plan plan(Cluster cluster, Job apply, Backup backup) throws InterruptedException { ExistingEtcdLimits.requireOwnEtcd(cluster);
+    public Plan plan(Cluster cluster, Job apply, Backup backup) throws InterruptedException {
+        ExistingEtcdLimits.requireOwnEtcd(cluster);
         close();
         if (!Files.isRegularFile(backup.file())) {
             throw new KhaException(backup.file() + " is not a file: give the path of a backup");

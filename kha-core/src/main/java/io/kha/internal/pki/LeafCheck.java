@@ -92,7 +92,9 @@ public final class LeafCheck {
      * @throws BadPemException if either cannot be read
      */
     public static boolean isFor(String certificate, Secret key) {
-        return Certificates.first(certificate).getPublicKey().equals(Keys.read(key).getPublic());
+        return Certificates.first(certificate)
+                .getPublicKey()
+                .equals(Keys.read(key).getPublic());
     }
 
     private static Optional<String> reasonInContent(X509Certificate leaf, LeafRequest wanted) {

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe;
 
-import io.kha.internal.recipe.foreign.ExistingEtcdReached;
 import io.kha.internal.recipe.binaries.ControllerManagerCheck;
 import io.kha.internal.recipe.binaries.UnitsCheck;
 import io.kha.internal.recipe.certificates.CertificatesCheck;
@@ -13,6 +12,7 @@ import io.kha.internal.recipe.endpoint.VipPart;
 import io.kha.internal.recipe.etcd.EtcdCheck;
 import io.kha.internal.recipe.etcd.EtcdPart;
 import io.kha.internal.recipe.etcd.EtcdServersCheck;
+import io.kha.internal.recipe.foreign.ExistingEtcdReached;
 import io.kha.internal.recipe.host.HostFitCheck;
 import io.kha.internal.recipe.host.OsPart;
 import io.kha.internal.recipe.identity.IdentityCheck;
@@ -37,7 +37,8 @@ public final class StandardChecks {
                 new HostFitCheck(),
                 new IdentityCheck(),
                 new EtcdCheck(),
-                new ExistingEtcdReached(), new EtcdServersCheck(),
+                new ExistingEtcdReached(),
+                new EtcdServersCheck(),
                 new VipCheck(),
                 new ProxyCheck(),
                 new ReadyApiserversCheck(),

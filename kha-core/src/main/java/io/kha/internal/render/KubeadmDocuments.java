@@ -1,7 +1,7 @@
 package io.kha.internal.render;
 
-import io.kha.ExistingEtcd;
 import io.kha.Cluster;
+import io.kha.ExistingEtcd;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
 import io.kha.internal.model.Release;
@@ -127,7 +127,10 @@ public final class KubeadmDocuments {
     }
 
     /** The client URLs of etcd's members, for the apiservers. */
-    public static List<String> etcdEndpoints(Cluster cluster) { if (cluster.etcd().existing().isPresent()) { return cluster.etcd().existing().get().endpoints(); }
+    public static List<String> etcdEndpoints(Cluster cluster) {
+        if (cluster.etcd().existing().isPresent()) {
+            return cluster.etcd().existing().get().endpoints();
+        }
 
         return cluster.etcdMembers().stream()
                 .map(m -> EtcdArguments.url(cluster, m.address(), cluster.etcd().clientPort()))
@@ -144,12 +147,15 @@ public final class KubeadmDocuments {
                                 .setFilled("extraArgs", api.extraArgs(new TreeMap<>(etcd.extraArgs()))));
     }
 
-    private static Tree etcd(Cluster cluster) { var existing = cluster.etcd().existing();
+    private static Tree etcd(Cluster cluster) {
+        var existing = cluster.etcd().existing();
 
         return new Tree()
                 .set("endpoints", etcdEndpoints(cluster))
                 .set("caFile", existing.map(ExistingEtcd::caFile).orElse(PkiFiles.ETCD_CA + PkiFiles.CERTIFICATE))
-                .set("certFile", existing.map(ExistingEtcd::certFile).orElse(PkiFiles.ETCD_CLIENT + PkiFiles.CERTIFICATE))
+                .set(
+                        "certFile",
+                        existing.map(ExistingEtcd::certFile).orElse(PkiFiles.ETCD_CLIENT + PkiFiles.CERTIFICATE))
                 .set("keyFile", existing.map(ExistingEtcd::keyFile).orElse(PkiFiles.ETCD_CLIENT + PkiFiles.KEY));
     }
 

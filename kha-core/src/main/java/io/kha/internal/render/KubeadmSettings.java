@@ -112,8 +112,16 @@ public final class KubeadmSettings {
                             NodeShares.of(arguments(managerThen), cluster),
                             NodeShares.of(arguments(managerHere), cluster));
 
-                    if (cluster.etcd().existing().isEmpty()) { ports(then.at("/etcd/external/endpoints")); } else {
- for (var file : List.of("caFile", "certFile", "keyFile")) { plain("etcd.existing." + file, then.at("/etcd/external/" + file), here.at("/etcd/external/" + file)); } }
+                    if (cluster.etcd().existing().isEmpty()) {
+                        ports(then.at("/etcd/external/endpoints"));
+                    } else {
+                        for (var file : List.of("caFile", "certFile", "keyFile")) {
+                            plain(
+                                    "etcd.existing." + file,
+                                    then.at("/etcd/external/" + file),
+                                    here.at("/etcd/external/" + file));
+                        }
+                    }
                 }
                 case "InitConfiguration", "JoinConfiguration" -> {
                     if (!then.at(SOCKET).asText().endsWith("/dockershim.sock")) { // nodes can leave Docker

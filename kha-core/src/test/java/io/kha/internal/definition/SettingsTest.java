@@ -45,7 +45,8 @@ class SettingsTest {
     private static final List<Class<?>> BUILDERS = List.of(
             Cluster.Builder.class,
             Host.class,
-            Etcd.class, io.kha.ExistingEtcd.class,
+            Etcd.class,
+            io.kha.ExistingEtcd.class,
             Endpoint.class,
             Vip.class,
             NodeProxy.class,

@@ -73,7 +73,7 @@ final class GivenCluster {
                                         ? Etcd.external().unit()
                                         : Etcd.external().container());
             case "existing-etcd" -> c.etcd(Etcd.existing(e -> e.endpoints(text)));
-case "etcd-client-port" -> c.etcd(Etcd.external().clientPort(node.asInt()));
+            case "etcd-client-port" -> c.etcd(Etcd.external().clientPort(node.asInt()));
             case "etcd-peer-port" -> c.etcd(Etcd.external().peerPort(node.asInt()));
             case "etcd-args" -> c.etcd(Etcd.external().extraArgs(strings(node)));
             case "endpoint" ->

@@ -24,7 +24,11 @@ class ProtobufTest {
             var bytes = new byte[random.nextInt(300)];
             random.nextBytes(bytes);
             int id = 2 + random.nextInt(100);
-            var stream = Protobuf.EMPTY.with(id, new byte[1]).with(1, number).with(id, bytes).grpc();
+            var stream = Protobuf.EMPTY
+                    .with(id, new byte[1])
+                    .with(1, number)
+                    .with(id, bytes)
+                    .grpc();
             var read = Protobuf.ofGrpc(Arrays.copyOf(stream, stream.length + 3));
             assertEquals(number, read.number(1));
             assertArrayEquals(bytes, read.bytes(id, 1));

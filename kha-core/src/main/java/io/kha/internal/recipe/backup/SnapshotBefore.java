@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.backup;
 
-import io.kha.internal.recipe.base.Where;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.recipe.base.CommandOutput;
@@ -8,6 +7,7 @@ import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Settled;
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.etcdmember.EtcdContainer;
 import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
@@ -62,7 +62,8 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements Safeguard {
         var step = new SnapshotBefore(occasion);
         return List.of(
                 Placement.on(Where.ownEtcd(Cluster::masters), step).after(after).rolling(""),
-                Placement.on(Where.ownEtcd(Cluster::hosts), new Awaited(step.id())).after(step.id()));
+                Placement.on(Where.ownEtcd(Cluster::hosts), new Awaited(step.id()))
+                        .after(step.id()));
     }
 
     /** Also announces what the masters' step reads of members. */

@@ -39,11 +39,10 @@ public final class Names {
     public static final String RESTORE_DONE_STEP = "restore/done";
 
     /** Marks a master whose etcd kha does not run. */
-public static final String EXISTING_ETCD = "/etc/kubernetes/kha-existing-etcd";
+    public static final String EXISTING_ETCD = "/etc/kubernetes/kha-existing-etcd";
 
-/** The documents with which kubeadm has made the host a node. */
-
-public static final String INIT_DOCUMENT = "/etc/kubernetes/kha-init.yaml";
+    /** The documents with which kubeadm has made the host a node. */
+    public static final String INIT_DOCUMENT = "/etc/kubernetes/kha-init.yaml";
 
     public static final String JOIN_DOCUMENT = "/etc/kubernetes/kha-join.yaml";
     public static final String INIT_RUN = "kubeadm-init";

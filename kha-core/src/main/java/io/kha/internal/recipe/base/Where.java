@@ -54,11 +54,14 @@ public final class Where {
     }
 
     /** Selects hosts only in the layouts that kha can adopt. */
- public static Function<Cluster, List<Host>> adoptable(Function<Cluster, List<Host>> hosts) {
-   return Where.when(cluster -> cluster.etcd().isStacked() || cluster.etcd().existing().isPresent(), hosts);
- }
+    public static Function<Cluster, List<Host>> adoptable(Function<Cluster, List<Host>> hosts) {
+        return Where.when(
+                cluster ->
+                        cluster.etcd().isStacked() || cluster.etcd().existing().isPresent(),
+                hosts);
+    }
 
- /** Selects hosts only if kha or kubeadm runs etcd. */
+    /** Selects hosts only if kha or kubeadm runs etcd. */
     public static Function<Cluster, List<Host>> ownEtcd(Function<Cluster, List<Host>> hosts) {
         return Where.when(cluster -> cluster.etcd().existing().isEmpty(), hosts);
     }

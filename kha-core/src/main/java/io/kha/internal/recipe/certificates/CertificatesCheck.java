@@ -78,7 +78,10 @@ public final class CertificatesCheck extends NamedCheck {
         boolean master = cluster.masters().contains(host);
         if (master) {
             paths.addAll(MASTER);
- cluster.etcd().existing().ifPresent(etcd -> { paths.removeIf(CertificatesCheck::isEtcds); paths.addAll(List.of(etcd.caFile(), etcd.certFile())); });
+            cluster.etcd().existing().ifPresent(etcd -> {
+                paths.removeIf(CertificatesCheck::isEtcds);
+                paths.addAll(List.of(etcd.caFile(), etcd.certFile()));
+            });
         }
         if (cluster.etcdMembers().contains(host)) {
             paths.addAll(MEMBER);
@@ -151,7 +154,8 @@ public final class CertificatesCheck extends NamedCheck {
 
     /** Whether an apply replaces the certificate after it has expired. */
     private static boolean isRenewedByApply(String path, Cluster cluster) {
-        return !AUTHORITIES.contains(path) && !isExisting(path, cluster)
+        return !AUTHORITIES.contains(path)
+                && !isExisting(path, cluster)
                 && !OutsideAuthority.outside(cluster)
                 && (cluster.binaries().isPresent()
                         || isEtcds(path)
@@ -159,15 +163,20 @@ public final class CertificatesCheck extends NamedCheck {
     }
 
     private static boolean isExisting(String path, Cluster cluster) {
- return cluster.etcd().existing().filter(etcd -> path.equals(etcd.caFile()) || path.equals(etcd.certFile())).isPresent();
- }
+        return cluster.etcd()
+                .existing()
+                .filter(etcd -> path.equals(etcd.caFile()) || path.equals(etcd.certFile()))
+                .isPresent();
+    }
 
- private static boolean isEtcds(String path) {
+    private static boolean isEtcds(String path) {
         return path.startsWith(PkiFiles.ETCD_FOLDER + "/") || path.equals(ETCD_CLIENT);
     }
 
     private static String remedy(Host host, String path, Cluster cluster) {
- if (isExisting(path, cluster)) { return "get new credentials from etcd's owner, give them to Etcd.existing(..), and apply a plan"; }
+        if (isExisting(path, cluster)) {
+            return "get new credentials from etcd's owner, give them to Etcd.existing(..), and apply a plan";
+        }
         if (AUTHORITIES.contains(path)) {
             return "replace this CA before that day, by the three stages of kha.rotate; every certificate that the CA signed ends with it";
         }

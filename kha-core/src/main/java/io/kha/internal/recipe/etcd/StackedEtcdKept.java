@@ -1,15 +1,15 @@
 package io.kha.internal.recipe.etcd;
 
-import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.recipe.base.Notes;
-import io.kha.internal.recipe.base.Names;
 import io.kha.internal.adoption.StaticPod;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.etcdmember.StackedFlags;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /** Refuses to change between a stacked, an external and an existing etcd, and to move the data or the probes of a stacked one. */
 public final class StackedEtcdKept extends NamedStep implements MaintenanceStep {
     private static final Read.File EXISTING = Read.file(Names.EXISTING_ETCD);
-private static final Pattern PROBED =
+    private static final Pattern PROBED =
             Pattern.compile("http://(127\\.0\\.0\\.1|localhost|0\\.0\\.0\\.0|\\[::1?]):2381(,.*)?");
 
     public StackedEtcdKept() {
@@ -44,12 +44,19 @@ private static final Pattern PROBED =
             return Decision.satisfied();
         }
         var etcd = fleet.cluster().etcd();
- if (seen.get(EXISTING).exists()) {
-   return etcd.existing().isPresent() ? Decision.satisfied() : Decision.refused(seen.host().name(), "the cluster has an existing etcd, but the definition has not", "define Etcd.existing(..); only after kha.resetCluster can the hosts get another kind of etcd");
- }
- if (etcd.existing().isPresent()) {
-   return Roles.isMaster(seen) || seen.file(Notes.ETCD_FORMED).exists() ? otherKind(seen, seen.get(StackedEtcd.MANIFEST).exists() ? "stacked" : "external") : Decision.satisfied();
- }
+        if (seen.get(EXISTING).exists()) {
+            return etcd.existing().isPresent()
+                    ? Decision.satisfied()
+                    : Decision.refused(
+                            seen.host().name(),
+                            "the cluster has an existing etcd, but the definition has not",
+                            "define Etcd.existing(..); only after kha.resetCluster can the hosts get another kind of etcd");
+        }
+        if (etcd.existing().isPresent()) {
+            return Roles.isMaster(seen) || seen.file(Notes.ETCD_FORMED).exists()
+                    ? otherKind(seen, seen.get(StackedEtcd.MANIFEST).exists() ? "stacked" : "external")
+                    : Decision.satisfied();
+        }
         if (!seen.get(StackedEtcd.MANIFEST).exists()) {
             // An interrupted upgrade leaves a stacked member without its manifest, too.
             var servers = EtcdServersCheck.servers(seen);

@@ -78,7 +78,9 @@ record EtcdAnswers(Map<String, Data> data, Map<String, String> silent) {
     }
 
     static EtcdAnswers of(Seen master, Cluster cluster) {
-        return of(master.get(read(cluster)), cluster.etcd().existing().orElseThrow().endpoints());
+        return of(
+                master.get(read(cluster)),
+                cluster.etcd().existing().orElseThrow().endpoints());
     }
 
     static EtcdAnswers of(CommandAnswer answer, List<String> urls) {
@@ -108,7 +110,8 @@ record EtcdAnswers(Map<String, Data> data, Map<String, String> silent) {
     /** Reads a TxnResponse that follows the headers of HTTP. */
     private static Data data(byte[] answer) {
         int headers = new String(answer, ISO_8859_1).indexOf("\r\n\r\n");
-        var response = Protobuf.ofGrpc(Arrays.copyOfRange(answer, headers < 0 ? answer.length : headers + 4, answer.length));
+        var response =
+                Protobuf.ofGrpc(Arrays.copyOfRange(answer, headers < 0 ? answer.length : headers + 4, answer.length));
         if (response.bytes(3, 1).length == 0) { // which must not count as an empty etcd
             throw new IllegalArgumentException("a range is missing");
         }

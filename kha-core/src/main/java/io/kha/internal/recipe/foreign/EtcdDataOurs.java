@@ -1,12 +1,10 @@
 package io.kha.internal.recipe.foreign;
 
 import io.kha.internal.recipe.base.Names;
-import io.kha.internal.recipe.base.Settled;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.identity.ClusterIdentity;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.pki.CaFiles;
-import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
@@ -21,7 +19,6 @@ import io.kha.transport.Read;
 import io.kha.transport.RunState;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Refuses an existing etcd that a master cannot use, that has another cluster's data, or that lacks the data of a cluster which exists. */
 public final class EtcdDataOurs extends NamedStep {
@@ -46,8 +43,8 @@ public final class EtcdDataOurs extends NamedStep {
         var cluster = fleet.cluster();
         var now = PlannedFleet.unchanged(fleet);
         var unasked = seen.get(EtcdAnswers.read(cluster)).exit() == CommandAnswer.NO_PROGRAM
-                || EtcdFilesPlaced.paths(cluster).stream()
-                        .anyMatch(path -> !seen.file(path).equals(now.seen(seen.host()).file(path)));
+                || EtcdFilesPlaced.paths(cluster).stream().anyMatch(path -> !seen.file(path)
+                        .equals(now.seen(seen.host()).file(path)));
         if (unasked) {
             return later(fleet);
         }
@@ -72,13 +69,18 @@ public final class EtcdDataOurs extends NamedStep {
     /** Judges the answers of at least one member. */
     static Optional<Decision.Refused> refusal(EtcdAnswers answers, Fleet fleet) {
         var cluster = fleet.cluster();
-        if (answers.data().values().stream().map(EtcdAnswers.Data::etcd).distinct().count() > 1) {
+        if (answers.data().values().stream()
+                        .map(EtcdAnswers.Data::etcd)
+                        .distinct()
+                        .count()
+                > 1) {
             return refused(
                     "the endpoints " + String.join(", ", answers.data().keySet()) + " are members of different etcds",
                     "name only the members of the etcd that has the cluster's data");
         }
         var data = answers.data().values().iterator().next();
-        var masters = fleet.answering(cluster.masters()).stream().map(fleet::seen).toList();
+        var masters =
+                fleet.answering(cluster.masters()).stream().map(fleet::seen).toList();
         var ours = ClusterIdentity.of("", masters.stream().map(master -> master.text(CaFiles.CLUSTER.certificate())));
         var prefix = EtcdAnswers.prefix(cluster);
         var exists = fleet.answering(Where.nodes(cluster)).stream().anyMatch(node -> Roles.isNode(fleet.seen(node)))

@@ -71,18 +71,25 @@ public final class EtcdFilesPlaced extends NamedStep implements Disruptive {
             var now = PlannedFleet.unchanged(fleet);
             var keeper = fleet.answering(cluster.masters()).stream()
                     .map(now::seen)
-                    .filter(master -> paths.stream().allMatch(path -> master.file(path).isFile()))
+                    .filter(master ->
+                            paths.stream().allMatch(path -> master.file(path).isFile()))
                     .findFirst();
             if (keeper.isEmpty()) {
                 return Decision.refused(
                         "etcd.existing",
-                        "the definition has no credentials for etcd, and no master that answers has " + String.join(", ", paths),
+                        "the definition has no credentials for etcd, and no master that answers has "
+                                + String.join(", ", paths),
                         "give them: Etcd.existing(e -> e.credentials(authority, certificate, key)); or put the files on one master");
             }
             // A certificate comes together with its key.
             int first = seen.file(paths.get(0)).exists() ? 1 : 0;
             ops.addAll(NeededOps.removed(seen, paths.get(1), paths.get(2)));
-            ops.addAll(written(paths, "", paths.stream().map(path -> copy(path, keeper.get().host(), fleet)).toList())
+            ops.addAll(written(
+                            paths,
+                            "",
+                            paths.stream()
+                                    .map(path -> copy(path, keeper.get().host(), fleet))
+                                    .toList())
                     .subList(first, 3));
         }
         return Decision.of("files are missing", ops);
@@ -112,7 +119,9 @@ public final class EtcdFilesPlaced extends NamedStep implements Disruptive {
         var paths = paths(cluster);
         var all = written(paths, suffix, contents);
         return IntStream.range(0, 3)
-                .filter(i -> !seen.file(paths.get(i) + suffix).sha256().equals(contents.get(i).sha256()))
+                .filter(i -> !seen.file(paths.get(i) + suffix)
+                        .sha256()
+                        .equals(contents.get(i).sha256()))
                 .mapToObj(all::get)
                 .toList();
     }
@@ -121,9 +130,11 @@ public final class EtcdFilesPlaced extends NamedStep implements Disruptive {
         var cluster = fleet.cluster();
         var tried = paths(cluster).stream().map(path -> path + NEW).toList();
         var writes = needed("", contents, seen, cluster);
-        if (!Roles.isMaster(seen) || (writes.isEmpty() && !seen.get(UNFINISHED.read()).exists())) {
+        if (!Roles.isMaster(seen)
+                || (writes.isEmpty() && !seen.get(UNFINISHED.read()).exists())) {
             return Decision.of(
-                    "files are missing or differ", Lists.concat(ops, writes, NeededOps.removed(seen, tried.toArray(String[]::new))));
+                    "files are missing or differ",
+                    Lists.concat(ops, writes, NeededOps.removed(seen, tried.toArray(String[]::new))));
         }
         ops.addAll(needed(NEW, contents, seen, cluster));
         ops.add(EtcdAnswers.await("etcd accepts the definition's credentials", cluster, NEW));
@@ -134,6 +145,7 @@ public final class EtcdFilesPlaced extends NamedStep implements Disruptive {
                 fleet,
                 master -> !fleet.seen(master).get(EtcdAnswers.read(cluster)).ok()));
         tried.forEach(path -> ops.add(new Op.Remove(path)));
-        return Decision.change(writes.isEmpty() ? "an earlier run did not finish" : "the definition has other credentials", ops);
+        return Decision.change(
+                writes.isEmpty() ? "an earlier run did not finish" : "the definition has other credentials", ops);
     }
 }

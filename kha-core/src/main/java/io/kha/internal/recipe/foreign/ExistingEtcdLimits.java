@@ -37,7 +37,8 @@ public final class ExistingEtcdLimits {
     /** Refuses to reset a host whose member was set up with kubeadm's files: these and its data would go too. */
     public static Optional<Decision> resetRefusal(Seen seen, Cluster cluster) {
         return MEMBER.stream()
-                .filter(file -> cluster.etcd().existing().isPresent() && seen.get(file).exists())
+                .filter(file ->
+                        cluster.etcd().existing().isPresent() && seen.get(file).exists())
                 .findFirst()
                 .map(file -> Decision.refused(
                         seen.host().name(),
@@ -60,7 +61,8 @@ public final class ExistingEtcdLimits {
                 ? List.of(Problem.warning(
                         WHERE,
                         "kha keeps no snapshot of an existing etcd before an upgrade or a rotation",
-                        "first take one with `etcdctl snapshot save`, and a copy of " + PkiFiles.FOLDER + " of one master"))
+                        "first take one with `etcdctl snapshot save`, and a copy of " + PkiFiles.FOLDER
+                                + " of one master"))
                 : List.of();
     }
 }

@@ -37,10 +37,13 @@ public final class ExistingEtcdReached extends NamedCheck {
             var answers = EtcdAnswers.of(fleet.seen(master), cluster);
             if (!answers.silent().isEmpty()) {
                 findings.add(error(
-                        master.name(), "these members of etcd do not answer: " + answers.failures(), EtcdDataOurs.REACH));
+                        master.name(),
+                        "these members of etcd do not answer: " + answers.failures(),
+                        EtcdDataOurs.REACH));
             }
             if (!answers.data().isEmpty()) {
-                EtcdDataOurs.refusal(answers, fleet).ifPresent(why -> findings.add(IdentityCheck.finding(id(), why, cluster)));
+                EtcdDataOurs.refusal(answers, fleet)
+                        .ifPresent(why -> findings.add(IdentityCheck.finding(id(), why, cluster)));
             }
         }
         return List.copyOf(findings);

@@ -48,8 +48,10 @@ public final class HostPackages extends NamedStep {
         if (cluster.masters().contains(host) || cluster.workers().contains(host)) {
             names.addAll(List.of("conntrack", "ethtool", "iptables", "socat"));
         }
-        if (cluster.etcd().existing().isPresent() && cluster.masters().contains(host)) { names.add("curl"); }
-Balancer.on(host, cluster).ifPresent(balancer -> {
+        if (cluster.etcd().existing().isPresent() && cluster.masters().contains(host)) {
+            names.add("curl");
+        }
+        Balancer.on(host, cluster).ifPresent(balancer -> {
             names.add("curl");
             cluster.endpoint().vip().ifPresent(vip -> names.add("keepalived"));
             if (!balancer.inContainer()) {

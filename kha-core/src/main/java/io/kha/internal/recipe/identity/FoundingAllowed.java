@@ -1,10 +1,10 @@
 package io.kha.internal.recipe.identity;
 
-import io.kha.internal.render.PkiFiles;
-import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -30,11 +30,16 @@ public final class FoundingAllowed extends NamedStep {
     }
 
     /** Whether the keys were put back on a master. Then existing-etcd/data refuses unless etcd has their cluster. */
- public static boolean hasKeysForExistingEtcd(Fleet fleet) {
-   return fleet.cluster().etcd().existing().isPresent() && CaFiles.CLUSTER.masterWithKey(fleet).filter(master -> fleet.seen(master).file(PkiFiles.TOKEN_KEY).exists()).isPresent();
- }
+    public static boolean hasKeysForExistingEtcd(Fleet fleet) {
+        return fleet.cluster().etcd().existing().isPresent()
+                && CaFiles.CLUSTER
+                        .masterWithKey(fleet)
+                        .filter(master ->
+                                fleet.seen(master).file(PkiFiles.TOKEN_KEY).exists())
+                        .isPresent();
+    }
 
- /** Runs on masters, so that leaving a worker out is no way around it. */
+    /** Runs on masters, so that leaving a worker out is no way around it. */
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         if (ControlPlane.existingCluster(fleet).isPresent()
@@ -45,9 +50,9 @@ public final class FoundingAllowed extends NamedStep {
                 .filter(host -> Ownership.hasName(host, fleet) && Roles.isNode(fleet.seen(host)))
                 .toList();
         var existing = fleet.cluster().etcd().existing().isPresent();
- if (nodes.isEmpty() || hasKeysForExistingEtcd(fleet)) {
-   return Decision.satisfied(); 
- }
+        if (nodes.isEmpty() || hasKeysForExistingEtcd(fleet)) {
+            return Decision.satisfied();
+        }
         var others =
                 nodes.stream().filter(host -> !Ownership.isOurs(host, fleet)).toList();
         return Decision.refused(
@@ -55,7 +60,11 @@ public final class FoundingAllowed extends NamedStep {
                 "no master has the cluster any more, but these hosts are nodes of one: "
                         + (others.isEmpty() ? nodes : others) + ". An apply would found a new, empty cluster",
                 others.isEmpty()
-                        ? (existing ? "put your copy of " + PkiFiles.FOLDER + " on one master, and plan again: etcd still has the cluster" : "bring the cluster back by kha.restore(cluster, backup), which keeps the pods running") + ". If nobody needs the cluster any more, kha.resetCluster(cluster) removes it from the hosts"
+                        ? (existing
+                                        ? "put your copy of " + PkiFiles.FOLDER
+                                                + " on one master, and plan again: etcd still has the cluster"
+                                        : "bring the cluster back by kha.restore(cluster, backup), which keeps the pods running")
+                                + ". If nobody needs the cluster any more, kha.resetCluster(cluster) removes it from the hosts"
                         : "first solve the problems that are listed for these hosts");
     }
 }

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.pki;
 
-import java.util.List;
 import io.kha.Authority;
 import io.kha.Binaries;
 import io.kha.Cluster;
@@ -20,6 +19,7 @@ import io.kha.transport.Content;
 import io.kha.transport.Read;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.kha.internal.recipe.removal;
 
-import io.kha.internal.recipe.identity.FoundingAllowed;
 import io.kha.Host;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.identity.FoundingAllowed;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
@@ -36,7 +36,9 @@ public final class ClusterStays extends NamedStep implements MaintenanceStep {
                                                 .file(Notes.ETCD_FORMED)
                                                 .exists()))
                 .toList();
-        if (holding.isEmpty() || FoundingAllowed.hasKeysForExistingEtcd(fleet) || (ControlPlane.existing(fleet).isPresent()
+        if (holding.isEmpty()
+                || FoundingAllowed.hasKeysForExistingEtcd(fleet)
+                || (ControlPlane.existing(fleet).isPresent()
                         && ControlPlane.existingEtcd(fleet).isPresent())) {
             return Decision.satisfied();
         }

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.removal;
 
-import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Loss;
@@ -14,6 +13,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.binaries.UnitCertificates;
 import io.kha.internal.recipe.certificates.KubeletExpired;
 import io.kha.internal.recipe.etcdmember.EtcdData;
+import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
 import io.kha.internal.recipe.host.Firewall;
 import io.kha.internal.recipe.host.HostNames;
 import io.kha.internal.recipe.identity.ClusterIdentity;
@@ -59,7 +59,8 @@ public record HostReset(String id, String title) implements MaintenanceStep, Des
                 EtcdData.reads(scope.cluster()),
                 RuntimeAccess.none(scope.cluster()).reads(),
                 new DockerLogins(scope.cluster()).reads(),
-                ExistingEtcdLimits.resetReads(scope.cluster()), ResetLosses.reads(scope.cluster()));
+                ExistingEtcdLimits.resetReads(scope.cluster()),
+                ResetLosses.reads(scope.cluster()));
     }
 
     @Override
@@ -85,8 +86,10 @@ public record HostReset(String id, String title) implements MaintenanceStep, Des
             return refusal.get();
         }
         var member = ExistingEtcdLimits.resetRefusal(seen, cluster);
-if (member.isPresent()) { return member.get(); }
-for (var certificate : membership(seen.host(), cluster)) {
+        if (member.isPresent()) {
+            return member.get();
+        }
+        for (var certificate : membership(seen.host(), cluster)) {
             // Only what is read here binds a saved plan. A broken certificate must not stop the reset.
             Ownership.ifKnown(() -> Optional.of(seen.get(certificate)));
         }

@@ -155,9 +155,12 @@ record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements Mainte
                     "upgrade first, or name other keys");
         }
         if (keys.contains(Rotation.Key.ETCD_CA) && cluster.etcd().existing().isPresent()) {
- return Decision.refused(WHERE, "kha does not rotate the authority of an existing etcd", "leave ETCD_CA out; to change the apiservers' credentials, give new ones to Etcd.existing(..) and apply a plan");
- }
- if (Pending.upgrade(fleet)
+            return Decision.refused(
+                    WHERE,
+                    "kha does not rotate the authority of an existing etcd",
+                    "leave ETCD_CA out; to change the apiservers' credentials, give new ones to Etcd.existing(..) and apply a plan");
+        }
+        if (Pending.upgrade(fleet)
                 || seen.get(Read.text(Notes.RESTORE_BEGUN)).exists()
                 || postponed(seen.host(), cluster)
                         .anyMatch(step -> !(step.decide(seen, fleet) instanceof Decision.Satisfied))) {

@@ -1,7 +1,5 @@
 package io.kha.internal.recipe.settings;
 
-import java.util.function.Predicate;
-import java.util.Collections;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
@@ -27,9 +25,11 @@ import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Tells apiservers of etcd members that have come or are leaving, one master at a time. */
 public final class EtcdServersListed extends NamedStep implements MaintenanceStep, Disruptive {
@@ -60,16 +60,21 @@ public final class EtcdServersListed extends NamedStep implements MaintenanceSte
         }
         var wanted = KubeadmDocuments.etcdEndpoints(cluster);
         var existing = cluster.etcd().existing().isPresent();
- var outdated = !has.containsAll(wanted) || (existing ? !wanted.containsAll(has) : cluster.leaving().stream().anyMatch(host -> has.contains(Etcdctl.url(host.address(), cluster))));
+        var outdated = !has.containsAll(wanted)
+                || (existing
+                        ? !wanted.containsAll(has)
+                        : cluster.leaving().stream()
+                                .anyMatch(host -> has.contains(Etcdctl.url(host.address(), cluster))));
         var reason = UNFINISHED.or(
                 seen, outdated ? Optional.of("the apiserver uses " + String.join(",", has)) : Optional.empty());
         if (reason.isEmpty()) {
             return Decision.satisfied();
         }
         // An existing etcd that has moved altogether may have left no member at the former addresses.
- Predicate<Host> down = master -> existing && Collections.disjoint(EtcdServersCheck.servers(fleet.seen(master)), wanted);
- var change = change(String.join(",", wanted), !down.test(seen.host()), seen, cluster);
- return Decision.change(reason.get(), Components.inTurn(UNFINISHED, List.of(change), seen, fleet, down));
+        Predicate<Host> down =
+                master -> existing && Collections.disjoint(EtcdServersCheck.servers(fleet.seen(master)), wanted);
+        var change = change(String.join(",", wanted), !down.test(seen.host()), seen, cluster);
+        return Decision.change(reason.get(), Components.inTurn(UNFINISHED, List.of(change), seen, fleet, down));
     }
 
     /**

@@ -53,7 +53,10 @@ class EtcdAnswersTest {
                 .masters("10.0.0.1")
                 .network(Cni.bridge("10.244.0.0/16"))
                 .programs(Programs.present())
-                .etcd(Etcd.existing(e -> e.endpoints(LIVE, DEAD).caFile(folder + "/ca").certFile(folder + "/crt").keyFile(folder + "/key"))));
+                .etcd(Etcd.existing(e -> e.endpoints(LIVE, DEAD)
+                        .caFile(folder + "/ca")
+                        .certFile(folder + "/crt")
+                        .keyFile(folder + "/key"))));
         var statuses = new Namespace().run(folder, """
                 cd %s
                 ask() { %s >"$1" && echo answered || echo unanswered; }
@@ -68,7 +71,8 @@ class EtcdAnswersTest {
                 ask used
                 mv ca-key key
                 ask wrong
-                """.formatted(folder, Words.quote(EtcdAnswers.read(cluster).argv()), LIVE));
+                """.formatted(
+                        folder, Words.quote(EtcdAnswers.read(cluster).argv()), LIVE));
         assertEquals("answered\nanswered\nunanswered\n", statuses);
         var empty = answers("empty").data().get(LIVE);
         assertEquals(new EtcdAnswers.Data(empty.etcd(), 0, ClusterIdentity.NONE), empty);
