@@ -203,7 +203,10 @@ class WrittenDefinitionTest {
 
     private static Endpoint endpoint(Random random, boolean docker) {
         if (random.nextInt(3) == 0) {
-            return Endpoint.existing("lb.example.org", 443);
+            var proxy = some(random, Endpoint.nodeProxy(), p -> p.port(8888));
+            return random.nextBoolean()
+                    ? Endpoint.existing("lb.example.org", 443)
+                    : some(random, proxy, p -> p.nginx(n -> docker ? n.container() : n.packaged()));
         }
         var vip = Endpoint.vip(random.nextBoolean() ? "10.0.0.100" : "10.0.0.100/24");
         vip = some(random, vip, v -> v.on("eth0.5"));

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cluster;
 import io.kha.Endpoint;
-import io.kha.Host;
 import io.kha.Progress;
 import io.kha.k8s.ClusterClient;
 import io.kubernetes.client.openapi.apis.CoreV1Api;
@@ -15,12 +14,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A proxy on every node, where VRRP is dropped: a master loses power and is replaced at another address. Needs four masters. */
+/** A proxy on every node, where VRRP is dropped: a master loses power and is replaced at another address. The second worker is the spare host. */
 @Tag("proof")
 class NodeProxiesTest extends OnTheLab {
     /** Reads from etcd twice a second, each time on a new connection, and prints when it began and the answer. The image has curl. */
@@ -55,10 +53,6 @@ class NodeProxiesTest extends OnTheLab {
     private static final String READY_SINCE = "jsonpath={range .items[*]}{.metadata.name}"
             + " {.status.conditions[?(@.type==\"Ready\")].status} {.status.conditions[?(@.type==\"Ready\")].lastTransitionTime}; {end}";
 
-    private List<Host> masters(int... numbers) {
-        return IntStream.of(numbers).mapToObj(n -> cluster.host("master-" + n)).toList();
-    }
-
     @Test
     void aMasterLosesPowerAndIsReplaced() throws Exception {
         cluster.hosts()
@@ -67,7 +61,7 @@ class NodeProxiesTest extends OnTheLab {
                         "nft 'add table inet cloud; add chain inet cloud in { type filter hook input priority -10; };"
                                 + " add rule inet cloud in meta l4proto 112 drop'"));
         var curl = Path.of(lab.get("LAB_IMAGES"), "keepalived.tar");
-        var three = cluster.with(c -> c.masters(masters(1, 2, 3))
+        var three = cluster.with(c -> c.workers(cluster.workers().subList(0, 1))
                 .endpoint(Endpoint.nodeProxy())
                 .images(i -> i.archives(
                         Stream.concat(i.archives().stream(), Stream.of(curl)).toArray(Path[]::new))));
@@ -83,7 +77,8 @@ class NodeProxiesTest extends OnTheLab {
         takeAccess(three);
         failures("by-proxy", cut);
         failures("by-service", cut);
-        var replaced = three.with(c -> c.masters(masters(4, 2, 3)).leaving(masters(1)));
+        var staying = List.of(cluster.host("master-2"), cluster.host("master-3"), cluster.host("worker-2"));
+        var replaced = three.with(c -> c.masters(staying).leaving(List.of(cluster.host("master-1"))));
         eventually("the dead node is not Ready", Duration.ofMinutes(3), () -> {
             pause(Duration.ofSeconds(5));
             var errors = kha.plan(replaced).errors();
@@ -103,7 +98,7 @@ class NodeProxiesTest extends OnTheLab {
                         List.of(),
                         byService.stream().filter(at -> at >= BY_SERVICE).toList()),
                 () -> assertEquals(
-                        masters(2, 3, 4).stream()
+                        staying.stream()
                                 .map(master -> master.address() + ":6443")
                                 .toList(),
                         ready.lines().toList()));

@@ -98,6 +98,7 @@ final class SampleOperations {
                         .etcd(Etcd.external())),
                 host -> {});
         planOn(packaged.with(c -> c.etcd(Etcd.stacked())), host -> {});
+        planOn(packaged.with(c -> c.endpoint(Endpoint.nodeProxy())), host -> {});
         planOn(
                 packaged.with(c -> c.etcd(Etcd.existing(e -> e.endpoints("https://10.0.0.31:2379")))
                         .masters(MASTER, SPARE)),

@@ -15,6 +15,7 @@ import io.kha.Etcd;
 import io.kha.Finding;
 import io.kha.Host;
 import io.kha.Hosts;
+import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Plan;
 import io.kha.PlannedStep;
@@ -23,8 +24,10 @@ import io.kha.Programs;
 import io.kha.Rotation;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
+import io.kha.transport.Op;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +54,21 @@ class NodeProxyTest {
                 .map(PlannedStep::id)
                 .distinct()
                 .toList();
+    }
+
+    /** Two nodes are too few to keep the DNS pods apart when one is away, of which verify warns. */
+    private static List<String> findings(Kha kha, Cluster cluster) {
+        return kha.verify(cluster).findings().stream()
+                .map(Finding::check)
+                .filter(check -> !check.equals("dns/pods"))
+                .toList();
+    }
+
+    private static void converge(Kha kha, Plan plan) {
+        kha.apply(plan).orThrow();
+        var again = kha.plan(plan.cluster());
+        assertTrue(again.isUpToDate(), again::diff);
+        assertEquals(List.of(), findings(kha, plan.cluster()));
     }
 
     private static void refused(Plan plan, String words) {
@@ -96,18 +114,18 @@ class NodeProxyTest {
                     c -> c.masters(List.of(HOSTS.get(1), HOSTS.get(2), SPARE)).leaving(List.of(HOSTS.get(0))));
             refused(kha.plan(moved, WORKER.name()), "its proxy knows only the masters 10.0.0.1, of which none stays");
             fleet.heal(worker);
-            assertEquals(
-                    List.of("endpoint/proxy"),
-                    kha.verify(grown).findings().stream().map(Finding::check).toList());
+            assertEquals(List.of("endpoint/proxy"), findings(kha, grown));
 
             // The worker knows only the master that leaves, and must have the API all along.
+            var known = new ArrayList<String>();
             fleet.failAlways(
                     point -> point.op() != null
                             && point.host().equals(HOSTS.get(0).name())
-                            && !worker.text(ALL).contains("10.0.0.5:")
-                            && point.op().describe().contains("drain"),
-                    Fault.exit(1, "left too early"));
-            Converged.to(kha, moved);
+                            && point.is(Op.Exec.class)
+                            && !known.add(worker.text(ALL)),
+                    Fault.exit(1, "never"));
+            converge(kha, kha.plan(moved));
+            assertTrue(known.get(0).contains("10.0.0.5:"), known::toString);
             assertFalse(fleet.host(HOSTS.get(1).name())
                     .file("/etc/kha/apiservers/absent")
                     .exists());
@@ -124,7 +142,7 @@ class NodeProxyTest {
                     .map(Finding::check)
                     .toList();
             assertTrue(checks.containsAll(List.of("endpoint/proxy", "endpoint/reached")), checks::toString);
-            Converged.to(kha, ONE);
+            converge(kha, kha.plan(ONE));
         }
     }
 
@@ -179,7 +197,7 @@ class NodeProxyTest {
     @Test
     void reorderedMastersChangeNothingAndAVipStays(@TempDir Path folder) {
         for (var cluster : List.of(THREE, Layout.STACKED.cluster(folder))) {
-            var fleet = cluster == THREE ? Built.fleet(THREE, HOSTS) : Built.fleet(cluster);
+            var fleet = cluster.equals(THREE) ? Built.fleet(THREE, HOSTS) : Built.fleet(cluster);
             try (var kha = Built.kha(fleet)) {
                 var reordered = cluster.with(c -> c.masters(List.of(HOSTS.get(2), HOSTS.get(0), HOSTS.get(1))));
                 assertEquals(
@@ -187,8 +205,8 @@ class NodeProxyTest {
                         steps(kha.plan(reordered)).stream()
                                 .filter(id -> id.startsWith("endpoint/"))
                                 .toList());
-                System.out.println("REORDER " + steps(kha.plan(reordered)));
-                if (cluster != THREE) {
+
+                if (cluster.endpoint().vip().isPresent()) {
                     // A master that has lost its files gets its former priority, which no other has.
                     var master = fleet.host(HOSTS.get(2).name());
                     var before = master.text("/etc/kha/keepalived.conf");
@@ -208,7 +226,7 @@ class NodeProxyTest {
         var fleet = Built.fleet(ONE, HOSTS);
         try (var kha = Built.kha(fleet)) {
             var later = ONE.with(c -> c.kubernetes("1.35.2"));
-            Converged.to(kha, later);
+            converge(kha, kha.plan(later));
             for (var stage : Rotation.values()) {
                 kha.apply(kha.rotate(later, stage, Rotation.Key.values())).orThrow();
             }
@@ -216,8 +234,7 @@ class NodeProxyTest {
             kha.backup(later, backup);
             fleet.crash(fleet.host(HOSTS.get(0).name()));
             var elsewhere = later.with(c -> c.masters(List.of(SPARE)));
-            kha.apply(kha.restore(elsewhere, backup)).orThrow();
-            Converged.check(kha, elsewhere);
+            converge(kha, kha.restore(elsewhere, backup));
             kha.apply(kha.resetCluster(elsewhere)).orThrow();
             var worker = fleet.host(WORKER.name());
             assertEquals(List.of(), worker.below("/etc/kha"));

@@ -20,6 +20,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,6 +96,22 @@ class EndpointTextsTest {
             nginx.accepts("-t", "-c", file("nginx.conf", text));
             assertEquals(
                     1, nginx.run("-t", "-c", file("wrong.conf", text + "}")).exit());
+        }
+    }
+
+    @Test
+    void nginxTakesTheProxyOfANode() throws IOException {
+        for (var each : List.of(cluster, six)) {
+            var proxied = each.with(c -> c.endpoint(Endpoint.nodeProxy().port(7443)));
+            var all = NginxConfig.all(each.masters(), proxied);
+            var text = NginxConfig.packaged(proxied, each.masters(), NginxConfig.DEBIAN_MODULE)
+                    .replace("pid /run/kha-nginx.pid", "pid " + folder.resolve("nginx.pid"))
+                    .replace(ReadyApiservers.LIST, file("ready.conf", ReadyApiservers.all(proxied, each.masters())))
+                    .replace(NginxConfig.ALL, file("all.conf", all));
+            Tool.of("nginx").accepts("-t", "-c", file("nginx.conf", text));
+            assertEquals(Optional.of(7443), NginxConfig.proxyPort(text));
+            assertEquals(Optional.empty(), NginxConfig.proxyPort(NginxConfig.container(each, each.masters())));
+            assertEquals(each.masters().stream().map(Host::address).toList(), NginxConfig.masters(all));
         }
     }
 

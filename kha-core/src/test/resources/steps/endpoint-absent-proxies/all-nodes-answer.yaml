@@ -1,0 +1,2 @@
+cluster: {proxy: 8443}
+expect: satisfied
