@@ -28,6 +28,7 @@ prepare() {
 cluster_up() {
     local want node failed=0 process processes=()
     want=$(printf 'masters=%s workers=%s version=%s runtime=%s family=%s' "$masters" "$workers" "$version" "$runtime" "$family")
+    [ "$lab_ip" = 4 ] || want+=" lab_ip=$lab_ip"
     if is_up && [ "$(cat "$lab_settings")" != "$want" ]; then
         [ "$replace" = yes ] || fail "another lab is up: $(cat "$lab_settings")" "asked for: $want" "To end it and start the new one: --replace. Or give the new one a name: KHA_LAB_NAME=kha-lab2"
         cluster_down
@@ -101,9 +102,11 @@ cluster_env() {
     for node in $(names worker "$workers"); do workers_at+=("$(address "$node")"); done
     print_pairs LAB_MASTERS "${masters_at[*]}" LAB_WORKERS "${workers_at[*]}" \
         LAB_MASTER_NAMES "$(names master "$masters" | paste -sd' ')" LAB_WORKER_NAMES "$(names worker "$workers" | paste -sd' ')" \
-        LAB_VIP "$lab_vip" LAB_INTERFACE eth0 LAB_KEY "$lab_key" LAB_KNOWN_HOSTS "$lab_known_hosts" LAB_VERSION "$version" LAB_RUNTIME "$runtime" \
+        LAB_VIP "$(numbered "$lab_vip_number")" LAB_INTERFACE eth0 LAB_KEY "$lab_key" LAB_KNOWN_HOSTS "$lab_known_hosts" LAB_VERSION "$version" LAB_RUNTIME "$runtime" \
         LAB_PROGRAMS "$folder/node" LAB_IMAGES "$folder/images" LAB_APT "http://$lab_gateway:$lab_apt_port/$(minor "$version")/" LAB_APT_KEY "$repository_key" \
         LAB_FAMILY "$family" LAB_NETNS "$network_namespace" LAB_STATE "$lab_state"
+    [[ $lab_ip != *,* ]] ||
+        print_pairs LAB_SECOND_ADDRESSES "$(for node in $(all_nodes); do echo "$node=$(address "$node" "${lab_ip#*,}")"; done | paste -sd' ')"
     [ "$family" != redhat ] ||
         print_pairs LAB_RPM "$rpm_uri/$(minor "$version")/" LAB_DOCKER_RPM "$rpm_uri/docker/" LAB_RPM_KEY "$repository_key"
 }

@@ -17,6 +17,7 @@ network_up() {
     ip -n "$lab_name" link set lo up
     ip -n "$lab_name" link show "$lab_bridge" >/dev/null 2>&1 || ip -n "$lab_name" link add "$lab_bridge" type bridge
     ip -n "$lab_name" address replace "$lab_gateway"/24 dev "$lab_bridge"
+    [[ $lab_ip != *6* ]] || ip -n "$lab_name" address replace "$(numbered 1 6)"/64 dev "$lab_bridge" nodad
     ip -n "$lab_name" link set "$lab_bridge" up
 }
 

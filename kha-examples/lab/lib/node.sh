@@ -16,7 +16,7 @@ node_make() {
     echo "$node" >"$root/etc/hostname"
     printf '127.0.0.1 localhost\n::1 localhost\n%s %s\n' "$(address "$node")" "$node" >"$root/etc/hosts"
     tr -d - </proc/sys/kernel/random/uuid >"$root/etc/machine-id"
-    printf '[Match]\nName=eth0\n\n[Network]\nAddress=%s/24\nGateway=%s\n' "$(address "$node")" "$lab_gateway" >"$root/etc/systemd/network/10-eth0.network"
+    node_network "$node" >"$root/etc/systemd/network/10-eth0.network"
     for type in ed25519 ecdsa rsa; do
         rm -f "$root/etc/ssh/ssh_host_${type}_key"
         ssh-keygen -q -t $type -N '' -C "root@$node" -f "$root/etc/ssh/ssh_host_${type}_key"
@@ -27,6 +27,13 @@ node_make() {
     node_modules "$root"
     if [ "$family" = redhat ]; then node_redhat "$root"; else node_runtime "$root"; fi
     touch "$folder/made"
+}
+
+# node_network NODE: its file for systemd-networkd.
+node_network() {
+    printf '[Match]\nName=eth0\n\n[Network]\n'
+    [[ $lab_ip != *4* ]] || printf 'Address=%s/24\nGateway=%s\n' "$(address "$1" 4)" "$lab_gateway"
+    [[ $lab_ip != *6* ]] || printf 'Address=%s/64\nGateway=%s\n' "$(address "$1" 6)" "$(numbered 1 6)"
 }
 
 node_mount() {

@@ -9,7 +9,9 @@ lab_mirror=${KHA_LAB_MIRROR:-https://dl.k8s.io} # where the official archives ar
 lab_bridge=br0
 lab_network=192.168.60                                 # a /24
 lab_gateway=$lab_network.1
-lab_vip=$lab_network.80                                # left free, for keepalived
+lab_vip_number=80                                      # left free, for keepalived
+lab_network6=fd00:60:                                  # a /64, with the same last numbers: fd00:60::71
+lab_ip=${KHA_LAB_IP:-4}                                # the families of the nodes' addresses, the main one first: 4, 6, 4,6 or 6,4
 lab_master_base=70                                     # master-1 is .71
 lab_worker_base=80                                     # worker-1 is .81
 lab_apt_port=8000
@@ -24,15 +26,19 @@ lab_key=$lab_state/key
 lab_known_hosts=$lab_state/known_hosts
 
 [[ $lab_name =~ ^[a-z][a-z0-9-]{0,30}$ ]] || { echo "lab: KHA_LAB_NAME must be like kha-lab: small letters, digits and -" >&2; exit 2; }
+[[ $lab_ip =~ ^(4|6|4,6|6,4)$ ]] || { echo "lab: KHA_LAB_IP must be 4, 6, 4,6 or 6,4" >&2; exit 2; }
 
 # names KIND COUNT: master-1 master-2 ...
 names() { local i; for ((i = 1; i <= $2; i++)); do echo "$1-$i"; done; }
 
-# address NODE: its address, known from its name alone.
+# numbered NUMBER [4|6]: an address of the lab's network; without a family, in the main one.
+numbered() { if [ "${2:-${lab_ip%,*}}" = 4 ]; then echo "$lab_network.$1"; else echo "$lab_network6:$1"; fi; }
+
+# address NODE [4|6]: its address, known from its name alone.
 address() {
     case $1 in
-        master-*) echo "$lab_network.$((lab_master_base + ${1#master-}))" ;;
-        worker-*) echo "$lab_network.$((lab_worker_base + ${1#worker-}))" ;;
+        master-*) numbered $((lab_master_base + ${1#master-})) "${2:-}" ;;
+        worker-*) numbered $((lab_worker_base + ${1#worker-})) "${2:-}" ;;
     esac
 }
 

@@ -169,6 +169,11 @@ public final class Cluster {
         return draft.serviceSubnet();
     }
 
+    /** The second family of addresses; empty if the cluster has only IPv4, or only IPv6. */
+    public Optional<DualStack> dualStack() {
+        return Optional.ofNullable(draft.dualStack());
+    }
+
     /** The DNS domain of the services. The default is {@code cluster.local}. */
     public String dnsDomain() {
         return draft.dnsDomain();
@@ -269,6 +274,7 @@ public final class Cluster {
         private ServiceProxy serviceProxy;
         private @Nullable CloudProvider cloudProvider;
         private String serviceSubnet;
+        private @Nullable DualStack dualStack;
         private String dnsDomain;
         private @Nullable ContainerRuntime runtime;
         private Programs programs;
@@ -293,6 +299,7 @@ public final class Cluster {
             serviceProxy = draft.serviceProxy();
             cloudProvider = draft.cloudProvider();
             serviceSubnet = draft.serviceSubnet();
+            dualStack = draft.dualStack();
             dnsDomain = draft.dnsDomain();
             runtime = draft.runtime();
             programs = draft.programs();
@@ -434,6 +441,12 @@ public final class Cluster {
             return this;
         }
 
+        /** Gives the cluster a second family of addresses, so that it has both IPv4 and IPv6. A running cluster cannot get or lose it. */
+        public Builder dualStack(DualStack dualStack) {
+            this.dualStack = Objects.requireNonNull(dualStack, "dualStack");
+            return this;
+        }
+
         /** Sets the DNS domain of the services. The default is {@code cluster.local}. */
         public Builder dnsDomain(String domain) {
             this.dnsDomain = Objects.requireNonNull(domain, "dnsDomain");
@@ -521,6 +534,7 @@ public final class Cluster {
                             endpoint,
                             network,
                             serviceSubnet,
+                            dualStack,
                             dnsDomain,
                             runtime,
                             serviceProxy,

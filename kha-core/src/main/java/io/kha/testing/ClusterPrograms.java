@@ -143,10 +143,16 @@ final class ClusterPrograms {
     /** kha's own script: sets the routes that are written in it and takes away all others. */
     private static CommandAnswer podRoutes(SimulatedHost host, List<String> argv, byte[] input) {
         host.parts().routes.clear();
-        ROUTE.matcher(host.text(argv.get(0)))
-                .results()
-                .forEach(r -> host.parts().routes.put(r.group(1), r.group(2)));
-        return Program.ok("");
+        var answer = Program.ok("");
+        for (var route : ROUTE.matcher(host.text(argv.get(0))).results().toList()) {
+            if (host.addresses().stream()
+                    .anyMatch(own -> own.contains(":") == route.group(2).contains(":"))) {
+                host.parts().routes.put(route.group(1), route.group(2));
+            } else {
+                answer = Program.failed(1, "RTNETLINK answers: No route to host\n");
+            }
+        }
+        return answer;
     }
 
     /** Knows the wait for keepalived's check, the search for closed ports, and connecting to an address and port. */
@@ -214,6 +220,9 @@ final class ClusterPrograms {
                             "2: " + device + ": <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 state UP mode DEFAULT\n")
                     : Program.failed(1, "Device \"" + asked + "\" does not exist.\n");
         }
+        if (argv.equals(List.of("ip", "-6", "route", "show", "proto", "ra"))) {
+            return Program.ok(""); // no router advertises
+        }
         if (argv.size() > 3 && argv.subList(2, 4).equals(List.of("route", "show"))) {
             var six = argv.get(1).equals("-6");
             return Program.ok(host.parts().routes.entrySet().stream()
@@ -229,7 +238,9 @@ final class ClusterPrograms {
             return Defaults.unknown(argv);
         }
         return Program.ok("1: lo    inet 127.0.0.1/8 scope host lo\\       valid_lft forever preferred_lft forever\n"
-                + line(device, host.address(), host.address().contains(":") ? "/64" : "/24", "global")
+                + host.addresses().stream()
+                        .map(own -> line(device, own, own.contains(":") ? "/64" : "/24", "global"))
+                        .collect(Collectors.joining())
                 + (host.text(FlannelDaemon.BRIDGE).isEmpty()
                         ? ""
                         : line("docker0", host.text(FlannelDaemon.BRIDGE), "", "global"))

@@ -1,5 +1,6 @@
 package io.kha.testing;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.transport.Digests;
@@ -146,11 +147,22 @@ final class Controllers {
                 if (next.at("/status/addresses/0") instanceof ObjectNode address) {
                     address.put(
                             "address", fleet.host(name).parts().kubeletOptions.address(fleet.host(name)));
+                    secondAddress(next.withArray("/status/addresses"), fleet.host(name));
                 }
                 Kubelet.rotate(fleet.host(name));
             }
             objects.put(new ApiPath("v1", "", "nodes", name, "", Map.of()), next);
         }
+    }
+
+    private static void secondAddress(ArrayNode addresses, SimulatedHost host) {
+        if (addresses.path(1).path("type").asText().equals("InternalIP")) {
+            addresses.remove(1);
+        }
+        host.parts().kubeletOptions.secondAddress(host).ifPresent(second -> addresses
+                .insertObject(1)
+                .put("type", "InternalIP")
+                .put("address", second));
     }
 
     /** All fields that the official client requires. */

@@ -69,6 +69,9 @@ final class Defaults {
 
     /** Prints the lines with a text in all XML files of a folder. */
     private static CommandAnswer grep(SimulatedHost host, List<String> argv, byte[] input) {
+        if (argv.contains("--include=accept_ra")) {
+            return Program.ok("/proc/sys/net/ipv6/conf/" + host.fleet().networkInterface() + "/accept_ra:1\n");
+        }
         if (argv.size() != 5 || !argv.get(2).equals("--include=*.xml")) {
             return unknown(argv);
         }

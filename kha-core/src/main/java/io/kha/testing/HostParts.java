@@ -2,6 +2,7 @@ package io.kha.testing;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,6 +16,9 @@ final class HostParts {
     final Kernel kernel;
     final Runs runs = new Runs();
     final StaticPods pods = new StaticPods();
+    /** Addresses of its interface beside the host's own. */
+    final List<String> addresses = new ArrayList<>();
+
     /** Routes that programs have set: network to next hop. */
     final Map<String, String> routes = new TreeMap<>();
 

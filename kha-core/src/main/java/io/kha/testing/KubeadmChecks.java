@@ -20,6 +20,11 @@ final class KubeadmChecks {
                 host.sysctl("net.ipv4.ip_forward").equals("1"),
                 "/proc/sys/net/ipv4/ip_forward contents are not set to 1");
         check(
+                "FileContent--proc-sys-net-ipv6-conf-default-forwarding",
+                !host.address().contains(":")
+                        || host.sysctl("net.ipv6.conf.default.forwarding").equals("1"),
+                "/proc/sys/net/ipv6/conf/default/forwarding contents are not set to 1");
+        check(
                 "Swap",
                 host.text("/proc/swaps").lines().count() <= 1
                         || KubernetesPrograms.kubeadm(host) >= 23, // which warns of swap

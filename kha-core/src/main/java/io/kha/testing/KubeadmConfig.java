@@ -51,8 +51,12 @@ final class KubeadmConfig {
 
     /** Refuses a pods' network that nodes' shares do not fit into. From 1.21 on kubeadm looks, at the flag of the family alone. */
     static void shares(SimulatedHost host, ObjectNode cluster) {
-        var pods = cluster.at("/networking/podSubnet").asText();
-        var flags = cluster.at("/controllerManager/extraArgs");
+        for (var pods : cluster.at("/networking/podSubnet").asText().split(",", -1)) {
+            shares(host, pods, cluster.at("/controllerManager/extraArgs"));
+        }
+    }
+
+    private static void shares(SimulatedHost host, String pods, JsonNode flags) {
         if (KubernetesPrograms.kubeadm(host) < 21
                 || flag(flags, "allocate-node-cidrs", "true").equals("false")) {
             return;

@@ -2,6 +2,7 @@ package io.kha.testing;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,6 +27,11 @@ record KubeletOptions(List<String> words) {
                 .filter(address -> !List.of("0.0.0.0", "::").contains(address))
                 .findFirst()
                 .orElse(host.address());
+    }
+
+    /** The second address of the flag; empty if the host lacks it, because the kubelet checks that. */
+    Optional<String> secondAddress(SimulatedHost host) {
+        return list("--node-ip").skip(1).filter(host.addresses()::contains).findFirst();
     }
 
     /** Gives a new node the labels and taints of the flags. */

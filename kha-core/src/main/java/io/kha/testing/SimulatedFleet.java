@@ -69,9 +69,9 @@ public final class SimulatedFleet implements Transport {
         return new SimulatedFleet(hosts, MadeUpAddresses.of(hosts), "eth0");
     }
 
-    /** Bare hosts for a cluster. Their network interface is the one that its VIP is to be on, else {@code eth0}. */
+    /** Bare hosts for a cluster, with their second addresses. Their network interface is the one that its VIP is to be on, else {@code eth0}. */
     public static SimulatedFleet of(Cluster cluster) {
-        return new SimulatedFleet(
+        var fleet = new SimulatedFleet(
                 cluster.hosts(),
                 MadeUpAddresses.of(cluster),
                 cluster.endpoint()
@@ -79,6 +79,9 @@ public final class SimulatedFleet implements Transport {
                         .map(Vip::interfaceName)
                         .filter(name -> !name.isEmpty())
                         .orElse("eth0"));
+        cluster.dualStack().ifPresent(dual -> cluster.hosts()
+                .forEach(host -> dual.addressOf(host).ifPresent(fleet.host(host.name())::addAddress)));
+        return fleet;
     }
 
     /**

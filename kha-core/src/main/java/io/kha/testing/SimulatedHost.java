@@ -2,6 +2,7 @@ package io.kha.testing;
 
 import io.kha.Host;
 import io.kha.internal.model.Ip;
+import io.kha.internal.util.Lists;
 import io.kha.transport.ContainerState;
 import io.kha.transport.Engine;
 import io.kha.transport.FileState;
@@ -52,6 +53,16 @@ public final class SimulatedHost {
             this.address = parsed.toCanonicalString();
             fleet.moved(this, former);
         });
+    }
+
+    /** Its address, then those that were added. */
+    public List<String> addresses() {
+        return fleet.locked(() -> Lists.concat(List.of(address()), parts.addresses));
+    }
+
+    /** Gives its network interface one more address for good, such as the second one of a {@link io.kha.DualStack}. */
+    public void addAddress(String address) {
+        fleet.changing(() -> parts.addresses.add(Ip.canonical(address)));
     }
 
     /** The fleet it is of. */

@@ -191,6 +191,19 @@ class CrashTest {
                 .toList());
     }
 
+    @Test
+    void aHostWithTwoFamiliesLosesPowerWhileItGetsItsNetwork() {
+        for (var operation : List.of("sysctl net.ipv6.conf.all.forwarding", "write /usr/local/sbin/kha-pod-routes")) {
+            var lab = Trial.prepared(Trial.Kind.DUAL_STACK);
+            lab.fleet.failAt(
+                    p -> p.op() != null && p.op().describe().startsWith(operation),
+                    Failure.of(Failure.Kind.CRASH_AFTER));
+            assertInstanceOf(Outcome.Failed.class, lab.apply(), operation);
+            lab.fleet.hosts().forEach(lab.fleet::boot);
+            converges(lab);
+        }
+    }
+
     private static void dies(int before, int after, AtomicInteger died) {
         var lab = new Lab();
         var killer = new Killer(lab.fleet, before, after);

@@ -41,6 +41,13 @@ class SeedsTest {
     }
 
     @Test
+    void theSameWithTwoFamiliesOfAddresses() {
+        for (long seed = TwoFamilies.FIRST_SEED; seed < TwoFamilies.FIRST_SEED + 3; seed++) {
+            assertEquals("", new Trial(seed).run(Trial.undisturbed(Trial.Kind.DUAL_STACK)));
+        }
+    }
+
+    @Test
     void oneSeedOneTrace() {
         var wanted = undisturbed();
         for (long seed : List.of(0L, 1L, 2L, 5L, 8L, 33L)) {

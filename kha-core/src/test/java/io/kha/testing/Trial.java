@@ -36,13 +36,17 @@ final class Trial {
         UPGRADE,
         MASTER_REPLACED,
         MASTER_INSTALLED_ANEW,
-        MASTER_LEAVES;
+        MASTER_LEAVES,
+        DUAL_STACK;
 
         static Kind of(long seed) {
+            if (TwoFamilies.areFor(seed)) {
+                return DUAL_STACK;
+            }
             return switch ((int) Math.floorMod(seed, 3L)) {
                 case 0 -> BRING_UP;
                 case 1 -> NOTHING;
-                default -> values()[2 + (int) Math.floorMod(Math.floorDiv(seed, 3L), values().length - 2L)];
+                default -> values()[2 + (int) Math.floorMod(Math.floorDiv(seed, 3L), MASTER_LEAVES.ordinal() - 1L)];
             };
         }
 
@@ -53,6 +57,7 @@ final class Trial {
                         c.etcd(Etcd.external().extraArgs(Map.of("quota-backend-bytes", "4294967296")));
                     case WORKER_ADDED -> c.workers("10.0.0.11", "10.0.0.12", "10.0.0.13");
                     case UPGRADE -> c.kubernetes("1.37.0");
+                    case DUAL_STACK -> c.dualStack(TwoFamilies.SECOND);
                     case MASTER_REPLACED, MASTER_LEAVES ->
                         c.masters("10.0.0.2", "10.0.0.3", "10.0.0.13").leaving("10.0.0.1");
                     case ROUTER_ID ->
@@ -113,6 +118,9 @@ final class Trial {
     static Lab prepared(Kind kind) {
         if (kind == Kind.BRING_UP) {
             return new Lab(kind.cluster(), bareHosts());
+        }
+        if (kind == Kind.DUAL_STACK) {
+            return new Lab(kind.cluster());
         }
         var fleet = Fleets.builtOnce(Trial::broughtUp);
         var lab = new Lab(kind.cluster(), fleet);

@@ -63,6 +63,9 @@ final class Walk {
 
         var recipe = Recipe.standard(Lab.API);
         site = new Site(folder, options -> options.recipe(without.isEmpty() ? recipe : recipe.without(without)));
+        if (TwoFamilies.areFor(seed)) {
+            TwoFamilies.give(site.fleet);
+        }
         operator = new Operator(site, log, (plan, loses) -> carryOut(plan, loses, false));
         // Companies give one authority to all their clusters, which then tells none apart.
         var issuer = new Issuer(Lab.seeded(1), () -> Lab.KEYS.get(0));
@@ -78,6 +81,9 @@ final class Walk {
             var cluster = team == 0 ? Site.cluster(0, "h1 h2 h3", "h4") : Site.cluster(1, "h5", "h6");
             definitions.add(new ArrayList<>(List.of(cluster.with(c -> {
                 c.etcd(random.nextInt(3) == 0 ? Etcd.stacked() : Etcd.external());
+                if (TwoFamilies.areFor(seed)) {
+                    c.dualStack(TwoFamilies.SECOND);
+                }
                 if (seed % 2 == 0) {
                     c.pki(p -> p.clusterCa(authority.certificate(), authority.key())
                             .etcdCa(ofEtcd.certificate(), ofEtcd.key()));

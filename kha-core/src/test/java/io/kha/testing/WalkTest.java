@@ -39,6 +39,11 @@ class WalkTest {
         assertTrue(failed.isEmpty(), () -> String.join("\n", failed));
     }
 
+    @Test
+    void theSameWithTwoFamiliesOfAddresses() {
+        assertEquals("", walk(TwoFamilies.FIRST_SEED, ""));
+    }
+
     /** The search begins at a seed that has found the gap, and goes on if a change has moved it. */
     @ParameterizedTest
     @CsvSource({

@@ -3,6 +3,7 @@ package io.kha.examples;
 import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Cni;
+import io.kha.DualStack;
 import io.kha.Endpoint;
 import io.kha.Etcd;
 import io.kha.Host;
@@ -69,13 +70,29 @@ public record Lab(Map<String, String> env) {
 
     /** A highly available cluster on all of its hosts, with everything sent from the controller. */
     public Cluster cluster() {
-        return offline(Cluster.of("lab", c -> c.kubernetes(get("LAB_VERSION"))
+        return offline(Cluster.of("lab", c -> networks(c)
+                .kubernetes(get("LAB_VERSION"))
                 .masters(hosts("MASTER"))
                 .workers(hosts("WORKER"))
                 .etcd(Etcd.external())
                 .endpoint(Endpoint.vip(get("LAB_VIP")).on(get("LAB_INTERFACE")).port(8443))
-                .network(Cni.bridge("10.244.0.0/16"))
                 .programs(Programs.folder(Path.of(get("LAB_PROGRAMS"))))));
+    }
+
+    /** Networks in the families that the lab's hosts have. */
+    private Cluster.Builder networks(Cluster.Builder cluster) {
+        var four = DualStack.of("10.244.0.0/16", "10.96.0.0/12");
+        var six = DualStack.of("fd00:10:244::/56", "fd00:10:96::/112");
+        var first = get("LAB_VIP").contains(":") ? six : four;
+        if (env.containsKey("LAB_SECOND_ADDRESSES")) {
+            var second = first.equals(six) ? four : six;
+            for (var entry : get("LAB_SECOND_ADDRESSES").split(" ", -1)) {
+                var words = entry.split("=", 2);
+                second = second.address(words[0], words[1]);
+            }
+            cluster.dualStack(second);
+        }
+        return cluster.network(Cni.bridge(first.podSubnet())).serviceSubnet(first.serviceSubnet());
     }
 
     /** The same cluster for hosts without Internet: programs and images come from the controller. */

@@ -6,6 +6,7 @@ import io.kha.InvalidClusterException;
 import io.kha.Kubeadm.Component;
 import io.kha.NodeProxy;
 import io.kha.Problem;
+import io.kha.internal.model.IpFamily;
 import io.kha.internal.render.ApiNames;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
@@ -98,10 +99,10 @@ public final class Disagreements {
                         + (cluster.endpoint().vip().isPresent() ? " as kha's VIP" : "")
                         + (cluster.endpoint() instanceof NodeProxy ? " as kha's proxy" : ""),
                 "network",
-                network.kind().name().toLowerCase(Locale.ROOT) + " " + network.podSubnet() + " /"
-                        + network.nodePrefix(),
+                network.kind().name().toLowerCase(Locale.ROOT) + " " + IpFamily.podSubnets(cluster) + " /"
+                        + IpFamily.joined(cluster, IpFamily::nodePrefix),
                 "serviceSubnet",
-                cluster.serviceSubnet(),
+                IpFamily.serviceSubnets(cluster),
                 "dnsDomain",
                 cluster.dnsDomain(),
                 "runtime",

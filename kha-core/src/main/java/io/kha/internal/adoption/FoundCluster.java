@@ -58,11 +58,14 @@ public record FoundCluster(JsonNode settings, JsonNode kubelet, JsonNode kubePro
     static Host host(JsonNode node) {
         return Host.of(
                 node.at("/metadata/name").asText(),
-                Documents.items(node.at("/status/addresses"))
-                        .filter(address -> address.path("type").asText().equals("InternalIP"))
-                        .map(address -> Ip.canonical(address.path("address").asText()))
-                        .findFirst()
-                        .orElse(""));
+                addresses(node).stream().findFirst().orElse(""));
+    }
+
+    static List<String> addresses(JsonNode node) {
+        return Documents.items(node.at("/status/addresses"))
+                .filter(address -> address.path("type").asText().equals("InternalIP"))
+                .map(address -> Ip.canonical(address.path("address").asText()))
+                .toList();
     }
 
     /** The nodes' container runtimes by name. */

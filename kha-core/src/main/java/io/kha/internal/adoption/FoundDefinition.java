@@ -40,14 +40,16 @@ public final class FoundDefinition {
             String name, FoundCluster found, List<Host> masters, List<Host> workers, List<NodeFiles> nodes) {
         int port = nodes.get(0).port();
         var manager = flags(found, "kube-controller-manager");
+        var families = FoundFamilies.of(found);
+        var second = families.second(manager);
         var builder = Cluster.builder(name)
                 .kubernetes(found.version())
                 .masters(masters)
                 .workers(workers)
                 .programs(Programs.present())
                 .etcd(etcd(found))
-                .network(network(found, manager))
-                .serviceSubnet(found.network("serviceSubnet"))
+                .network(network(families.pods().get(0), manager))
+                .serviceSubnet(families.services().get(0))
                 .dnsDomain(found.network("dnsDomain"))
                 .kubeadm(k -> k.bindPort(port)
                         .extraArgs(Component.APISERVER, flags(found, "kube-apiserver"))
@@ -75,6 +77,7 @@ public final class FoundDefinition {
         if (!List.of("registry.k8s.io", "k8s.gcr.io").contains(found.repository())) {
             builder.images(i -> i.repository(found.repository()));
         }
+        second.ifPresent(builder::dualStack);
         return withFields(builder.build(), found);
     }
 
@@ -104,8 +107,8 @@ public final class FoundDefinition {
     }
 
     /** Takes the size of a node's subnet out of the controller-manager's flags. */
-    private static Cni network(FoundCluster found, Map<String, String> manager) {
-        var network = Cni.none(found.network("podSubnet"));
+    private static Cni network(String pods, Map<String, String> manager) {
+        var network = Cni.none(pods);
         for (var flag : List.copyOf(manager.keySet())) {
             var size = manager.getOrDefault(flag, "");
             if (flag.matches("node-cidr-mask-size(-ipv[46])?") && size.matches("\\d{1,3}")) {

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Kubeadm.Component;
 import io.kha.Problem;
 import io.kha.internal.model.Ip;
+import io.kha.internal.model.IpFamily;
 import io.kha.internal.pki.BadPemException;
 import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.render.ApiNames;
@@ -89,10 +90,12 @@ public final class Losses {
 
     private void kubelet(NodeFiles node) {
         var name = node.seen().host().name();
+        var flags = node.kubeletFlags();
+        flags.remove("node-ip", IpFamily.nodeIp(cluster, node.seen().host()));
         warn(
                 name,
                 "these flags of the kubelet are not in the definition, and are lost when the host joins anew",
-                Documents.differences(node.kubeletFlags(), cluster.kubeadm().extraArgs(Component.KUBELET)),
+                Documents.differences(flags, cluster.kubeadm().extraArgs(Component.KUBELET)),
                 "move them to KUBELET_EXTRA_ARGS in /etc/default/kubelet or /etc/sysconfig/kubelet");
         var own = KubeadmsOwn.chosen(
                 "KubeletConfiguration", Documents.first(node.seen().text(NodeFiles.KUBELET.path())));

@@ -29,12 +29,7 @@ public final class Obstacles {
                     "networking.podSubnet is not set",
                     "set it to the pods' network, and give controllerManager the flag allocate-node-cidrs=false"));
         }
-        if ((found.network("podSubnet") + found.network("serviceSubnet")).contains(",")) {
-            all.add(Problem.error(
-                    CONFIG,
-                    "the networks have IPv4 and IPv6, and a definition has one family",
-                    "keep this cluster with kubeadm"));
-        }
+        all.addAll(FoundFamilies.of(found).obstacles());
         var folder = found.settings().path("certificatesDir").asText(PkiFiles.FOLDER);
         if (!PkiFiles.FOLDER.equals(folder.replaceFirst("/?$", "/"))) {
             all.add(Problem.error(

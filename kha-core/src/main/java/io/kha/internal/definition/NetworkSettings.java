@@ -4,8 +4,10 @@ import static io.kha.internal.definition.Scalars.NUMBER;
 import static io.kha.internal.definition.Scalars.TEXT;
 
 import io.kha.Cni;
+import io.kha.DualStack;
 import io.kha.internal.model.Ip;
 import io.kha.internal.model.YesNo;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -69,7 +71,46 @@ final class NetworkSettings {
                             Cni::none),
                     is(Cni.Kind.NONE));
 
+    static final Section<DualStack, DualStack> DUAL_STACK = new Section<DualStack, DualStack>(
+                    () -> DualStack.of("", ""), dual -> DualStack.of(dual.podSubnet(), dual.serviceSubnet()))
+            .required(
+                    "podSubnet",
+                    "\"fd00:10:244::/56\"",
+                    "The second network of the pods in CIDR form.",
+                    TEXT,
+                    DualStack::podSubnet,
+                    DualStack::podSubnet)
+            .required(
+                    "serviceSubnet",
+                    "\"fd00:10:96::/112\"",
+                    "The second network of the services in CIDR form.",
+                    TEXT,
+                    DualStack::serviceSubnet,
+                    DualStack::serviceSubnet)
+            .key(
+                    "nodePrefix",
+                    "64",
+                    "The prefix length of each node's part of the pods' second network. Default: 64, and 24 for IPv4.",
+                    NUMBER,
+                    DualStack::nodePrefix,
+                    DualStack::nodePrefix)
+            .key(
+                    "addresses",
+                    "{m1: \"fd00::11\"}",
+                    "The second address of every node, by the host's name or first address.",
+                    new MapCodec<>(TEXT, host -> "\"fd00::11\""),
+                    DualStack::addresses,
+                    NetworkSettings::withAddresses);
+
     private NetworkSettings() {}
+
+    private static DualStack withAddresses(DualStack dual, Map<String, String> addresses) {
+        var with = dual;
+        for (var entry : addresses.entrySet()) {
+            with = with.address(entry.getKey(), entry.getValue());
+        }
+        return with;
+    }
 
     private static Optional<String> meant(String text) {
         if (Ip.interfaceAddress(text).isPresent()) {

@@ -131,6 +131,13 @@ final class Settings {
                     Draft::serviceSubnet,
                     Cluster.Builder::serviceSubnet)
             .key(
+                    "dualStack",
+                    "{podSubnet: \"fd00:10:244::/56\", serviceSubnet: \"fd00:10:96::/112\", addresses: {m1: \"fd00::11\"}}",
+                    "The second family of addresses, for a cluster with both IPv4 and IPv6. Default: only the family of the hosts' addresses.",
+                    new SectionCodec<>(NetworkSettings.DUAL_STACK),
+                    Draft::dualStack,
+                    Cluster.Builder::dualStack)
+            .key(
                     "dnsDomain",
                     "cluster.local",
                     "The DNS domain of the services. Default: cluster.local.",

@@ -4,6 +4,7 @@ import io.kha.Binaries;
 import io.kha.CloudProvider;
 import io.kha.Cni;
 import io.kha.ContainerRuntime;
+import io.kha.DualStack;
 import io.kha.Endpoint;
 import io.kha.Etcd;
 import io.kha.Host;
@@ -38,6 +39,7 @@ public record Draft(
         @Nullable Endpoint endpoint,
         @Nullable Cni network,
         String serviceSubnet,
+        @Nullable DualStack dualStack,
         String dnsDomain,
         @Nullable ContainerRuntime runtime,
         ServiceProxy serviceProxy,
@@ -64,6 +66,7 @@ public record Draft(
                 null,
                 null,
                 "10.96.0.0/12",
+                null,
                 "cluster.local",
                 null,
                 ServiceProxy.kubeProxy(),
@@ -103,6 +106,7 @@ public record Draft(
                 endpoint,
                 network,
                 Ip.canonicalNetwork(serviceSubnet.strip()),
+                dualStack,
                 dnsDomain.strip().toLowerCase(Locale.ROOT),
                 runtime,
                 serviceProxy,

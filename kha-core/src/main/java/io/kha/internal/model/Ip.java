@@ -6,6 +6,8 @@ import inet.ipaddr.IPAddressString;
 import inet.ipaddr.IPAddressStringParameters;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Addresses and networks, read strictly: full dotted quads or IPv6 text, no zones, no wildcards, no leading zeros. */
 public final class Ip {
@@ -36,6 +38,14 @@ public final class Ip {
     /** The canonical text of an address, or the text itself when it is not one. */
     public static String canonical(String text) {
         return address(text).map(IPAddress::toCanonicalString).orElse(text);
+    }
+
+    /** The canonical text of networks with commas between them; what is not a network stays. */
+    public static String canonicalNetworks(String text) {
+        return Stream.of(text.split(",", -1))
+                .map(String::strip)
+                .map(Ip::canonicalNetwork)
+                .collect(Collectors.joining(","));
     }
 
     /** The canonical text of a network, or the text itself when it is not one. */

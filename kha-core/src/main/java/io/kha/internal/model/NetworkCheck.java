@@ -31,14 +31,14 @@ final class NetworkCheck implements Check {
                                     ".network(Cni.flannel(\"10.244.0.0/16\"))", "network: {flannel: 10.244.0.0/16}"));
         } else {
             pods = network("network", cni.podSubnet(), "10.244.0.0/16", findings);
-            pods.ifPresent(p -> shares(cni, p, draft, findings));
+            pods.ifPresent(p -> shares("network", cni.nodePrefix(), p, draft, findings));
             pods.filter(p -> cni.kind() != Cni.Kind.BRIDGE && draft.binaries() == null)
                     .ifPresent(p -> defaultShares(p, draft, findings));
             settings(cni, findings);
             manifest(cni, findings);
         }
         var services = network("serviceSubnet", draft.serviceSubnet(), "10.96.0.0/12", findings);
-        services.ifPresent(s -> serviceSize(s, findings));
+        services.ifPresent(s -> serviceSize("serviceSubnet", s, findings));
         if (pods.isPresent() && services.isPresent() && overlap(pods.get(), services.get())) {
             findings.error(
                     "serviceSubnet",
@@ -49,8 +49,16 @@ final class NetworkCheck implements Check {
         services.ifPresent(s -> hosts("serviceSubnet", s, draft, findings));
     }
 
-    private static Optional<IPAddress> network(String where, String text, String example, Findings findings) {
+    static Optional<IPAddress> network(String where, String text, String example, Findings findings) {
         var network = Ip.network(text);
+        if (network.isEmpty() && text.contains(",")) {
+            findings.error(
+                    where,
+                    Shown.quoted(text) + " is more than one network",
+                    "give one network here; for both IPv4 and IPv6, set the second family with "
+                            + findings.syntax(".dualStack(DualStack.of(..))", "dualStack"));
+            return network;
+        }
         if (network.isEmpty()) {
             var remedy = Ip.interfaceAddress(text)
                     .map(a -> "write the network as " + a.toPrefixBlock().toCanonicalString())
@@ -71,23 +79,22 @@ final class NetworkCheck implements Check {
         return network;
     }
 
-    private static void shares(Cni cni, IPAddress pods, Draft draft, Findings findings) {
-        int share = cni.nodePrefix();
+    static void shares(String where, int share, IPAddress pods, Draft draft, Findings findings) {
         int whole = pods.getNetworkPrefixLength();
         int nodes = draft.masters().size() + draft.workers().size();
         if (share > pods.getBitCount() - 2 || share < 1) {
             findings.error(
-                    "network.nodePrefix",
+                    where + ".nodePrefix",
                     "/" + share + " leaves a node no addresses for pods",
                     "use a shorter prefix, for example " + (pods.isIPv4() ? "24" : "64"));
         } else if (share - whole > 16) {
             findings.error(
-                    "network.nodePrefix",
+                    where + ".nodePrefix",
                     "/" + share + " divides " + pods + " into more node subnets than Kubernetes supports",
                     "use at most " + (whole + 16));
         } else if (share < whole || 1L << (share - whole) < nodes) {
             findings.error(
-                    "network",
+                    where,
                     nodes + " nodes need a /" + share + " subnet each, but " + pods + " has room for "
                             + (share < whole ? 0 : 1L << (share - whole)),
                     "use a larger network or a longer " + findings.syntax(".nodePrefix(..)", "nodePrefix"));
@@ -148,11 +155,11 @@ final class NetworkCheck implements Check {
         }
     }
 
-    private static void serviceSize(IPAddress services, Findings findings) {
+    static void serviceSize(String where, IPAddress services, Findings findings) {
         int bits = services.getBitCount() - services.getNetworkPrefixLength();
         if (bits > 20 || bits < 4) {
             findings.error(
-                    "serviceSubnet",
+                    where,
                     services + " is too " + (bits < 4 ? "small" : "large"),
                     "use a prefix length from " + (services.getBitCount() - 20) + " to "
                             + (services.getBitCount() - 4));
@@ -168,7 +175,8 @@ final class NetworkCheck implements Check {
             findings.error(
                     where,
                     network + " is not of the same family as the hosts' addresses",
-                    "use IPv4 for all, or IPv6 for all");
+                    "use IPv4 for all, or IPv6 for all; the other family belongs into "
+                            + findings.syntax(".dualStack(..)", "dualStack"));
             return;
         }
         draft.hosts().stream()
@@ -191,9 +199,9 @@ final class NetworkCheck implements Check {
     }
 
     /** Pods get every address of their network, services single ones: such clusters work until one gets the address of a host. */
-    private static void report(String where, String what, Findings findings) {
+    static void report(String where, String what, Findings findings) {
         var remedy = "use a network that contains no host and no endpoint";
-        if (where.equals("serviceSubnet")) {
+        if (where.endsWith("serviceSubnet")) {
             findings.warning(
                     where, what + "; a service may get that address, and then pods do not reach the host", remedy);
         } else {
@@ -201,7 +209,7 @@ final class NetworkCheck implements Check {
         }
     }
 
-    private static boolean overlap(IPAddress a, IPAddress b) {
+    static boolean overlap(IPAddress a, IPAddress b) {
         return a.isIPv4() == b.isIPv4() && Objects.nonNull(a.intersect(b));
     }
 }

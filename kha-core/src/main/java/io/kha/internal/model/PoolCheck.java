@@ -187,17 +187,23 @@ final class PoolCheck implements Check {
         if (!most.matches("[0-9]{1,9}")) {
             findings.error(where, Shown.quoted(most) + " is not a number of pods", "give a whole number, such as 110");
         } else if (cni != null && cni.kind() != Cni.Kind.NONE) {
-            Ip.network(cni.podSubnet())
-                    .map(pods -> pods.getBitCount() - cni.nodePrefix())
-                    .filter(bits -> bits >= 2 && bits < 30)
-                    .map(bits -> (1 << bits) - 3)
-                    .filter(addresses -> addresses < Integer.parseInt(most))
-                    .ifPresent(addresses -> findings.error(
-                            where,
-                            "a node is to run " + most + " pods, but its /" + cni.nodePrefix() + " has addresses for "
-                                    + addresses,
-                            "allow fewer pods, or give the network a shorter nodePrefix"));
+            room(where, most, cni.podSubnet(), cni.nodePrefix(), findings);
+            Optional.ofNullable(draft.dualStack())
+                    .ifPresent(dual -> room(where, most, dual.podSubnet(), dual.nodePrefix(), findings));
         }
+    }
+
+    private static void room(String where, String most, String podSubnet, int nodePrefix, Findings findings) {
+        Ip.network(podSubnet)
+                .map(pods -> pods.getBitCount() - nodePrefix)
+                .filter(bits -> bits >= 2 && bits < 30)
+                .map(bits -> (1 << bits) - 3)
+                .filter(addresses -> addresses < Integer.parseInt(most))
+                .ifPresent(addresses -> findings.error(
+                        where,
+                        "a node is to run " + most + " pods, but its /" + nodePrefix + " has addresses for "
+                                + addresses,
+                        "allow fewer pods, or give the network a shorter nodePrefix"));
     }
 
     /** The cluster's DNS tolerates the taint of masters, and kubeadm's also CriticalAddonsOnly. */

@@ -311,6 +311,16 @@ public record Release(Version version) {
         return since(23);
     }
 
+    /** Whether a cluster can have both IPv4 and IPv6 in every release from this one on. */
+    public boolean hasDualStack() {
+        return since(23);
+    }
+
+    /** Whether a kubelet with a cloud provider takes two addresses in its flag, by default (the gate CloudDualStackNodeIPs). */
+    public boolean cloudTakesTwoAddresses() {
+        return since(29);
+    }
+
     /** The names of the images of the cluster's DNS. */
     public List<String> dnsImages() {
         return since(11) ? List.of("coredns") : List.of("k8s-dns-kube-dns", "k8s-dns-dnsmasq-nanny", "k8s-dns-sidecar");

@@ -320,7 +320,7 @@ public final class StandardRecipe {
                 oneAtATime(Where.unlessStacked(KUBEADM_MASTERS), new EtcdServersListed()),
                 oneAtATime(SettingNotes.on(MASTERS), new ControlPlaneSet()),
                 oneAtATime(SettingNotes.on(NODES), new EndpointMoved()),
-                on(KubeletMoved::workers, new KubeletMoved()),
+                on(KubeletMoved::nodes, new KubeletMoved()),
                 oneAtATime(SettingNotes.on(NODES), new KubeletSet()),
                 on(DrainingStep::hosts, RUNTIME).rolling(paced),
                 oneAtATime(Pending::upgradableMasters, new ControlPlaneUpgraded()),

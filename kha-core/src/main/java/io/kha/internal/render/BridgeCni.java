@@ -10,13 +10,14 @@ public final class BridgeCni {
 
     private BridgeCni() {}
 
-    /** Connects pods to a bridge and gives them addresses from the node's subnet. */
-    public static String conflist(String nodeSubnet) {
-        var everywhere = nodeSubnet.contains(":") ? "::/0" : "0.0.0.0/0";
+    /** Connects pods to a bridge and gives them addresses from the node's subnet of each family. */
+    public static String conflist(List<String> nodeSubnets) {
+        var ranges = nodeSubnets.stream().map(subnet -> List.of(Map.of("subnet", subnet)));
+        var routes = nodeSubnets.stream().map(subnet -> Map.of("dst", subnet.contains(":") ? "::/0" : "0.0.0.0/0"));
         var ipam = new Tree()
                 .set("type", "host-local")
-                .set("ranges", List.of(List.of(Map.of("subnet", nodeSubnet))))
-                .set("routes", List.of(Map.of("dst", everywhere)));
+                .set("ranges", ranges.toList())
+                .set("routes", routes.toList());
         var bridge = new Tree()
                 .set("type", "bridge")
                 .set("bridge", "cni0")

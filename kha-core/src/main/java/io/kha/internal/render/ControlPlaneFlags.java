@@ -4,6 +4,7 @@ import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
+import io.kha.internal.model.IpFamily;
 import io.kha.internal.model.Release;
 import java.util.Map;
 
@@ -24,7 +25,7 @@ final class ControlPlaneFlags {
                 .etcd("etcd-servers", PkiFiles.ETCD_CLIENT)
                 .set("allow-privileged", true)
                 .set("authorization-mode", "Node,RBAC")
-                .set("service-cluster-ip-range", cluster.serviceSubnet())
+                .set("service-cluster-ip-range", IpFamily.serviceSubnets(cluster))
                 .set("service-account-key-file", PkiFiles.TOKEN_PUBLIC_KEY)
                 .pair("kubelet-client-certificate", "kubelet-client-key", PkiFiles.KUBELET_CLIENT)
                 .set("kubelet-certificate-authority", CA)
@@ -61,13 +62,13 @@ final class ControlPlaneFlags {
                 .set("root-ca-file", CA)
                 .set("service-account-private-key-file", PkiFiles.TOKEN_KEY)
                 .set("use-service-account-credentials", true)
-                .set("service-cluster-ip-range", cluster.serviceSubnet());
+                .set("service-cluster-ip-range", IpFamily.serviceSubnets(cluster));
         if (cluster.binaries().flatMap(Binaries::signedIn).isEmpty()) {
             flags.pair("cluster-signing-cert-file", "cluster-signing-key-file", PkiFiles.CLUSTER_CA);
         }
         if (!Flanneld.isUsed(cluster)) {
             flags.set("allocate-node-cidrs", true)
-                    .set("cluster-cidr", cluster.network().podSubnet())
+                    .set("cluster-cidr", IpFamily.podSubnets(cluster))
                     .set(NodeShares.flags(cluster));
         }
         return flags.of(Component.CONTROLLER_MANAGER);

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Cluster;
 import io.kha.Cni;
+import io.kha.internal.model.IpFamily;
 import io.kha.transport.Digests;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -76,12 +77,17 @@ public final class Flannel {
     }
 
     private static Tree network(Cluster cluster) {
-        var pods = cluster.network().podSubnet();
+        var families = IpFamily.of(cluster);
         var tree = new Tree();
-        if (pods.contains(":")) {
-            tree.set("EnableIPv4", false).set("EnableIPv6", true).set("IPv6Network", pods);
-        } else {
-            tree.set("Network", pods);
+        if (families.stream().allMatch(IpFamily::isV6)) {
+            tree.set("EnableIPv4", false);
+        }
+        for (var family : families) {
+            if (family.isV6()) {
+                tree.set("EnableIPv6", true).set("IPv6Network", family.podSubnet());
+            } else {
+                tree.set("Network", family.podSubnet());
+            }
         }
         return tree.set("Backend", new Tree().set("Type", cluster.network().backend()));
     }

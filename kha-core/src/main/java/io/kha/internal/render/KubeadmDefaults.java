@@ -3,6 +3,7 @@ package io.kha.internal.render;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
+import io.kha.internal.model.IpFamily;
 import io.kha.internal.model.Release;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,7 +37,7 @@ final class KubeadmDefaults {
         switch (component) {
             case APISERVER -> flags.putAll(Release.of(cluster).apiserver());
             case CONTROLLER_MANAGER -> flags.putAll(NodeShares.flags(cluster));
-            case KUBELET -> flags.put("node-ip", host.address());
+            case KUBELET -> flags.put("node-ip", IpFamily.nodeIp(cluster, host));
             default -> {}
         }
         flags.keySet().removeAll(cluster.kubeadm().extraArgs(component).keySet());
@@ -50,7 +51,7 @@ final class KubeadmDefaults {
 
     /** Default fields of the KubeProxyConfiguration. */
     static Map<String, Object> kubeProxy(Cluster cluster) {
-        return Map.of("clusterCIDR", cluster.network().podSubnet());
+        return Map.of("clusterCIDR", IpFamily.podSubnets(cluster));
     }
 
     static String name(Component component, String flag) {

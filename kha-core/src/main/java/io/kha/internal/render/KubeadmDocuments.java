@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.ExistingEtcd;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
+import io.kha.internal.model.IpFamily;
 import io.kha.internal.model.Release;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -100,8 +101,8 @@ public final class KubeadmDocuments {
                 .set(
                         "networking",
                         new Tree()
-                                .set("podSubnet", cluster.network().podSubnet())
-                                .set("serviceSubnet", cluster.serviceSubnet())
+                                .set("podSubnet", IpFamily.podSubnets(cluster))
+                                .set("serviceSubnet", IpFamily.serviceSubnets(cluster))
                                 .set("dnsDomain", cluster.dnsDomain()))
                 .set(
                         "etcd",

@@ -4,6 +4,7 @@ import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
+import io.kha.internal.model.IpFamily;
 import io.kha.internal.model.KubeProxyFlags;
 import io.kha.internal.model.Release;
 import io.kha.transport.Engine;
@@ -36,7 +37,7 @@ public final class NodeFlags {
         var flags = new FlagSet(cluster)
                 .set("kubeconfig", UnitProgram.KUBELET.kubeconfig())
                 .set("hostname-override", host.name())
-                .set("node-ip", host.address())
+                .set("node-ip", IpFamily.nodeIp(cluster, host))
                 .before(8, "require-kubeconfig", true)
                 .before(12, "cadvisor-port", 0)
                 .before(15, "allow-privileged", true);

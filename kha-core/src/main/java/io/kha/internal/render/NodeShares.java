@@ -3,16 +3,18 @@ package io.kha.internal.render;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Kubeadm.Component;
+import io.kha.internal.model.IpFamily;
 import io.kha.internal.model.Release;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
  * Who assigns subnets of the pod network to nodes, and their size, as kube-controller-manager's flags say.
  *
  * @param allocated whether Kubernetes assigns them; with the bridge network kha does
- * @param prefix the prefix length of a node's subnet
+ * @param prefix the prefix length of a node's subnet in each family
  */
 record NodeShares(boolean allocated, String prefix) {
     private static final String ALLOCATE = "allocate-node-cidrs";
@@ -32,9 +34,16 @@ record NodeShares(boolean allocated, String prefix) {
         }
         var said = new TreeSet<>(
                 cluster.kubeadm().extraArgs(Component.CONTROLLER_MANAGER).keySet());
+        if (cluster.dualStack().isPresent()) {
+            var flags = new TreeMap<String, String>();
+            IpFamily.of(cluster).forEach(family -> flags.put(size(family), String.valueOf(family.nodePrefix())));
+            flags.keySet().removeAll(said);
+            return flags;
+        }
         said.remove(ALLOCATE);
         said.retainAll(FLAGS);
-        var name = Release.of(cluster).sizesByFamily() ? SIZE + family(cluster) : SIZE;
+        var name =
+                Release.of(cluster).sizesByFamily() ? size(IpFamily.of(cluster).get(0)) : SIZE;
         return said.isEmpty() ? Map.of(name, String.valueOf(cluster.network().nodePrefix())) : Map.of();
     }
 
@@ -42,17 +51,16 @@ record NodeShares(boolean allocated, String prefix) {
     static void name(Map<String, String> flags, Cluster cluster) {
         var size = Release.of(cluster).sizesByFamily() ? flags.remove(SIZE) : null;
         if (size != null) {
-            flags.putIfAbsent(SIZE + family(cluster), size);
+            flags.putIfAbsent(size(IpFamily.of(cluster).get(0)), size);
         }
     }
 
     static NodeShares of(Map<String, String> flags, Cluster cluster) {
-        var six = cluster.network().podSubnet().contains(":");
-        var own = flags.getOrDefault(SIZE + family(cluster), six ? "64" : "24");
+        var own = IpFamily.joined(cluster, family -> flags.getOrDefault(size(family), family.isV6() ? "64" : "24"));
         return new NodeShares(!"false".equals(flags.get(ALLOCATE)), flags.getOrDefault(SIZE, own));
     }
 
-    private static String family(Cluster cluster) {
-        return cluster.network().podSubnet().contains(":") ? "-ipv6" : "-ipv4";
+    private static String size(IpFamily family) {
+        return SIZE + (family.isV6() ? "-ipv6" : "-ipv4");
     }
 }

@@ -1,7 +1,7 @@
 package io.kha.internal.render;
 
-import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.model.IpFamily;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -25,37 +25,42 @@ public final class PodRoutes {
     /**
      * The program's text.
      *
-     * @param shares every node's subnet of the pod network, see {@link PodSubnets}
+     * @param shares every node's subnet of the pod network in each family, see {@link PodSubnets}
      */
-    public static String script(Cluster cluster, Host node, Map<Host, String> shares) {
-        var pods = cluster.network().podSubnet();
-        var routes = shares.entrySet().stream()
-                .filter(e -> !e.getKey().equals(node))
-                .map(e -> Map.of("subnet", e.getValue(), "address", e.getKey().address()))
+    public static String script(Host node, Map<IpFamily, Map<Host, String>> shares) {
+        var families = shares.entrySet().stream()
+                .map(family -> family(node, family.getKey(), family.getValue()))
                 .toList();
-        var v6 = pods.contains(":");
-        return Text.POD_ROUTES.with(Map.of(
-                "ip",
-                v6 ? "'ip -6'" : "'ip -4'",
-                "iptables",
-                v6 ? "ip6tables" : "iptables",
-                "podSubnet",
-                pods,
-                "protocol",
-                PROTOCOL,
-                "routes",
-                routes));
+        return Text.POD_ROUTES.with(Map.of("families", families, "protocol", PROTOCOL));
     }
 
-    /** A node's subnet according to another node's program; empty without a route to the node. */
-    public static Optional<String> share(String script, Host node) {
-        if (!script.contains(
-                " via " + node.address() + " ")) { // a fast test first: most programs have no route to a new node
+    private static Map<String, Object> family(Host node, IpFamily family, Map<Host, String> shares) {
+        var routes = shares.entrySet().stream()
+                .filter(e -> !e.getKey().equals(node))
+                .map(e -> Map.of(
+                        "subnet",
+                        e.getValue(),
+                        "address",
+                        family.address(e.getKey()).orElseThrow()))
+                .toList();
+        return Map.of(
+                "ip",
+                family.isV6() ? "'ip -6'" : "'ip -4'",
+                "iptables",
+                family.isV6() ? "ip6tables" : "iptables",
+                "podSubnet",
+                family.podSubnet(),
+                "routes",
+                routes);
+    }
+
+    /** The subnet of the node with an address, according to another node's program; empty without a route to the node. */
+    public static Optional<String> share(String script, String address) {
+        if (!script.contains(" via " + address + " ")) { // a fast test first: most programs have no route to a new node
             return Optional.empty();
         }
         return Pattern.compile(
-                        "^(?:\\$ip )?route replace (\\S+) via " + Pattern.quote(node.address()) + " ",
-                        Pattern.MULTILINE)
+                        "^(?:\\$ip )?route replace (\\S+) via " + Pattern.quote(address) + " ", Pattern.MULTILINE)
                 .matcher(script)
                 .results()
                 .map(route -> route.group(1))

@@ -5,6 +5,7 @@ import inet.ipaddr.IPAddressNetwork.IPAddressGenerator;
 import inet.ipaddr.IPAddressString;
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.model.IpFamily;
 import java.math.BigInteger;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -24,9 +25,9 @@ public final class PodSubnets {
      * @param known the subnets that nodes have; subnets outside of the pod network are not kept
      * @return the subnets by node; nodes for which no subnet is free are missing
      */
-    public static Map<Host, String> assign(Cluster cluster, Map<Host, String> known) {
-        var pods = new IPAddressString(cluster.network().podSubnet()).getAddress();
-        var prefix = cluster.network().nodePrefix();
+    public static Map<Host, String> assign(Cluster cluster, IpFamily family, Map<Host, String> known) {
+        var pods = new IPAddressString(family.podSubnet()).getAddress();
+        var prefix = family.nodePrefix();
         var count = BigInteger.ONE.shiftLeft(prefix - pods.getNetworkPrefixLength());
         var shares = new LinkedHashMap<Host, String>();
         var taken = new TreeMap<BigInteger, BigInteger>();
@@ -39,7 +40,8 @@ public final class PodSubnets {
         for (var list : List.of(cluster.masters(), cluster.workers())) {
             for (Host host : list) {
                 if (!shares.containsKey(host)) {
-                    free(host, pods, prefix, count, taken).ifPresent(share -> shares.put(host, share));
+                    free(family.address(host).orElseThrow(), pods, prefix, count, taken)
+                            .ifPresent(share -> shares.put(host, share));
                 }
             }
         }
@@ -47,8 +49,8 @@ public final class PodSubnets {
     }
 
     private static Optional<String> free(
-            Host host, IPAddress pods, int prefix, BigInteger count, NavigableMap<BigInteger, BigInteger> taken) {
-        var first = new IPAddressString(host.address()).getAddress().getValue().mod(count);
+            String host, IPAddress pods, int prefix, BigInteger count, NavigableMap<BigInteger, BigInteger> taken) {
+        var first = new IPAddressString(host).getAddress().getValue().mod(count);
         var width = pods.getBitCount() - prefix;
         for (var i = BigInteger.ZERO; i.compareTo(count) < 0; i = i.add(BigInteger.ONE)) {
             var slot = first.add(i).mod(count).shiftLeft(width);

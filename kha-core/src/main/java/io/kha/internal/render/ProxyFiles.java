@@ -4,6 +4,8 @@ import io.kha.Cluster;
 import io.kha.ContainerRuntime;
 import io.kha.HttpProxy;
 import io.kha.Secret;
+import io.kha.internal.model.IpFamily;
+import io.kha.internal.util.Lists;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
@@ -43,11 +45,11 @@ public final class ProxyFiles {
                 "::1",
                 ".svc",
                 "." + cluster.dnsDomain(),
-                cluster.serviceSubnet(),
-                cluster.network().podSubnet(),
+                IpFamily.serviceSubnets(cluster),
+                IpFamily.podSubnets(cluster),
                 cluster.endpoint().address()));
         names.addAll(proxy.noProxy());
-        cluster.hosts().forEach(host -> names.addAll(List.of(host.address(), host.name())));
+        cluster.hosts().forEach(host -> names.addAll(Lists.with(IpFamily.addresses(cluster, host), host.name())));
         names.remove("");
         return NOTE + variable("no_proxy", String.join(",", names));
     }

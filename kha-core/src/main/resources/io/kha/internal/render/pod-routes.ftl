@@ -1,10 +1,16 @@
 #!/bin/sh
 # Written by kha. Routes to the pods of the other hosts; can be run again at any time.
 set -eu
-ip=${ip}
-iptables=${iptables}
-pods=${podSubnet}
+<#macro variables family>
+ip=${family.ip}
+iptables=${family.iptables}
+pods=${family.podSubnet}
+</#macro>
+<@variables families[0]/>
 protocol=${protocol}
+<#if families?size != 1>
+failed=0
+</#if>
 
 # Routes go with a link's carrier, and when systemd-networkd or NetworkManager restarts; rules go when a firewall is loaded.
 while [ "$*" = --keep ]; do
@@ -16,9 +22,15 @@ done
 umask 077
 exec 9>/run/kha-pod-routes.lock
 flock 9
+<#list families as family>
+<#if !family?is_first>
+
+# The same for the second family.
+<@variables family/>
+</#if>
 
 # Routes of hosts that are gone.
-wanted='<#list routes as route> ${route.subnet}</#list> '
+wanted='<#list family.routes as route> ${route.subnet}</#list> '
 $ip route show proto "$protocol" | while read -r subnet rest; do
     case "$wanted" in
         *" $subnet "*) ;;
@@ -26,19 +38,25 @@ $ip route show proto "$protocol" | while read -r subnet rest; do
     esac
 done
 
+<#if family?is_first>
 # Adds a rule unless it is there.
 rule() {
     table=$1 chain=$2
     shift 2
     $iptables -w -t "$table" -C "$chain" "$@" 2>/dev/null || $iptables -w -t "$table" -A "$chain" "$@"
 }
+</#if>
 rule filter FORWARD -s "$pods" -j ACCEPT -m comment --comment kha
 rule filter FORWARD -d "$pods" -j ACCEPT -m comment --comment kha
 rule nat POSTROUTING -s "$pods" ! -d "$pods" -j MASQUERADE -m comment --comment kha
 
 # With -force, a route that fails does not keep the others out.
-$ip -force -batch - <<'ROUTES'
-<#list routes as route>
+$ip -force -batch - <<'ROUTES'<#if family?has_next> || failed=1</#if>
+<#list family.routes as route>
 route replace ${route.subnet} via ${route.address} proto ${protocol}
 </#list>
 ROUTES
+</#list>
+<#if families?size != 1>
+[ "$failed" = 0 ]
+</#if>

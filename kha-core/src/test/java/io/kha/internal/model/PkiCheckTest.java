@@ -83,6 +83,7 @@ class PkiCheckTest {
                                 null,
                                 Cni.bridge("10.244.0.0/16"),
                                 draft.serviceSubnet(),
+                                null,
                                 draft.dnsDomain(),
                                 null,
                                 ServiceProxy.kubeProxy(),

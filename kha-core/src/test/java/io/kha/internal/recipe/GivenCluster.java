@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.ContainerRuntime;
+import io.kha.DualStack;
 import io.kha.Endpoint;
 import io.kha.Etcd;
 import io.kha.Host;
@@ -90,6 +91,12 @@ final class GivenCluster {
                 var words = text.split(" ");
                 c.network(Cni.bridge(words[0]).nodePrefix(Integer.parseInt(words[1])));
             }
+            case "second-addresses" ->
+                c.dualStack(strings(node).entrySet().stream()
+                        .reduce(
+                                DualStack.of("fd02::/56", "fd00:20::/112"),
+                                (dual, host) -> dual.address(host.getKey(), host.getValue()),
+                                (a, b) -> b));
             case "pods" -> c.network(Cni.bridge(text)).serviceSubnet("fd00:20::/112");
             case "programs" ->
                 c.programs(text.equals("folder") ? Programs.folder(folder) : Programs.apt(a -> a.uri(PACKAGES)));

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Host;
+import io.kha.internal.model.IpFamily;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -48,27 +49,28 @@ class NetworkTextsTest {
 
     @Test
     void nodesKeepTheirShareOfTheNetwork() {
-        var before = PodSubnets.assign(bridged, Map.of());
+        var before = PodSubnets.assign(bridged, IpFamily.of(bridged).get(0), Map.of());
         assertEquals(4, new HashSet<>(before.values()).size());
         assertEquals("10.244.11.0/24", before.get(Samples.M1));
         var w2 = Host.of("w2", "10.1.0.11"); // would like m1's share
         var grown = bridged.with(c -> c.workers(w2, Samples.W1));
-        var after = PodSubnets.assign(grown, before);
+        var after = PodSubnets.assign(grown, IpFamily.of(grown).get(0), before);
         before.forEach((host, share) -> assertEquals(share, after.get(host)));
         assertEquals("10.244.14.0/24", after.get(w2), "the next that is free after .11, .12 and .13");
     }
 
     @Test
     void theBridgeHasTheNodesShare() {
-        var conflist = Samples.read(BridgeCni.conflist("10.244.11.0/24")).get(0);
+        var conflist =
+                Samples.read(BridgeCni.conflist(List.of("10.244.11.0/24"))).get(0);
         assertEquals("kha", conflist.get("name"));
         assertTrue(conflist.toString().contains("ranges=[[{subnet=10.244.11.0/24}]]"), conflist.toString());
     }
 
     @Test
     void routesGoToTheOthers() throws Exception {
-        var shares = PodSubnets.assign(bridged, Map.of());
-        var script = PodRoutes.script(bridged, Samples.M1, shares);
+        var shares = PodSubnets.assign(bridged, IpFamily.of(bridged).get(0), Map.of());
+        var script = PodRoutes.script(Samples.M1, Map.of(IpFamily.of(bridged).get(0), shares));
         assertTrue(script.contains("\nroute replace 10.244.12.0/24 via 10.0.0.12 proto 107\n"), script);
         assertTrue(!script.contains("10.244.11.0/24"), script);
         Tool.of("sh").accepts("-n", "-c", script);

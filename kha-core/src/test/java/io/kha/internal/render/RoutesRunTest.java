@@ -3,10 +3,14 @@ package io.kha.internal.render;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kha.Cni;
+import io.kha.DualStack;
+import io.kha.Host;
+import io.kha.internal.model.IpFamily;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,11 +26,15 @@ class RoutesRunTest {
         Tool.of("iptables");
         var namespace = new Namespace();
         var cluster = Samples.cluster("1.36.2").with(c -> c.network(Cni.bridge("10.244.0.0/16")));
-        var all = PodSubnets.assign(cluster, Map.of());
+        var all = PodSubnets.assign(cluster, IpFamily.of(cluster).get(0), Map.of());
         var fewer = new HashMap<>(all);
         fewer.remove(Samples.W1);
-        Files.writeString(folder.resolve("all"), PodRoutes.script(cluster, Samples.M1, all));
-        Files.writeString(folder.resolve("fewer"), PodRoutes.script(cluster, Samples.M1, fewer));
+        Files.writeString(
+                folder.resolve("all"),
+                PodRoutes.script(Samples.M1, Map.of(IpFamily.of(cluster).get(0), all)));
+        Files.writeString(
+                folder.resolve("fewer"),
+                PodRoutes.script(Samples.M1, Map.of(IpFamily.of(cluster).get(0), fewer)));
         var output = namespace.run(folder, """
                 mount -t tmpfs none /run
                 ip link add eth0 type veth peer name other
@@ -59,12 +67,53 @@ class RoutesRunTest {
     }
 
     @Test
+    void aRouteOfOneFamilyThatFailsKeepsNoneOfTheOtherOut() throws IOException {
+        Tool.of("ip");
+        Tool.of("ip6tables");
+        var dual = DualStack.of("fd00:10:244::/56", "fd00:10:96::/112")
+                .address("m1", "fd00::11")
+                .address("w1", "fd00::21");
+        var cluster = Samples.cluster("1.36.2").with(c -> c.masters(Samples.M1)
+                .network(Cni.bridge("10.244.0.0/16"))
+                .dualStack(dual));
+        var shares = new LinkedHashMap<IpFamily, Map<Host, String>>();
+        IpFamily.of(cluster).forEach(family -> shares.put(family, PodSubnets.assign(cluster, family, Map.of())));
+        Files.writeString(folder.resolve("routes"), PodRoutes.script(Samples.M1, shares));
+        var output = new Namespace().run(folder, """
+                mount -t tmpfs none /run
+                ip link add eth0 type veth peer name other
+                ip link set other up; ip link set eth0 up
+                ip addr add fd00::11/64 dev eth0 nodad
+                cd %s
+                sh routes 2>errors || echo failed
+                ip -6 route show proto 107 | cut -d' ' -f1-3
+                ip addr add 10.0.0.11/24 dev eth0
+                sh routes
+                ip -4 route show proto 107 | cut -d' ' -f1-3
+                ip6tables -t nat -S POSTROUTING
+                """.formatted(folder));
+        assertEquals("""
+                failed
+                fd00:10:244:21::/64 via fd00::21
+                10.244.21.0/24 via 10.0.0.21
+                -P POSTROUTING ACCEPT
+                -A POSTROUTING -s fd00:10:244::/56 ! -d fd00:10:244::/56 -m comment --comment kha -j MASQUERADE
+                """, output);
+    }
+
+    @Test
     void theUnitBringsBackRoutesAndRules() throws IOException {
         Tool.of("ip");
         Tool.of("iptables");
         var cluster = Samples.cluster("1.36.2").with(c -> c.network(Cni.bridge("10.244.0.0/16")));
         var program = folder.resolve("routes");
-        Files.writeString(program, PodRoutes.script(cluster, Samples.M1, PodSubnets.assign(cluster, Map.of())));
+        Files.writeString(
+                program,
+                PodRoutes.script(
+                        Samples.M1,
+                        Map.of(
+                                IpFamily.of(cluster).get(0),
+                                PodSubnets.assign(cluster, IpFamily.of(cluster).get(0), Map.of()))));
         var command = PodRoutes.unit()
                 .replaceFirst("(?s).*ExecStart=([^\n]*).*", "$1")
                 .replace(PodRoutes.SCRIPT, program.toString());

@@ -8,6 +8,7 @@ import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Kubeadm;
 import io.kha.Secret;
+import io.kha.internal.model.IpFamily;
 import io.kha.internal.pki.CertificateAuthority;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.identity.ClusterIdentity;
@@ -289,9 +290,12 @@ public record BackupContents(
                 "kubernetes",
                 cluster.kubernetes().toString(),
                 "network",
-                cluster.network().toString(),
+                cluster.network()
+                        + cluster.dualStack()
+                                .map(dual -> "," + dual.podSubnet())
+                                .orElse(""),
                 "serviceSubnet",
-                cluster.serviceSubnet(),
+                IpFamily.serviceSubnets(cluster),
                 "dnsDomain",
                 cluster.dnsDomain(),
                 "binaries",

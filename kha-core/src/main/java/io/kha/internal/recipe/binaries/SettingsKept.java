@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.binaries;
 
 import io.kha.Cluster;
+import io.kha.internal.model.IpFamily;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.state.Roles;
@@ -49,12 +50,13 @@ public final class SettingsKept extends NamedStep {
                 "bindPort",
                 cluster.kubeadm().bindPort(),
                 "network",
-                network.kind().name().toLowerCase(Locale.ROOT) + " " + network.podSubnet() + " /" + network.nodePrefix()
+                network.kind().name().toLowerCase(Locale.ROOT) + " " + IpFamily.podSubnets(cluster) + " /"
+                        + IpFamily.joined(cluster, IpFamily::nodePrefix)
                         + (Flanneld.isUsed(cluster)
                                 ? " flanneld " + network.backend() + (Flanneld.readsV2(cluster) ? " v2" : " v3")
                                 : ""),
                 "serviceSubnet",
-                cluster.serviceSubnet(),
+                IpFamily.serviceSubnets(cluster),
                 "dnsDomain",
                 cluster.dnsDomain(),
                 "runtime",

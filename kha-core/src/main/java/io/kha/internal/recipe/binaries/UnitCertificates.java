@@ -3,6 +3,7 @@ package io.kha.internal.recipe.binaries;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Ip;
+import io.kha.internal.model.IpFamily;
 import io.kha.internal.pki.LeafRequest;
 import io.kha.internal.pki.Profile;
 import io.kha.internal.recipe.etcd.EtcdCertificates;
@@ -47,7 +48,10 @@ public final class UnitCertificates {
                 List.of(new LeafFiles(
                         program.pair(),
                         CaFiles.CLUSTER,
-                        LeafRequest.host(Profile.PEER, "system:node:" + host.name(), names.subList(0, 2))
+                        LeafRequest.host(
+                                        Profile.PEER,
+                                        "system:node:" + host.name(),
+                                        Lists.with(IpFamily.addresses(cluster, host), host.name()))
                                 .in("system:nodes")));
             case PROXY -> List.of(client(program.pair(), CaFiles.CLUSTER, "system:" + program));
             case FLANNELD ->

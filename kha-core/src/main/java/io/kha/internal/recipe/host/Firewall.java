@@ -2,6 +2,7 @@ package io.kha.internal.recipe.host;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.model.IpFamily;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Roles;
@@ -93,9 +94,9 @@ public final class Firewall extends NamedStep {
         var sources = new TreeSet<String>();
         cluster.leaving().stream()
                 .filter(host -> Ownership.isOurs(host, fleet))
-                .forEach(host -> sources.add(host.address()));
-        cluster.hosts().forEach(host -> sources.add(host.address()));
-        sources.add(cluster.network().podSubnet());
+                .forEach(host -> sources.addAll(IpFamily.addresses(cluster, host)));
+        cluster.hosts().forEach(host -> sources.addAll(IpFamily.addresses(cluster, host)));
+        IpFamily.of(cluster).forEach(family -> sources.add(family.podSubnet()));
         return sources;
     }
 

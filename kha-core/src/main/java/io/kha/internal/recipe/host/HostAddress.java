@@ -39,7 +39,12 @@ public final class HostAddress extends NamedStep {
         var host = seen.host();
         var addresses = HostAddresses.of(answer);
         if (addresses.has(Ip.address(host.address()).orElseThrow())) {
-            return Decision.satisfied();
+            return fleet.cluster()
+                    .dualStack()
+                    .flatMap(dual -> dual.addressOf(host))
+                    .filter(second -> !addresses.has(Ip.address(second).orElseThrow()))
+                    .map(second -> lacks(host, second, addresses))
+                    .orElseGet(Decision::satisfied);
         }
         var others = addresses.others();
         var name = fleet.cluster().dnsName(host);
@@ -50,6 +55,17 @@ public final class HostAddress extends NamedStep {
                         + (others.isEmpty() ? "none" : String.join(", ", others)),
                 "define the host with its own address: "
                         + example(host, name.orElse(host.address()), others.isEmpty() ? "10.0.0.11" : others.get(0)));
+    }
+
+    private static Decision lacks(Host host, String second, HostAddresses addresses) {
+        var others = addresses.others().stream()
+                .filter(own -> own.contains(":") == second.contains(":"))
+                .toList();
+        return Decision.refused(
+                host.name(),
+                "the host does not have its second address " + second + "; found in that family: "
+                        + (others.isEmpty() ? "none" : String.join(", ", others)),
+                "give the host this address, or name one of its own in dualStack");
     }
 
     private static String example(Host host, String reached, String own) {

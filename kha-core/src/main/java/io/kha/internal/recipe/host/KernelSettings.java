@@ -36,7 +36,7 @@ public final class KernelSettings extends NamedStep {
     private static Map<String, String> settings(Cluster cluster) {
         var settings = new TreeMap<>(Map.of(
                 "net.bridge.bridge-nf-call-ip6tables", ON, "net.bridge.bridge-nf-call-iptables", ON, FORWARD, ON));
-        if (cluster.network().podSubnet().contains(":")) {
+        if (RouterAdvertisements.matter(cluster)) {
             settings.put("net.ipv6.conf.all.forwarding", ON);
             settings.put("net.ipv6.conf.default.forwarding", ON);
         }
@@ -52,13 +52,15 @@ public final class KernelSettings extends NamedStep {
         var reads = new ArrayList<Read<?>>(List.of(
                 Read.text(Names.SYSCTL), Read.text(Names.SYSCTL_LAST), HostFiles.READ, new Read.Sysctl(FORWARD_LATER)));
         settings(scope.cluster()).keySet().forEach(key -> reads.add(new Read.Sysctl(key)));
+        reads.addAll(RouterAdvertisements.reads(scope.cluster()));
         return reads;
     }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var settings = settings(fleet.cluster());
-        var text = text(settings.keySet());
+        var advertisements = RouterAdvertisements.of(seen, fleet.cluster());
+        var text = advertisements.lines() + text(settings.keySet());
         var ops = new ArrayList<Op>(NeededOps.text(seen, Names.SYSCTL, text));
         var reason = "settings are missing, or not set at each boot";
 
@@ -92,6 +94,7 @@ public final class KernelSettings extends NamedStep {
             ops.addAll(NeededOps.text(seen, Names.SYSCTL_LAST, text(keys)));
             reason = "the next boot would turn settings off, because of " + others;
         }
+        ops.addAll(advertisements.ops()); // before forwarding, which drops advertised routes at once
         settings.forEach((key, value) -> {
             if (!seen.get(new Read.Sysctl(key)).equals(value)) {
                 ops.add(new Op.Sysctl(key, value));

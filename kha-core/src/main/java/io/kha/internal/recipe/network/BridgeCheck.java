@@ -3,6 +3,7 @@ package io.kha.internal.recipe.network;
 import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Host;
+import io.kha.internal.model.IpFamily;
 import io.kha.internal.recipe.base.IpFailure;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
@@ -10,10 +11,14 @@ import io.kha.internal.render.PodRoutes;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
+import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** Checks, for the bridge network, that every node has routes to the pods of all others. Other programs on the host can delete routes. */
 public final class BridgeCheck extends NamedCheck {
@@ -37,23 +42,17 @@ public final class BridgeCheck extends NamedCheck {
         if (!BridgeNetwork.wanted(fleet.cluster())) {
             return findings;
         }
-        var shares = BridgeNetwork.known(fleet);
+        var shares = new LinkedHashMap<IpFamily, Map<Host, String>>();
+        IpFamily.of(fleet.cluster()).forEach(family -> shares.put(family, BridgeNetwork.known(fleet, family)));
         for (var node : fleet.answering(Where.nodes(fleet.cluster()))) {
-            var routes = BridgeNetwork.routes(fleet.cluster());
-            var answer = fleet.seen(node).get(routes);
-            if (!answer.ok()) {
-                findings.add(IpFailure.finding(id(), node, "the host's routes are unknown", routes, answer));
-                continue;
-            }
-            var missing = BridgeNetwork.missing(fleet.seen(node), shares, fleet.cluster());
-            if (!missing.isEmpty()) {
-                findings.add(error(
-                        node.name(),
-                        "the host has no route to the pods of " + missing,
-                        "apply a plan; if the routes stay away, `journalctl -u " + PodRoutes.UNIT
-                                + "` on the host says why"));
-            } else if (shares.containsKey(node)
-                    && !fleet.seen(node).unit(PodRoutes.UNIT).isActive()) {
+            var seen = fleet.seen(node);
+            var lost = shares.entrySet().stream()
+                    .flatMap(of -> routes(seen, of.getKey(), of.getValue(), shares.size() > 1).stream())
+                    .toList();
+            findings.addAll(lost);
+            if (lost.isEmpty()
+                    && shares.values().stream().anyMatch(known -> known.containsKey(node))
+                    && !seen.unit(PodRoutes.UNIT).isActive()) {
                 findings.add(warning(
                         node.name(),
                         PodRoutes.UNIT + " does not run, so routes that the host loses do not come back",
@@ -61,5 +60,22 @@ public final class BridgeCheck extends NamedCheck {
             }
         }
         return findings;
+    }
+
+    private Optional<Finding> routes(Seen seen, IpFamily family, Map<Host, String> shares, boolean both) {
+        var read = BridgeNetwork.routes(family);
+        var answer = seen.get(read);
+        var route = both ? family + " route" : "route";
+        if (!answer.ok()) {
+            return Optional.of(
+                    IpFailure.finding(id(), seen.host(), "the host's " + route + "s are unknown", read, answer));
+        }
+        return Optional.of(BridgeNetwork.missing(seen, family, shares))
+                .filter(missing -> !missing.isEmpty())
+                .map(missing -> error(
+                        seen.host().name(),
+                        "the host has no " + route + " to the pods of " + missing,
+                        "apply a plan; if the routes stay away, `journalctl -u " + PodRoutes.UNIT
+                                + "` on the host says why"));
     }
 }

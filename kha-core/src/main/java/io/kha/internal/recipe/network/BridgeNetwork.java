@@ -3,6 +3,7 @@ package io.kha.internal.recipe.network;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Host;
+import io.kha.internal.model.IpFamily;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Service;
 import io.kha.internal.recipe.base.Where;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -41,14 +43,9 @@ public final class BridgeNetwork extends NamedStep {
             new Service(PodRoutes.UNIT, Map.of(PodRoutes.UNIT_PATH, PodRoutes.unit()), List.of());
 
     /** Reads the routes that kha has set. Without -4 or -6, ip(8) shows only IPv4. */
-    static Read.Command routes(Cluster cluster) {
+    static Read.Command routes(IpFamily family) {
         return Read.command(
-                "ip",
-                cluster.network().podSubnet().contains(":") ? "-6" : "-4",
-                "route",
-                "show",
-                "proto",
-                String.valueOf(PodRoutes.PROTOCOL));
+                "ip", family.isV6() ? "-6" : "-4", "route", "show", "proto", String.valueOf(PodRoutes.PROTOCOL));
     }
 
     public BridgeNetwork() {
@@ -69,23 +66,31 @@ public final class BridgeNetwork extends NamedStep {
 
     /** The reads for {@link #known} and {@link #missing}. */
     static List<Read<?>> routeReads(Cluster cluster) {
-        return List.of(Read.text(BridgeCni.PATH), Read.text(PodRoutes.SCRIPT), routes(cluster));
+        return Lists.concat(
+                List.of(Read.text(BridgeCni.PATH), Read.text(PodRoutes.SCRIPT)),
+                IpFamily.of(cluster).stream().map(BridgeNetwork::routes).toList());
+    }
+
+    private static Optional<String> subnet(Seen seen, IpFamily family) {
+        return SUBNET.matcher(seen.text(BridgeCni.PATH))
+                .results()
+                .map(found -> found.group(1))
+                .filter(family::has)
+                .findFirst();
     }
 
     /** The subnets that nodes have. For a node that does not answer, the routes of other nodes tell. */
-    static Map<Host, String> known(Fleet fleet) {
+    static Map<Host, String> known(Fleet fleet, IpFamily family) {
         var nodes = Where.nodes(fleet.cluster());
         Map<Host, String> known = new LinkedHashMap<>();
         for (var node : fleet.answering(nodes)) {
-            var matcher = SUBNET.matcher(fleet.seen(node).text(BridgeCni.PATH));
-            if (matcher.find()) {
-                known.put(node, matcher.group(1));
-            }
+            subnet(fleet.seen(node), family).ifPresent(share -> known.put(node, share));
         }
         for (var node : nodes) { // a node that does not answer keeps the subnet that the others route to it
             if (!fleet.answers(node)) {
+                var address = family.address(node).orElseThrow();
                 fleet.answering(nodes).stream()
-                        .flatMap(other -> PodRoutes.share(fleet.seen(other).text(PodRoutes.SCRIPT), node).stream())
+                        .flatMap(other -> PodRoutes.share(fleet.seen(other).text(PodRoutes.SCRIPT), address).stream())
                         .findFirst()
                         .ifPresent(share -> known.put(node, share));
             }
@@ -93,18 +98,16 @@ public final class BridgeNetwork extends NamedStep {
         return known;
     }
 
-    private static Map<Host, String> shares(Fleet fleet) {
-        var known = known(fleet);
+    private static Map<Host, String> shares(Fleet fleet, IpFamily family) {
+        var known = known(fleet, family);
         var nodes = new ArrayList<>(Where.nodes(fleet.cluster()));
         for (var host : fleet.cluster().leaving()) { // its pods serve until it is drained
             if (Leaving.runsPods(host, fleet)) {
-                SUBNET.matcher(fleet.seen(host).text(BridgeCni.PATH))
-                        .results()
-                        .forEach(found -> known.put(host, found.group(1)));
-                nodes.add(host);
+                subnet(fleet.seen(host), family).ifPresent(share -> known.put(host, share));
+                family.address(host).ifPresent(address -> nodes.add(host));
             }
         }
-        var assigned = PodSubnets.assign(fleet.cluster(), known);
+        var assigned = PodSubnets.assign(fleet.cluster(), family, known);
         Map<Host, String> shares =
                 new LinkedHashMap<>(); // in the definition's order, whichever nodes had a subnet before
         nodes.stream().filter(assigned::containsKey).forEach(node -> shares.put(node, assigned.get(node)));
@@ -113,51 +116,61 @@ public final class BridgeNetwork extends NamedStep {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        if (!wanted(fleet.cluster())) {
+        var cluster = fleet.cluster();
+        if (!wanted(cluster)) {
             return Decision.satisfied();
         }
-        var shares = shares(fleet);
-        var own = shares.get(seen.host());
-        if (own == null) {
-            return Decision.refused(
-                    seen.host().name(),
-                    "the pod network " + fleet.cluster().network().podSubnet() + " has no free subnet for this host",
-                    "define fewer nodes; existing nodes keep their subnets, also with another .nodePrefix(..)");
+        var shares = new LinkedHashMap<IpFamily, Map<Host, String>>();
+        var own = new ArrayList<String>();
+        for (var family : IpFamily.of(cluster)) {
+            var all = shares(fleet, family);
+            var share = all.get(seen.host());
+            if (share == null) {
+                return Decision.refused(
+                        seen.host().name(),
+                        "the pod network " + family.podSubnet() + " has no free subnet for this host",
+                        "define fewer nodes; existing nodes keep their subnets, also with another .nodePrefix(..)");
+            }
+            shares.put(family, all);
+            own.add(share);
         }
-        var script = PodRoutes.script(fleet.cluster(), seen.host(), shares);
         var ops = new ArrayList<Op>(NeededOps.text(seen, BridgeCni.PATH, BridgeCni.conflist(own)));
-        ops.addAll(NeededOps.file(seen, PodRoutes.SCRIPT, "0755", Content.of(script)));
+        ops.addAll(NeededOps.file(seen, PodRoutes.SCRIPT, "0755", Content.of(PodRoutes.script(seen.host(), shares))));
         var keeper = KEEPER.ops(seen);
         ops.addAll(keeper);
         // The unit would set the routes a few seconds later, and would not tell of a failure.
         if (!keeper.isEmpty()
-                || outdated(seen, shares, fleet.cluster(), !ops.isEmpty())
-                || !missing(seen, shares, fleet.cluster()).isEmpty()) {
+                || shares.entrySet().stream()
+                        .anyMatch(of -> outdated(seen, of.getKey(), of.getValue(), cluster, !ops.isEmpty())
+                                || !missing(seen, of.getKey(), of.getValue()).isEmpty())) {
             ops.add(NeededOps.command(
                     List.of(PodRoutes.SCRIPT),
                     Duration.ofMinutes(1),
-                    Map.of(routes(fleet.cluster()), Op.Unsettled.UNSETTLED)));
+                    shares.keySet().stream()
+                            .collect(Collectors.toMap(BridgeNetwork::routes, family -> Op.Unsettled.UNSETTLED))));
         }
         return Decision.of("the bridge or its routes are missing or differ", ops);
     }
 
     /** Whether the kernel may have routes to hosts that have left. */
-    private static boolean outdated(Seen seen, Map<Host, String> shares, Cluster cluster, boolean rewritten) {
+    private static boolean outdated(
+            Seen seen, IpFamily family, Map<Host, String> shares, Cluster cluster, boolean rewritten) {
         return cluster.leaving().stream()
-                .anyMatch(host -> !shares.containsKey(host)
-                        && (rewritten || seen.get(routes(cluster)).out().contains(" via " + host.address() + " ")));
+                .filter(host -> !shares.containsKey(host))
+                .flatMap(host -> family.address(host).stream())
+                .anyMatch(address -> rewritten || seen.get(routes(family)).out().contains(" via " + address + " "));
     }
 
     /** The nodes to whose subnets the kernel has no route. */
-    static List<Host> missing(Seen seen, Map<Host, String> shares, Cluster cluster) {
-        var routes = ROUTE.matcher(seen.get(routes(cluster)).out())
+    static List<Host> missing(Seen seen, IpFamily family, Map<Host, String> shares) {
+        var routes = ROUTE.matcher(seen.get(routes(family)).out())
                 .results()
                 .map(MatchResult::group)
                 .collect(Collectors.toSet());
         return shares.entrySet().stream()
                 .filter(e -> !e.getKey().equals(seen.host()))
-                .filter(e ->
-                        !routes.contains(e.getValue() + " via " + e.getKey().address()))
+                .filter(e -> !routes.contains(
+                        e.getValue() + " via " + family.address(e.getKey()).orElseThrow()))
                 .map(Map.Entry::getKey)
                 .toList();
     }

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.removal;
 
-import io.kha.Host;
+import io.kha.Cluster;
+import io.kha.internal.model.IpFamily;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.host.Firewall;
 import io.kha.internal.step.MaintenanceStep;
@@ -31,7 +32,7 @@ public final class Distrusted extends NamedStep implements MaintenanceStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         return seen.unit(Firewall.FIREWALLD).isActive()
-                        && fleet.cluster().leaving().stream().anyMatch(host -> Firewall.trusts(seen, host.address()))
+                        && leaving(fleet.cluster()).anyMatch(address -> Firewall.trusts(seen, address))
                 ? change(fleet)
                 : Decision.satisfied();
     }
@@ -42,9 +43,11 @@ public final class Distrusted extends NamedStep implements MaintenanceStep {
     }
 
     private static Decision change(Fleet fleet) {
-        return Decision.change(
-                "firewalld trusts a leaving host",
-                op(fleet.cluster().leaving().stream().map(Host::address)));
+        return Decision.change("firewalld trusts a leaving host", op(leaving(fleet.cluster())));
+    }
+
+    private static Stream<String> leaving(Cluster cluster) {
+        return cluster.leaving().stream().flatMap(host -> IpFamily.addresses(cluster, host).stream());
     }
 
     static Op op(Stream<String> sources) {

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.removal;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Loss;
+import io.kha.internal.model.IpFamily;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Names;
@@ -115,8 +116,8 @@ public record HostReset(String id, String title) implements MaintenanceStep, Des
         }
         if (seen.unit(Firewall.FIREWALLD).isActive()) {
             ops.add(Distrusted.op(Stream.concat(
-                    Where.withLeaving(cluster).stream().map(Host::address),
-                    Stream.of(cluster.network().podSubnet()))));
+                    Where.withLeaving(cluster).stream().flatMap(host -> IpFamily.addresses(cluster, host).stream()),
+                    IpFamily.of(cluster).stream().map(IpFamily::podSubnet))));
         }
         if (seen.get(ClusterIdentity.FILE).exists()) {
             ops.add(new Op.Remove(ClusterIdentity.FILE.path()));

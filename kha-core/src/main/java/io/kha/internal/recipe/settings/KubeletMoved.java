@@ -8,6 +8,7 @@ import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Unfinished;
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Safeguard;
@@ -21,9 +22,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
-/** Gives the kubelet of a worker the address that the definition has now. The API reaches the kubelet at the address in its flag. */
+/** Gives the kubelet of a worker the address that the definition has now, and that of any node its second address. The API reaches the kubelet at the address in its flag. */
 public final class KubeletMoved extends NamedStep implements Safeguard {
     private static final String FLAGS = "/var/lib/kubelet/kubeadm-flags.env";
     private static final Pattern ADDRESS = Pattern.compile("--node-ip=([^\\s\"]+)");
@@ -33,14 +33,14 @@ public final class KubeletMoved extends NamedStep implements Safeguard {
         super("settings/address", "the kubelet has the host's address");
     }
 
-    /** The workers whose kubelets have their address from kha, in kubeadm's file. Other kubelets follow it with their other flags. */
-    public static List<Host> workers(Cluster cluster) {
+    /** The nodes whose kubelets have their address from kha, in kubeadm's file. Other kubelets follow it with their other flags. */
+    public static List<Host> nodes(Cluster cluster) {
         return cluster.binaries().isEmpty()
                         && Release.of(cluster).joins()
                         && !cluster.kubeadm()
                                 .extraArgs(Kubeadm.Component.KUBELET)
                                 .containsKey("node-ip")
-                ? cluster.workers()
+                ? cluster.dualStack().isPresent() ? Where.nodes(cluster) : cluster.workers()
                 : List.of();
     }
 
@@ -59,7 +59,7 @@ public final class KubeletMoved extends NamedStep implements Safeguard {
                 .results()
                 .map(found -> found.group(1))
                 .reduce((first, last) -> last)
-                .filter(flag -> Stream.of(flag.split(",")).allMatch(address -> isOther(address, host)))
+                .filter(flag -> hasMoved(List.of(flag.split(",")), host, fleet.cluster()))
                 .map("the kubelet has the address "::concat);
         // All flags: the script removes each one that a definition has ever named.
         var flags = KubeletSet.flags(host, fleet.cluster());
@@ -74,10 +74,20 @@ public final class KubeletMoved extends NamedStep implements Safeguard {
                 .orElseGet(Decision::satisfied);
     }
 
+    private static boolean hasMoved(List<String> flag, Host host, Cluster cluster) {
+        if (flag.stream().allMatch(address -> isOther(address, host.address()))) {
+            return !cluster.masters().contains(host); // etcd and the certificates have a master's first address too
+        }
+        return cluster.dualStack()
+                .flatMap(dual -> dual.addressOf(host))
+                .filter(second -> flag.stream().allMatch(address -> isOther(address, second)))
+                .isPresent();
+    }
+
     /** With 0.0.0.0 or ::, the kubelet finds an address itself. */
-    private static boolean isOther(String address, Host host) {
+    private static boolean isOther(String address, String own) {
         return Ip.address(address)
-                .filter(ip -> !ip.isZero() && !Ip.address(host.address()).equals(Optional.of(ip)))
+                .filter(ip -> !ip.isZero() && !Ip.address(own).equals(Optional.of(ip)))
                 .isPresent();
     }
 }

@@ -7,6 +7,7 @@ import io.kha.Kubeadm;
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.adoption.StaticPod;
 import io.kha.internal.model.Ip;
+import io.kha.internal.model.IpFamily;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.render.BridgeCni;
@@ -105,7 +106,7 @@ public record RunningSettings(Seen master, Cluster cluster) {
                 APISERVER,
                 Kubeadm.Component.APISERVER,
                 "service-cluster-ip-range",
-                cluster.serviceSubnet());
+                IpFamily.serviceSubnets(cluster));
     }
 
     /** As {@link Cni#toString}. A host tells only whether it has kha's bridge; other networks are objects in the snapshot. */
@@ -124,7 +125,7 @@ public record RunningSettings(Seen master, Cluster cluster) {
                         MANAGER,
                         Kubeadm.Component.CONTROLLER_MANAGER,
                         "cluster-cidr",
-                        cluster.network().podSubnet());
+                        IpFamily.podSubnets(cluster));
     }
 
     /** A flag that the definition overrides with the same value says nothing about the setting behind it. */
@@ -135,8 +136,8 @@ public record RunningSettings(Seen master, Cluster cluster) {
                         : flag(program, name)
                                 .filter(value -> !value.equals(
                                         cluster.kubeadm().extraArgs(component).get(name))))
-                .filter(value -> !Ip.canonicalNetwork(value).equals(Ip.canonicalNetwork(defined)))
-                .map(Ip::canonicalNetwork)
+                .filter(value -> !Ip.canonicalNetworks(value).equals(defined))
+                .map(Ip::canonicalNetworks)
                 .orElse(defined);
     }
 

@@ -92,6 +92,7 @@ public final class ApiRecipe {
                 new FlannelHealthy(),
                 new FlannelSubnets(),
                 new PodsReached(),
+                new BothFamilies(),
                 new DnsPods(),
                 new DnsLookup());
         return today.stream().map(OlderApi::of).toList();

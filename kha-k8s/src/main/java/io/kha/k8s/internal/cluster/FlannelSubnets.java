@@ -7,6 +7,7 @@ import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * {@code flannel/subnets}: where flannel is the network, it gives the pods of each node addresses of the node's own subnet. It can keep
@@ -44,7 +45,10 @@ final class FlannelSubnets extends ApiCheck {
                     .toList();
             nodes.stream()
                     .filter(node -> node.name().equals(host.name()) && !subnets.isEmpty())
-                    .map(node -> node.text("spec", "podCIDR"))
+                    .flatMap(node -> Stream.concat(
+                            Stream.of(node.at("spec", "podCIDR")), node.at("spec", "podCIDRs").items().stream()))
+                    .map(Doc::text)
+                    .distinct()
                     .filter(own -> !own.isEmpty() && !subnets.contains(first(own)))
                     .forEach(own -> findings.error(
                             host.name(),

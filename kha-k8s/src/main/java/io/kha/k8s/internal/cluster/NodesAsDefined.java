@@ -123,7 +123,7 @@ final class NodesAsDefined extends ApiCheck {
                 && !addresses.contains(host.address());
     }
 
-    private static List<String> addresses(Doc node) {
+    static List<String> addresses(Doc node) {
         return node.at("status", "addresses").items().stream()
                 .filter(address -> address.text("type").equals("InternalIP"))
                 .map(address -> address.text("address"))

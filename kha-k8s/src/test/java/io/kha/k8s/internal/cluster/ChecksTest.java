@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cni;
+import io.kha.DualStack;
 import io.kha.k8s.ApiDocs;
 import io.kha.k8s.Examples;
 import io.kha.k8s.KubernetesApi;
@@ -297,6 +298,31 @@ class ChecksTest {
                         + " node has the subnet 10.244.2.0/24, so other nodes do not reach these pods: drain the node,"
                         + " reboot it, then run `kubectl uncordon m1`"),
                 found(new FlannelSubnets(), subnet(given, "10.244.5.1/24")));
+    }
+
+    @Test
+    void aPodOfADualStackHasOneAddress() {
+        var dual = DualStack.of("fd00:10:244::/56", "fd00:10:96::/112").address("m1", "fd00::71");
+        var cluster = Examples.ha()
+                .with(c ->
+                        c.masters(Examples.ha().host("m1")).workers(List.of()).dualStack(dual));
+        var pod = """
+                {"metadata": {"name": "%s"}, "spec": {"nodeName": "m1", "hostNetwork": %s},
+                 "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}], "podIPs": [%s]}}""";
+        var four = "{\"ip\": \"10.244.0.2\"}";
+        var pods = ApiDocs.list(
+                pod.formatted("one", false, four),
+                pod.formatted("of-the-host", true, four),
+                pod.formatted("both", false, four + ", {\"ip\": \"fd00:10:244::2\"}"));
+        assertEquals(
+                List.of(
+                        "ERROR network/families m1: the pod one has only the address 10.244.0.2, but the cluster has IPv4 and IPv6:"
+                                + " turn on both families in the pods' network, then run `kubectl -n kube-system delete pod one`"),
+                found(
+                        new BothFamilies(),
+                        new Given(cluster)
+                                .there(NodesReady.NODES, ApiDocs.list())
+                                .there(Pods.PATH, pods)));
     }
 
     private static Given subnet(Given given, String subnet) {

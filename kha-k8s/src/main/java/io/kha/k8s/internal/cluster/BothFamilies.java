@@ -1,0 +1,60 @@
+package io.kha.k8s.internal.cluster;
+
+import io.kha.Cluster;
+import io.kha.Kubeadm;
+import io.kha.k8s.internal.json.Pods;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import java.util.List;
+
+/** {@code network/families}: in a dual stack, each node has its second address, and Kubernetes' own pods have an address of each family. */
+final class BothFamilies extends ApiCheck {
+
+    @Override
+    public String id() {
+        return "network/families";
+    }
+
+    @Override
+    boolean applies(Cluster cluster) {
+        return cluster.dualStack().isPresent();
+    }
+
+    @Override
+    List<String> paths(Cluster cluster) {
+        return applies(cluster) ? List.of(NodesReady.NODES, Pods.PATH) : List.of();
+    }
+
+    @Override
+    void find(Seen api, Fleet fleet, Findings findings) {
+        var cluster = fleet.cluster();
+        var flags = cluster.kubeadm().extraArgs(Kubeadm.Component.KUBELET);
+        var dual = cluster.dualStack().orElseThrow();
+        NodesAsDefined.nodes(api, cluster).forEach((host, node) -> {
+            var second = dual.addressOf(host).orElseThrow();
+            var addresses = NodesAsDefined.addresses(node);
+            if (!flags.containsKey("node-ip") && !addresses.isEmpty() && !addresses.contains(second)) {
+                findings.error(
+                        host.name(),
+                        "the node lacks its second address " + second + "; it has " + String.join(", ", addresses),
+                        "apply the cluster; if the plan has no changes, start the kubelet with --node-ip="
+                                + host.address() + "," + second);
+            }
+        });
+        for (var pod : Pods.of(api).all()) {
+            var addresses = pod.at("status", "podIPs").items().stream()
+                    .map(ip -> ip.text("ip"))
+                    .toList();
+            if (addresses.size() == 1
+                    && Pods.ready(pod)
+                    && !pod.text("spec", "hostNetwork").equals("true")) {
+                findings.error(
+                        pod.text("spec", "nodeName"),
+                        "the pod " + pod.name() + " has only the address " + addresses.get(0)
+                                + ", but the cluster has IPv4 and IPv6",
+                        "turn on both families in the pods' network, then run `kubectl -n kube-system delete pod "
+                                + pod.name() + "`");
+            }
+        }
+    }
+}
