@@ -1,6 +1,5 @@
 package io.kha.k8s;
 
-import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -23,6 +22,7 @@ import io.kha.Programs;
 import io.kha.testing.SimulatedFleet;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,9 +76,10 @@ class IpFamiliesLifeTest {
             fleet.host("m1").addAddress("fd00::2");
             says(kha.verify(moved).findings(), "lacks its second address fd00::2", "no IPv6 route to the pods of [m1]");
             Converged.to(kha, moved);
- if (!binaries) { moved = moved.with(c -> c.kubernetes("1.36.2")); kha.apply(kha.plan(moved)).orThrow(); }
-
-
+            if (!binaries) {
+                moved = moved.with(c -> c.kubernetes("1.36.2"));
+                kha.apply(kha.plan(moved)).orThrow();
+            }
 
             Converged.to(kha, moved.with(c -> c.workers(W2).leaving(List.of(W1))));
             assertFalse(fleet.host("m1").text("/usr/local/sbin/kha-pod-routes").contains("fd00::11"));
@@ -119,7 +120,7 @@ class IpFamiliesLifeTest {
 
             Converged.to(kha, found);
 
- var worker = fleet.host("w1");
+            var worker = fleet.host("w1");
             var path = "/var/lib/kubelet/kubeadm-flags.env";
             worker.write(path, worker.text(path).replace(",10.0.0.11", ""));
             fleet.crash(worker);
@@ -144,7 +145,7 @@ class IpFamiliesLifeTest {
     /** Builds a cluster, takes away what shows that kha did, and reads its definition. */
     private static Cluster adopted(Kha kha, SimulatedFleet fleet, Cluster made) {
         Converged.to(kha, made);
-        
+
         fleet.hosts().forEach(host -> List.of(
                         "/var/lib/kha", "/etc/kubernetes/kha-init.yaml", "/etc/kubernetes/kha-join.yaml")
                 .forEach(host::delete));
@@ -153,8 +154,8 @@ class IpFamiliesLifeTest {
         assertEquals(made.dualStack(), found.dualStack());
         assertEquals(made.serviceSubnet(), found.serviceSubnet());
         assertEquals(Map.of(), found.kubeadm().extraArgs(Component.CONTROLLER_MANAGER));
- assertEquals(Map.of(), found.kubeadm().extraArgs(Component.KUBELET));
- assertEquals(Map.of(), found.kubeadm().kubeProxy());
+        assertEquals(Map.of(), found.kubeadm().extraArgs(Component.KUBELET));
+        assertEquals(Map.of(), found.kubeadm().kubeProxy());
         assertEquals(found, Definition.parse(Definition.toYaml(found)));
         var plan = kha.plan(found);
         assertEquals(List.of(), plan.problems());
