@@ -19,6 +19,8 @@ module io.kha.core {
     exports io.kha.transport;
     exports io.kha.internal.shell to
             io.kha.ssh;
+    exports io.kha.internal.nodes to
+            io.kha.k8s;
 
     opens io.kha.internal.document to
             com.fasterxml.jackson.databind;

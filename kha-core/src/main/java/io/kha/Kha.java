@@ -16,6 +16,7 @@ import io.kha.internal.operations.TakeOver;
 import io.kha.internal.operations.Verification;
 import io.kha.internal.progress.Screen;
 import io.kha.internal.recipe.StandardChecks;
+import io.kha.internal.recipe.node.PoolsCheck;
 import io.kha.internal.recipe.rotation.RotationRecipe;
 import io.kha.internal.util.Libraries;
 import io.kha.step.Check;
@@ -71,6 +72,7 @@ public final class Kha implements AutoCloseable {
         this.recipe = options.recipe != null ? options.recipe : Recipe.standard(api);
         if (api != null) {
             checks.addAll(api.checks());
+            checks.add(new PoolsCheck());
             parts.addAll(api.statusParts());
         }
         checks.addAll(options.checks);

@@ -26,12 +26,13 @@ public final class Maintenance {
         return DEFAULTS;
     }
 
-    /** Sets how many workers may be out of service at once. Masters, etcd members and the first worker always go alone. */
+    /** Sets how many workers of a pool may be out of service at once; those in no pool count as one. Pools take turns. Masters, etcd members and the
+     * first worker of each pool always go alone. */
     public Maintenance maxUnavailable(int workers) {
         return maxUnavailable(String.valueOf(workers));
     }
 
-    /** Sets the same as a share of all workers, such as {@code "25%"}. The share is rounded down, to one worker at least. */
+    /** Sets the same as a share of these workers, such as {@code "25%"}. The share is rounded down, to one worker at least. */
     public Maintenance maxUnavailable(String share) {
         return new Maintenance(Objects.requireNonNull(share, "maxUnavailable").strip(), drainTimeout, hostUpdate);
     }

@@ -82,7 +82,10 @@ final class ApiVerbs {
         return switch (method) {
             case "POST" -> create(path, Json.read(body));
             case "PUT" -> replace(path, Json.read(body));
-            case "PATCH" -> patch(path, contentType, Json.read(body));
+            case "PATCH" ->
+                contentType.startsWith("application/json-patch")
+                        ? jsonPatch(path, body)
+                        : patch(path, contentType, Json.read(body));
             case "DELETE" -> {
                 var old = objects.get(path);
                 yield old != null && objects.remove(path) ? answer(200, old) : absent(path);
@@ -159,6 +162,17 @@ final class ApiVerbs {
             default -> throw new IllegalStateException("the simulated API knows no " + contentType);
         }
         return answer(old == null ? 201 : 200, objects.put(path, next));
+    }
+
+    private ApiAnswer jsonPatch(ApiPath path, String body) {
+        var old = objects.get(path);
+        if (old == null) {
+            return absent(path);
+        }
+        var next = old.deepCopy();
+        return JsonPatch.apply(next, Json.read("{\"patch\":" + body + "}").path("patch"))
+                ? answer(200, objects.put(path, next))
+                : status(422, "Invalid", "the server rejected our request due to an error in our request");
     }
 
     private boolean inNamespace(ApiPath path) {

@@ -49,6 +49,9 @@ final class HostParts {
 
     KubeletOptions kubeletOptions = new KubeletOptions(List.of());
 
+    /** The texts of the configuration file and the drop-ins that the kubelet has started with. */
+    List<String> kubeletFiles = List.of();
+
     int boots;
 
     HostParts(SimulatedHost host, Repository repository, Changes changes) {

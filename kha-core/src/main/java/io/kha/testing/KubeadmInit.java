@@ -40,7 +40,7 @@ final class KubeadmInit implements Program {
         node.register(api);
         objects(host, api, cluster, config);
         node.phase("mark-control-plane");
-        node.markControlPlane(api);
+        node.markControlPlane(api, init.path("nodeRegistration"));
         node.phase("addon");
         addons(api, cluster, node.endpoint(), config.skips("addon"));
         new Controllers(host.fleet(), api.etcd().objects).run(); // their pods are made while there is one node

@@ -48,7 +48,7 @@ final class KubeadmJoin implements Program {
             if (host.fleet().world().apis.all().stream().noneMatch(s -> s.host() == host)) {
                 throw node.timedOut("the control plane is not healthy");
             }
-            node.markControlPlane(api);
+            node.markControlPlane(api, join.path("nodeRegistration"));
         }
         return Program.ok(
                 master

@@ -1,10 +1,13 @@
 package io.kha.testing;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.render.KubeadmSettings;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -149,7 +152,8 @@ final class KubeadmNode {
         }
     }
 
-    void markControlPlane(ApiServer api) {
+    /** Keeps the taints that the node has. An empty list in the registration asks for no further one. */
+    void markControlPlane(ApiServer api, JsonNode registration) {
         var path = new ApiPath("v1", "", "nodes", host.name(), "", Map.of());
         var there = api.etcd().objects.get(path);
         var node = there == null ? Json.object() : there.deepCopy();
@@ -161,14 +165,16 @@ final class KubeadmNode {
         if (minor < 24) {
             labels.put("node-role.kubernetes.io/master", "");
         }
-        var taints = node.withObject("/spec").putArray("taints");
-        if (minor <= 24) {
-            taints.addObject().put("key", "node-role.kubernetes.io/master").put("effect", "NoSchedule");
+        if (minor >= 21) {
+            labels.put(NodeRoles.NO_BALANCERS, "");
         }
-        if (minor >= 24) { // which has both
-            taints.addObject()
-                    .put("key", "node-role.kubernetes.io/control-plane")
-                    .put("effect", "NoSchedule");
+        var keys = minor == 24
+                ? List.of(NodeRoles.MASTER, NodeRoles.CONTROL_PLANE)
+                : List.of(minor < 24 ? NodeRoles.MASTER : NodeRoles.CONTROL_PLANE);
+        for (var key : registration.has("taints") ? List.<String>of() : keys) {
+            if (!node.at("/spec/taints").findValuesAsText("key").contains(key)) {
+                node.withArray("/spec/taints").addObject().put("key", key).put("effect", "NoSchedule");
+            }
         }
         api.etcd().objects.put(path, node);
     }

@@ -1,5 +1,6 @@
 package io.kha.testing;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.render.KubeletUnit;
 import io.kha.internal.util.Lists;
 import io.kha.transport.ApiAnswer;
@@ -10,6 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The kubelet: up when it has its configuration, a certificate that has not expired, and a runtime that shares its cgroup driver. */
 final class Kubelet implements Daemon {
@@ -32,6 +35,28 @@ final class Kubelet implements Daemon {
     public void started(SimulatedHost host, Launch launch) {
         host.parts().registers = true;
         host.parts().kubeletOptions = new KubeletOptions(Lists.concat(KubeletOptions.stored(host), launch.argv()));
+        host.parts().kubeletFiles = Stream.concat(Stream.of(CONFIG), dropIns(host).stream())
+                .map(host::text)
+                .toList();
+    }
+
+    private static List<String> dropIns(SimulatedHost host) {
+        var folder = host.parts().kubeletOptions.dropIns();
+        return folder.isEmpty()
+                ? List.of()
+                : host.below(folder).stream()
+                        .filter(path -> path.endsWith(".conf"))
+                        .sorted()
+                        .toList();
+    }
+
+    /** The fields in the files that the kubelet has started with, without its defaults and flags. */
+    private static ObjectNode fields(SimulatedHost host) {
+        var fields = Json.object();
+        host.parts().kubeletFiles.stream()
+                .filter(text -> !text.isEmpty())
+                .forEach(text -> Merges.merge(fields, Json.read(text)));
+        return fields;
     }
 
     @Override
@@ -52,14 +77,21 @@ final class Kubelet implements Daemon {
         boolean way = (host.file(KUBECONFIG).isFile() && !hasExpired(host))
                 || host.file(BOOTSTRAP).isFile();
         boolean swap = host.text("/proc/swaps").lines().count() > 1
-                && !SWAP.matcher(config).find()
+                && !SWAP.matcher(config + dropIns(host).stream().map(host::text).collect(Collectors.joining()))
+                        .find()
                 && !host.file(KubeletUnit.SWAP_OFF).isFile(); // which turns swap off before each start
         var driver = DRIVER.matcher(config);
         boolean takesDriver = KubernetesPrograms.minor(KubernetesPrograms.version(host, "kubelet")) < 38
                 || config.contains("LegacyCgroupDriverFallback");
         boolean agrees = !driver.find()
                 || (takesDriver && runtime(host).filter(driver.group(1)::equals).isPresent());
-        return !config.isEmpty() && way && !swap && agrees && runtime(host).isPresent()
+        var folder = host.parts().kubeletOptions.dropIns();
+        return !config.isEmpty()
+                        && (folder.isEmpty() || host.file(folder).exists())
+                        && way
+                        && !swap
+                        && agrees
+                        && runtime(host).isPresent()
                 ? State.ACTIVE
                 : State.ACTIVATING;
     }
@@ -110,21 +142,28 @@ final class Kubelet implements Daemon {
     }
 
     /** What an apiserver answers when it is to ask the kubelet of a node. */
-    static ApiAnswer proxied(SimulatedFleet fleet, ApiObjects objects, String name) {
+    static ApiAnswer proxied(SimulatedFleet fleet, ApiObjects objects, String name, String page) {
         var node = objects.get("nodes", "", name);
         if (node == null) {
             return ApiVerbs.status(404, "NotFound", "nodes \"" + name + "\" not found");
         }
         var address = node.at("/status/addresses/0/address").asText();
         return fleet.hosts().stream()
-                        .anyMatch(host -> host.address().equals(address)
-                                && host.reachable()
-                                && host.unit("kubelet.service").isActive())
-                ? new ApiAnswer(200, "ok")
-                : ApiVerbs.status(
+                .filter(host -> host.address().equals(address)
+                        && host.reachable()
+                        && host.unit("kubelet.service").isActive())
+                .findFirst()
+                .map(host -> new ApiAnswer(
+                        200,
+                        page.equals("configz")
+                                ? Json.object()
+                                        .set("kubeletconfig", fields(host))
+                                        .toString()
+                                : "ok"))
+                .orElseGet(() -> ApiVerbs.status(
                         503,
                         "ServiceUnavailable",
-                        "error trying to reach service: dial tcp " + address + ":10250: connect: no route to host");
+                        "error trying to reach service: dial tcp " + address + ":10250: connect: no route to host"));
     }
 
     /** Whether the kubelet is one of a cluster from binaries. */

@@ -34,6 +34,11 @@ record KubeletOptions(List<String> words) {
         return list("--node-ip").skip(1).filter(host.addresses()::contains).findFirst();
     }
 
+    /** The folder of further configuration files; empty for none. */
+    String dropIns() {
+        return Flags.value(words, "--config-dir");
+    }
+
     /** Gives a new node the labels and taints of the flags. */
     ObjectNode registered(ObjectNode node) {
         list("--node-labels").map(label -> label.split("=", 2)).forEach(label -> node.withObject("/metadata/labels")

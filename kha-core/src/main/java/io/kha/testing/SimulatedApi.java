@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 /** The Kubernetes API of the cluster that has come about on a fleet; unreachable while there is none, or none of its masters answers. */
 final class SimulatedApi implements Connection {
     private static final String NAME = Fleet.API.name();
-    private static final Pattern KUBELET = Pattern.compile("/api/v1/nodes/([^/]+)/proxy/healthz");
+    private static final Pattern KUBELET = Pattern.compile("/api/v1/nodes/([^/]+)/proxy/(healthz|configz)");
     private final SimulatedFleet fleet;
     private final List<SimulatedHost> masters;
     private String writer = "";
@@ -221,7 +221,7 @@ final class SimulatedApi implements Connection {
     private ApiAnswer get(ApiServer server, String path) {
         var kubelet = KUBELET.matcher(path);
         return kubelet.matches()
-                ? Kubelet.proxied(fleet, server.etcd().objects, kubelet.group(1))
+                ? Kubelet.proxied(fleet, server.etcd().objects, kubelet.group(1), kubelet.group(2))
                 : verbs(server).get(path);
     }
 

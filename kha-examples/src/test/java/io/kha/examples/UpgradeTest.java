@@ -32,7 +32,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class UpgradeTest extends OnTheLab {
     private static final boolean BINARIES = System.getenv("KHA_LAB_BINARIES") != null;
-    private static final String APPLICATION = """
+    static final String APPLICATION = """
             apiVersion: v1
             kind: ConfigMap
             metadata: {name: web}

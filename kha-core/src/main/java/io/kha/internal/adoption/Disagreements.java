@@ -5,9 +5,12 @@ import io.kha.Host;
 import io.kha.InvalidClusterException;
 import io.kha.Kubeadm.Component;
 import io.kha.NodeProxy;
+import io.kha.Pool;
 import io.kha.Problem;
 import io.kha.internal.model.IpFamily;
+import io.kha.internal.model.Given;
 import io.kha.internal.render.ApiNames;
+import io.kha.internal.render.PoolKubelet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -51,8 +54,16 @@ public final class Disagreements {
             all.add("the host has another CA than " + master.seen().host());
         }
         var has = node.kubeletFlags();
-        defined.kubeadm().extraArgs(Component.KUBELET).forEach((flag, value) -> {
-            if (!value.equals(has.get(flag))) {
+        var settings = defined.node(seen.host());
+        var fields = Given.tree("kubelet", node.kubeletFields());
+        var ofPool = settings.pool().map(Pool::kubelet).orElse(Map.of());
+        Documents.differences(ofPool, fields).stream()
+                .filter(path -> ofPool.containsKey(path.replaceFirst("\\..*", "")))
+                .forEach(path -> all.add("the kubelet's field " + path + " differs"));
+        settings.kubeletArgs().forEach((flag, value) -> {
+            // An adoption that was interrupted may have added the pool's taints to this flag.
+            var extended = flag.equals(PoolKubelet.TAINTS) && !settings.taints().isEmpty();
+            if (!extended && !value.equals(has.get(flag))) {
                 all.add("the kubelet's flag " + flag + " differs");
             }
         });

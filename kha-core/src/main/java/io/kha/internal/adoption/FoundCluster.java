@@ -3,9 +3,11 @@ package io.kha.internal.adoption;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Host;
 import io.kha.internal.model.Ip;
+import io.kha.internal.nodes.NodeRoles;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What the API of a cluster of kubeadm says of its settings and nodes.
@@ -52,7 +54,7 @@ public record FoundCluster(JsonNode settings, JsonNode kubelet, JsonNode kubePro
     }
 
     static boolean isMaster(JsonNode node) {
-        return node.at("/metadata/labels").has("node-role.kubernetes.io/control-plane");
+        return node.at("/metadata/labels").has(NodeRoles.CONTROL_PLANE);
     }
 
     static Host host(JsonNode node) {
@@ -78,6 +80,11 @@ public record FoundCluster(JsonNode settings, JsonNode kubelet, JsonNode kubePro
                 .distinct()
                 .sorted()
                 .toList();
+    }
+
+    /** The fields that somebody has chosen for all kubelets. */
+    Map<String, Object> kubeletFields() {
+        return NodeFiles.chosenFields(kubelet);
     }
 
     String name() {

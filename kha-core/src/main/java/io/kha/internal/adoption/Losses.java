@@ -3,18 +3,19 @@ package io.kha.internal.adoption;
 import io.kha.Cluster;
 import io.kha.Kubeadm.Component;
 import io.kha.Problem;
+import io.kha.internal.model.Given;
 import io.kha.internal.model.Ip;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.pki.BadPemException;
 import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.render.ApiNames;
+import io.kha.internal.render.PoolKubelet;
 import io.kha.step.Seen;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /** Warns of what a cluster has and its definition has not. Names settings without their values, which may be secret. */
 public final class Losses {
@@ -90,24 +91,27 @@ public final class Losses {
 
     private void kubelet(NodeFiles node) {
         var name = node.seen().host().name();
-        var flags = node.kubeletFlags();
-        flags.remove("node-ip", IpFamily.nodeIp(cluster, node.seen().host()));
+        var settings = cluster.node(node.seen().host());
+        var own = node.kubeletFlags();
+own.remove("node-ip", IpFamily.nodeIp(cluster, node.seen().host()));
+var flags = Documents.differences(own, settings.kubeletArgs());
         warn(
                 name,
                 "these flags of the kubelet are not in the definition, and are lost when the host joins anew",
-                Documents.differences(flags, cluster.kubeadm().extraArgs(Component.KUBELET)),
+                flags.stream()
+                        .filter(flag -> !flag.equals(PoolKubelet.TAINTS)
+                                || settings.taints().isEmpty())
+                        .toList(),
                 "move them to KUBELET_EXTRA_ARGS in /etc/default/kubelet or /etc/sysconfig/kubelet");
-        var own = KubeadmsOwn.chosen(
-                "KubeletConfiguration", Documents.first(node.seen().text(NodeFiles.KUBELET.path())));
-        var shared = KubeadmsOwn.chosen("KubeletConfiguration", found.kubelet());
-        Stream.of(own, shared)
-                .forEach(fields -> fields.remove(
-                        "resolvConf", "/run/systemd/resolve/resolv.conf")); // kubeadm decides that on each host
+        var kept = found.kubeletFields();
+        settings.pool().ifPresent(pool -> pool.kubelet()
+                .keySet()
+                .forEach(field -> kept.put(field, settings.kubelet().get(field))));
         warn(
                 name,
                 NodeFiles.KUBELET.path()
                         + " differs from the ConfigMap kubelet-config, and the next upgrade or change of settings takes this back",
-                Documents.differences(own, shared),
+                Documents.differences(Given.tree(name, node.kubeletFields()), Given.tree(name, kept)),
                 "put what all nodes should have into the ConfigMap, then adopt again");
     }
 

@@ -2,14 +2,20 @@ package io.kha.internal.adoption;
 
 import io.kha.Endpoint;
 import io.kha.internal.render.NginxConfig;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Cluster;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.render.PoolKubelet;
 import io.kha.step.Seen;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The files in which kubeadm has left a node's own settings. */
@@ -46,6 +52,40 @@ public record NodeFiles(Seen seen) {
         flags.entrySet().removeIf(flag -> KubeadmsOwn.has("kubelet", flag.toString()));
         flags.remove("node-ip", seen.host().address());
         return flags;
+    }
+
+    /** The fields of the kubelet's file that somebody has chosen. */
+    Map<String, Object> kubeletFields() {
+        return chosenFields(Documents.first(seen.text(KUBELET.path())));
+    }
+
+    static Map<String, Object> chosenFields(JsonNode document) {
+        var fields = KubeadmsOwn.chosen("KubeletConfiguration", document);
+        fields.remove("resolvConf", "/run/systemd/resolve/resolv.conf"); // kubeadm decides that on each host
+        return fields;
+    }
+
+    /** Puts the flags of the node's pool into kubeadm's file, for the kubelet's next start. They change nothing that it has now. */
+    public List<Op> withPoolFlags(Cluster cluster) {
+        var flags = PoolKubelet.flags(
+                cluster, seen.host(), cluster.node(seen.host()).kubeletArgs());
+        var text = seen.text(FLAGS.path());
+        var line = ARGUMENTS.matcher(text);
+        if (flags.isEmpty() || !line.find()) {
+            return List.of();
+        }
+        var kept = line.group(1)
+                .replaceAll("--(" + String.join("|", flags.keySet()) + ")[= ]\\S*", "")
+                .strip();
+        var words = Stream.concat(Stream.of(kept), flags.entrySet().stream().map(flag -> "--" + flag))
+                .collect(Collectors.joining(" "));
+        var file = seen.get(FLAGS);
+        return List.of(new Op.WriteFile(
+                FLAGS.path(),
+                file.mode(),
+                file.owner(),
+                Content.of(text.substring(0, line.start()) + "KUBELET_KUBEADM_ARGS=\"" + words.strip() + "\"\n"
+                        + text.substring(line.end()).stripLeading())));
     }
 
     private static List<Read.File> flagFiles() {

@@ -45,8 +45,8 @@ final class Awaited {
     }
 
     private Optional<End> last(Graph.Node node) {
-        var gate = graph.gate(node);
-        var gates = Stream.concat(Stream.ofNullable(gate), graph.remoteGates(node).stream());
+
+        var gates = Stream.concat(graph.gates(node).stream(), graph.remoteGates(node).stream());
         return Stream.of(
                         Stream.of(node.host()).map(onHost::get),
                         graph.after(node).stream().map(ofStep::get),

@@ -97,7 +97,7 @@ final class Deadlock {
     }
 
     private Wait wait(Graph.Node node) {
-        return Stream.concat(Stream.ofNullable(graph.gate(node)), graph.remoteGates(node).stream())
+        return Stream.concat(graph.gates(node).stream(), graph.remoteGates(node).stream())
                 .filter(gate -> !schedule.isDone(gate))
                 .findFirst()
                 .map(gate -> new Wait(node, gate, false))

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.MaintenanceStep.Group;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
@@ -104,8 +105,8 @@ final class Graph {
     /** The steps that wait for a step on every host, by the id of the awaited step. */
     private final Map<String, Set<String>> before = new HashMap<>();
 
-    /** The node on another host that a node waits for, for steps that change one host at a time. */
-    private final Map<Node, Node> gates = new HashMap<>();
+    /** The nodes on other hosts that a node waits for, for steps that change one host at a time. */
+    private final Map<Node, List<Node>> gates = new HashMap<>();
 
     private final Map<Node, List<Node>> gated = new HashMap<>();
 
@@ -121,8 +122,12 @@ final class Graph {
     private final Set<String> rolling = new HashSet<>();
 
     Graph(Cluster cluster, Recipe recipe) {
+        var groups = new HashMap<String, List<Group>>();
         for (var placement : recipe.placements()) {
-            for (var host : new LinkedHashSet<Host>(placement.where().apply(cluster))) {
+            var own = groups(placement, cluster);
+            groups.put(placement.step().id(), own);
+            for (var host :
+                    own.stream().flatMap(group -> group.hosts().stream()).toList()) {
                 var node = new Node(placement.step(), host, false);
                 nodes.add(node);
                 byHost.computeIfAbsent(host, h -> new ArrayList<>()).add(node);
@@ -130,11 +135,20 @@ final class Graph {
                         .put(host, node);
             }
         }
-        recipe.placements().forEach(placement -> order(placement, cluster));
+        recipe.placements()
+                .forEach(placement ->
+                        order(placement, groups.getOrDefault(placement.step().id(), List.of())));
         if (!repeats.isEmpty()) {
             nodes = withGates(nodes);
             byHost.replaceAll((host, own) -> withGates(own));
         }
+    }
+
+    private static List<Group> groups(Placement placement, Cluster cluster) {
+        var hosts = List.copyOf(new LinkedHashSet<Host>(placement.where().apply(cluster)));
+        return placement.rolling() && placement.step() instanceof MaintenanceStep step
+                ? step.groups(hosts, cluster)
+                : List.of(new Group(hosts, 1));
     }
 
     private List<Node> withGates(List<Node> own) {
@@ -146,23 +160,32 @@ final class Graph {
         return all;
     }
 
-    private void order(Placement placement, Cluster cluster) {
+    private void order(Placement placement, List<Group> groups) {
         var id = placement.step().id();
         declared.put(id, placement.after());
         placement.after().forEach(earlier -> follow(id, earlier));
         if (placement.rolling()) {
             rolling.add(id);
             var own = List.copyOf(at(id));
-            int alone = placement.step() instanceof MaintenanceStep step ? step.alone(cluster) : 1;
-            int atOnce = placement.step() instanceof MaintenanceStep step ? step.atOnce(cluster) : 1;
+
             if (!own.isEmpty()
                     && placement.step() instanceof MaintenanceStep step
                     && step.gatesFirstHost()
                     && !placement.gate().isEmpty()) {
                 repeat(placement.gate(), own.get(0));
             }
-            for (int i = 1; i < own.size(); i++) {
-                gate(own.get(Math.max(Math.min(i, alone) - 1, i - atOnce)), own.get(i), placement.gate());
+            var last = List.<Node>of();
+            int first = 0;
+            for (var group : groups) {
+                int end = first + group.hosts().size();
+                for (int i = Math.max(1, first); i < end; i++) {
+                    gate(
+                            i == first ? last : List.of(own.get(Math.max(first, i - group.atOnce()))),
+                            own.get(i),
+                            placement.gate());
+                }
+                last = end == first ? last : own.subList(Math.max(first, end - group.atOnce()), end);
+                first = end;
             }
             if (rollingSteps.getOrDefault(placement.gate(), Set.of()).contains(id)
                     && at(id).stream().noneMatch(n -> at(placement.gate(), n.host()) != null)) {
@@ -177,17 +200,23 @@ final class Graph {
     }
 
     /**
-     * Lets the next host of a rolling step wait for the gate on the host before. If the gate is not placed there, it is repeated on its own
+     * Lets the next host of a rolling step wait for the gate on the hosts before. If the gate is not placed there, it is repeated on its own
      * hosts.
      */
-    private void gate(Node previous, Node next, String gate) {
-        var same = gate.isEmpty() ? previous : at(gate, previous.host());
-        if (same != null) {
-            hold(next, same);
-            return;
+    private void gate(List<Node> earlier, Node next, String gate) {
+        var without = new ArrayList<Node>();
+        for (var previous : earlier) {
+            var same = gate.isEmpty() ? previous : at(gate, previous.host());
+            // Without a gate there it waits for the step, or one with nothing to do would let the one after it go too
+            // early.
+            hold(next, same == null ? previous : same);
+            if (same == null) {
+                without.add(previous);
+            }
         }
-        hold(next, previous); // or one with nothing to do would be done at once, and let the one after it go too early
-        repeat(gate, next).forEach(again -> hold(again, previous));
+        if (!without.isEmpty()) {
+            repeat(gate, next).forEach(again -> without.forEach(previous -> hold(again, previous)));
+        }
     }
 
     /** Repeats a gate on its own hosts before a node changes something; returns these repeats. */
@@ -203,7 +232,7 @@ final class Graph {
     }
 
     private void hold(Node node, Node gate) {
-        gates.put(node, gate);
+        gates.computeIfAbsent(node, n -> new ArrayList<>()).add(gate);
         gated.computeIfAbsent(gate, g -> new ArrayList<>()).add(node);
     }
 
@@ -252,10 +281,9 @@ final class Graph {
         return before.getOrDefault(node.step().id(), Set.of());
     }
 
-    /** The node on another host that must be done before this node starts. */
-    @Nullable
-    Node gate(Node node) {
-        return gates.get(node);
+    /** The nodes on other hosts that must be done before this node starts. */
+    List<Node> gates(Node node) {
+        return gates.getOrDefault(node, List.of());
     }
 
     /** The gates on other hosts that must be done before this node changes something. The node may decide earlier. */

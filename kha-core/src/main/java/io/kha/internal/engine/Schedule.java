@@ -66,10 +66,9 @@ final class Schedule {
         return skipped.contains(node);
     }
 
-    /** Whether the host before is done with a rolling step. */
+    /** Whether the hosts before are done with a rolling step. */
     boolean hasTurn(Graph.Node node) {
-        var gate = graph.gate(node);
-        return gate == null || done.contains(gate);
+        return done.containsAll(graph.gates(node));
     }
 
     boolean isDone(Graph.Node node) {

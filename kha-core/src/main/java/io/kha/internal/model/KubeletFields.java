@@ -30,7 +30,17 @@ public final class KubeletFields {
             topologyManagerScope tracing userNamespaces volumePluginDir volumeStatsAggPeriod
             """.strip().split("\\s+"));
 
+    private static final List<String> COMMON = List.of("""
+            apiVersion kind clusterDNS clusterDomain cgroupDriver containerRuntimeEndpoint
+            cluster-dns cluster-domain cgroup-driver container-runtime-endpoint cloud-provider config root-dir hostname-override
+            """.strip().split("\\s+"));
+
     private KubeletFields() {}
+
+    /** Whether a field or flag is one that no pool may set. */
+    public static boolean isCommon(String name) {
+        return COMMON.contains(name);
+    }
 
     /** Whether a flag sets a field, as {@code max-pods} sets {@code maxPods}. The flag wins. */
     public static boolean isFlagOf(String flag, String field) {

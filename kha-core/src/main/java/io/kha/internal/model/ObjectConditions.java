@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** What kha waits for in the API although no object has it in {@code status.conditions}. */
 public final class ObjectConditions {
@@ -19,6 +20,9 @@ public final class ObjectConditions {
 
     /** The list has no object with one of the given UIDs. Names would not do: a StatefulSet uses them again. */
     public static final String GONE = "io.kha/Gone";
+
+    /** The list has an object of each of the given names. */
+    public static final String LISTED = "io.kha/Listed";
 
     private static final String AUTHORITY = "io.kha/Authority=";
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -33,7 +37,7 @@ public final class ObjectConditions {
     /** A line for each object that lacks the condition; empty for other conditions. Shows no content: the list may have Secrets. */
     public static Optional<List<String>> lacking(Op.AwaitCondition wait, String answer) {
         var condition = wait.condition();
-        if (!Set.of(ROLLED_OUT, GONE, ReadyWorkloads.CONDITION).contains(condition)
+        if (!Set.of(ROLLED_OUT, GONE, LISTED, ReadyWorkloads.CONDITION).contains(condition)
                 && !condition.startsWith(AUTHORITY)) {
             return Optional.empty();
         }
@@ -43,6 +47,15 @@ public final class ObjectConditions {
         }
         if (condition.equals(ReadyWorkloads.CONDITION)) {
             return Optional.of(ReadyWorkloads.lacking(wait, list));
+        }
+        if (condition.equals(LISTED)) {
+            var listed = Lists.stream(list.path("items"))
+                    .map(object -> object.at("/metadata/name").asText())
+                    .collect(Collectors.toSet());
+            return Optional.of(wait.names().stream()
+                    .filter(name -> !listed.contains(name))
+                    .map(name -> name + ": does not exist")
+                    .toList());
         }
         var uids = Set.copyOf(wait.names());
         Function<JsonNode, String> lack = condition.equals(ROLLED_OUT)

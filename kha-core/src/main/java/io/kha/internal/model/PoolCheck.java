@@ -5,6 +5,7 @@ import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.Pool;
 import io.kha.Taint;
+import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.util.Lists;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,16 +22,6 @@ final class PoolCheck implements Check {
     private static final List<String> EFFECTS = List.of("NoSchedule", "PreferNoSchedule", "NoExecute");
     private static final Pattern KUBELETS_LABEL = Pattern.compile("(beta\\.)?kubernetes\\.io/(hostname|os|arch)");
     private static final Pattern CONTROLLERS_TAINT = Pattern.compile("node\\.(cloudprovider\\.)?kubernetes\\.io/.*");
-    private static final List<String> COMMON_FIELDS =
-            List.of("apiVersion", "kind", "clusterDNS", "clusterDomain", "cgroupDriver", "containerRuntimeEndpoint");
-    private static final List<String> COMMON_FLAGS = List.of(
-            "cluster-dns",
-            "cluster-domain",
-            "cgroup-driver",
-            "container-runtime-endpoint",
-            "cloud-provider",
-            "config",
-            "hostname-override");
 
     @Override
     public void check(Draft draft, Findings findings) {
@@ -143,12 +134,12 @@ final class PoolCheck implements Check {
     private static void kubelet(String where, Pool pool, Draft draft, Findings findings) {
         KubeadmCheck.kubelet(where + ".kubelet", pool.kubelet(), findings);
         findings.flags(where + ".kubeletArgs", pool.kubeletArgs());
-        var common = "all nodes must agree on this, so a pool cannot set it";
-        COMMON_FIELDS.stream()
-                .filter(pool.kubelet()::containsKey)
+        var common = "kha keeps this the same on all nodes, so a pool cannot set it";
+        pool.kubelet().keySet().stream()
+                .filter(KubeletFields::isCommon)
                 .forEach(field -> findings.error(where + ".kubelet." + field, common, "remove it from the pool"));
-        COMMON_FLAGS.stream()
-                .filter(pool.kubeletArgs()::containsKey)
+        pool.kubeletArgs().keySet().stream()
+                .filter(KubeletFields::isCommon)
                 .forEach(flag -> findings.error(where + ".kubeletArgs." + flag, common, "remove it from the pool"));
         if (pool.kubelet().containsKey("registerWithTaints")
                 || pool.kubeletArgs().containsKey("register-with-taints")) {
@@ -223,7 +214,6 @@ final class PoolCheck implements Check {
     }
 
     private static boolean keepsDnsAway(Taint taint, Draft draft) {
-        return taint.effect().matches("NoSchedule|NoExecute")
-                && !(taint.key().equals("CriticalAddonsOnly") && draft.binaries() == null);
+        return taint.isStrict() && !(taint.key().equals("CriticalAddonsOnly") && draft.binaries() == null);
     }
 }

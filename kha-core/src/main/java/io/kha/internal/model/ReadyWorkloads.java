@@ -2,6 +2,7 @@ package io.kha.internal.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.util.Lists;
 import io.kha.transport.Op;
 import java.time.Duration;
@@ -24,12 +25,9 @@ import java.util.stream.Stream;
 public final class ReadyWorkloads {
     public static final String CONDITION = "io.kha/ReadyAsBefore";
 
-    /** The annotation of a node that is drained: {@code namespace/Kind/name=count} for each of its workloads, separated by blanks. */
-    public static final String NOTE = "io.kha/ready-before";
-
     public static final String REMEDY =
             "remove what keeps the pods from running, or raise maintenance.drainTimeout if they only need"
-                    + " more time, or give them up with `kubectl annotate nodes --all " + NOTE + "-`";
+                    + " more time, or give them up with `kubectl annotate nodes --all " + NodeRoles.READY_BEFORE + "-`";
 
     /** The kinds that keep a number of pods ready, with their lists. */
     private static final Map<String, String> LISTS = Map.of(

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Kubeadm;
 import io.kha.Programs;
 import io.kha.Version;
+import io.kha.internal.nodes.NodeRoles;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -215,20 +216,15 @@ public record Release(Version version) {
 
     /** The labels that kubeadm gives the node of a master. */
     public List<String> masterLabels() {
-        var master = "node-role.kubernetes.io/master";
-        var controlPlane = "node-role.kubernetes.io/control-plane";
-        var noBalancers = "node.kubernetes.io/exclude-from-external-load-balancers";
+        var master = NodeRoles.MASTER;
+        var controlPlane = NodeRoles.CONTROL_PLANE;
+        var noBalancers = NodeRoles.NO_BALANCERS;
         if (since(24)) {
             return List.of(controlPlane, noBalancers);
         }
         return since(21)
                 ? List.of(master, controlPlane, noBalancers)
                 : since(20) ? List.of(master, controlPlane) : List.of(master);
-    }
-
-    /** The key of the taint that keeps pods away from a master. */
-    public String masterTaint() {
-        return "node-role.kubernetes.io/" + (since(24) ? "control-plane" : "master");
     }
 
     /** The release before, which apiservers may still have during an upgrade. */

@@ -7,6 +7,7 @@ import io.kha.KhaException;
 import io.kha.Problem;
 import io.kha.internal.adoption.FoundCluster;
 import io.kha.internal.adoption.FoundDefinition;
+import io.kha.internal.adoption.FoundPools;
 import io.kha.internal.adoption.Losses;
 import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.adoption.Obstacles;
@@ -91,6 +92,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         }
         var cluster = FoundDefinition.of(
                 claim.isEmpty() ? FoundDefinition.name(found) : claim, found, masters, workers, nodes);
+        cluster = FoundPools.added(cluster, found, nodes, losses::add);
         losses.addAll(Losses.of(found, cluster, nodes));
         losses.addAll(0, cluster.warnings());
         return new Result(cluster, losses);

@@ -19,6 +19,7 @@ import io.kha.internal.recipe.identity.FoundingAllowed;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.kubeadm.NodeAdopted;
 import io.kha.internal.recipe.node.NoWorkers;
+import io.kha.internal.recipe.node.NodesMarked;
 import io.kha.internal.recipe.node.PulledImages;
 import io.kha.internal.recipe.node.SandboxImage;
 import io.kha.internal.recipe.node.SigningKeys;
@@ -164,6 +165,7 @@ public record ClusterJob(
             problems.addAll(Webhooks.warnings(fleet, drained(steps)));
             problems.addAll(NodeMarks.warnings(recipe, fleet));
             problems.addAll(NoWorkers.warnings(fleet, steps));
+            problems.addAll(NodesMarked.warnings(fleet, steps));
             problems.addAll(NodeAdopted.warnings(fleet, steps));
             problems.addAll(ResetScope.warnings(fleet, steps));
             problems.addAll(ExistingEtcdLimits.warnings(fleet.cluster(), steps));

@@ -3,6 +3,7 @@ package io.kha.internal.recipe;
 import io.kha.Host;
 import io.kha.PlannedStep;
 import io.kha.Problem;
+import io.kha.Taint;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Where;
@@ -49,7 +50,12 @@ public final class Outages {
     private static boolean isFelt(Outage outage, Host host, Fleet fleet) {
         var cluster = fleet.cluster();
         return switch (outage) {
-            case EVICTION -> cluster.workers().stream().allMatch(host::equals);
+            case EVICTION ->
+                Where.takingPods(cluster).stream()
+                        .filter(other -> !other.equals(host))
+                        .noneMatch(other -> cluster.node(other).taints().stream()
+                                .filter(Taint::isStrict)
+                                .allMatch(cluster.node(host).taints()::contains));
             case APISERVER_RESTART -> apiservers(fleet).equals(List.of(host));
             case ETCD_RESTART ->
                 cluster.etcdMembers().size() < 3 && !apiservers(fleet).isEmpty();

@@ -97,6 +97,9 @@ import io.kha.internal.recipe.node.KubernetesPackages;
 import io.kha.internal.recipe.node.KubernetesPresent;
 import io.kha.internal.recipe.node.MasterRoles;
 import io.kha.internal.recipe.node.NodeRegistered;
+import io.kha.internal.recipe.node.NodesListed;
+import io.kha.internal.recipe.node.NodesMarked;
+import io.kha.internal.recipe.node.PoolFieldsPlaced;
 import io.kha.internal.recipe.pki.ApiserverFilesPlaced;
 import io.kha.internal.recipe.pki.AuthoritiesPlaced;
 import io.kha.internal.recipe.pki.EtcdClientCertificate;
@@ -189,6 +192,7 @@ public final class StandardRecipe {
     /** The given provider adds the steps on the API. */
     public static List<Placement> placements(@Nullable ClusterApi api) {
         var theApi = Where.when(cluster -> api != null, cluster -> List.of(Fleet.API));
+        var maintainedApi = Where.when(cluster -> Release.of(cluster).isMaintained(), theApi);
         var paced = api == null ? "" : "drains/paced";
         var flagChecks = Stream.of(UnitProgram.values()).map(program -> on(program::hosts, new FlagsKnown(program)).after("binaries/programs")).toList();
         return Stream.of(
@@ -256,6 +260,7 @@ public final class StandardRecipe {
                 on(KUBEADM_NODES, new KubernetesPresent()),
                 on(Where.when(cluster -> !Pending.upgradableMasters(cluster).isEmpty(), NODES), new KubeletAsked()),
                 on(KUBEADM_NODES, new KubeletDriver()),
+                on(Where.kubeadm(PoolFieldsPlaced::nodes), new PoolFieldsPlaced()),
                 on(Where.kubeadm(KubeletFlags::nodes), new KubeletFlags()),
                 on(KubeadmRenewed::masters, new KubeadmExpired()),
                 on(KubeletExpired::nodes, new KubeletExpired()).after("pki/authorities"),
@@ -343,8 +348,12 @@ public final class StandardRecipe {
                 on(KUBEADM_MASTERS, KubeadmJoin.master()).after(CONTROL_PLANE),
                 on(MASTERS, new KubectlUsers()),
                 on(Where.kubeadm(Cluster::workers), KubeadmJoin.worker()).after(CONTROL_PLANE)),
+            // Labels and taints come before hosts leave: their pods may need the masters or another pool.
+            inTurn(List.of(and(and(CONTROL_PLANE, NODES_CHANGED), Names.JOIN_MASTER_STEP, "kubeadm/join", Names.NODE_UNITS_STEP)), List.of(
+                on(maintainedApi, new NodesListed()),
+                on(maintainedApi, new NodesMarked(false)))),
             // Hosts leave after the new ones have joined.
-            inTurn(List.of(and(NODES_CHANGED, Names.JOIN_MASTER_STEP, "kubeadm/join", Names.NODE_UNITS_STEP)), List.of(
+            inTurn(List.of(and(NODES_CHANGED, Names.JOIN_MASTER_STEP, "kubeadm/join", Names.NODE_UNITS_STEP, NodesMarked.ID)), List.of(
                 on(LEAVING, new NodeStopped("leaving/drained")).rolling(api == null ? "" : "leaving/paced"),
                 on(Where.whileLeaving(theApi), NodeStopped.gate("leaving/paced", LEAVING)),
                 on(Where.whileLeaving(theApi), new NodesDeleted("leaving/nodes", Cluster::leaving)),

@@ -22,7 +22,12 @@ public final class FeatureGates {
         var kubeadm = cluster.kubeadm();
         var gates = new TreeMap<>(Map.of(
                 "kubelet",
-                value(kubeadm.extraArgs(Kubeadm.Component.KUBELET), kubeadm.kubelet()),
+                Stream.concat(
+                                Stream.of(value(kubeadm.extraArgs(Kubeadm.Component.KUBELET), kubeadm.kubelet())),
+                                cluster.pools().stream().map(pool -> value(pool.kubeletArgs(), pool.kubelet())))
+                        .filter(some -> !some.isEmpty())
+                        .distinct()
+                        .collect(Collectors.joining(",")),
                 "kube-proxy",
                 value(Map.of(), kubeadm.kubeProxy())));
         gates.values().removeIf(String::isEmpty);

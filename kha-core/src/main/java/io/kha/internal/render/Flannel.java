@@ -59,6 +59,11 @@ public final class Flannel {
                         ((ArrayNode) object.requiredAt("/spec/template/spec/containers/0/args"))
                                 .add("--public-ipv6=$(NODE_ADDRESS)");
                     }
+                    if (cluster.pools().stream()
+                            .flatMap(pool -> pool.taints().stream())
+                            .anyMatch(taint -> taint.effect().equals("NoExecute"))) {
+                        fields(object, "/spec/template/spec/tolerations/0").remove("effect");
+                    }
                     fields(object, "/spec/template/metadata/annotations").put("io.kha/config", digest(network + cni));
                     if (!cluster.kubernetes()
                             .atLeast(1, 17)) { // before 1.17 only kube-system could use this class (kubernetes#76310)

@@ -40,7 +40,10 @@ final class KubeadmDefaults {
             case KUBELET -> flags.put("node-ip", IpFamily.nodeIp(cluster, host));
             default -> {}
         }
-        flags.keySet().removeAll(cluster.kubeadm().extraArgs(component).keySet());
+        var given = component == Component.KUBELET
+                ? cluster.node(host).kubeletArgs()
+                : cluster.kubeadm().extraArgs(component);
+        flags.keySet().removeAll(given.keySet());
         return flags;
     }
 

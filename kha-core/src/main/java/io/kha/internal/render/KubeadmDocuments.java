@@ -9,6 +9,7 @@ import io.kha.internal.model.Release;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -42,6 +43,17 @@ public final class KubeadmDocuments {
                         clusterConfiguration(cluster, master, api, running),
                         kubelet(cluster, cgroupDriver),
                         kubeProxy(cluster));
+    }
+
+    /** A document of another program, with the least that kubeadm needs to read it. */
+    public static String beside(Cluster cluster, Host host, String document) {
+        var api = KubeadmApi.of(cluster);
+        var init = api.document("InitConfiguration")
+                .set("localAPIEndpoint", localEndpoint(cluster, host))
+                .set("nodeRegistration", node(cluster, host, api));
+        return Yaml.write(
+                        init, api.document("ClusterConfiguration").set("kubernetesVersion", "v" + cluster.kubernetes()))
+                + "---\n" + document;
     }
 
     /**
@@ -81,6 +93,11 @@ public final class KubeadmDocuments {
                 .set("name", host.name())
                 .set("criSocket", cluster.runtime().criSocket(cluster.kubernetes()))
                 .set("kubeletExtraArgs", api.extraArgs(flags(cluster, host, Component.KUBELET)))
+                .set(
+                        "taints",
+                        Optional.of(List.of())
+                                .filter(none -> cluster.mastersRunPods()
+                                        && cluster.masters().contains(host)))
                 .setFilled(
                         "ignorePreflightErrors",
                         api.release().documentsNamePreflight()
@@ -169,7 +186,12 @@ public final class KubeadmDocuments {
     /** The flags that a program gets beyond kubeadm's own. */
     public static Map<String, String> flags(Cluster cluster, Host host, Component which) {
         var flags = new LinkedHashMap<>(KubeadmDefaults.flags(cluster, host, which));
-        flags.putAll(Extras.flags(cluster, which));
+        if (which == Component.KUBELET) {
+            flags.putAll(cluster.node(host).kubeletArgs());
+            flags.putAll(PoolKubelet.flags(cluster, host, flags));
+        } else {
+            flags.putAll(Extras.flags(cluster, which));
+        }
         if (which == Component.CONTROLLER_MANAGER) {
             NodeShares.name(flags, cluster);
         }

@@ -7,6 +7,7 @@ import io.kha.Kubeadm.Component;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.model.KubeProxyFlags;
 import io.kha.internal.model.Release;
+import io.kha.internal.nodes.NodeRoles;
 import io.kha.transport.Engine;
 import java.util.List;
 import java.util.Map;
@@ -41,9 +42,8 @@ public final class NodeFlags {
                 .before(8, "require-kubeconfig", true)
                 .before(12, "cadvisor-port", 0)
                 .before(15, "allow-privileged", true);
-        if (cluster.masters().contains(host)) {
-            flags.set("register-with-taints", "node-role.kubernetes.io/control-plane=:NoSchedule")
-                    .before(24, "register-with-taints", "node-role.kubernetes.io/master=:NoSchedule");
+        if (cluster.masters().contains(host) && !cluster.mastersRunPods()) {
+            flags.set(PoolKubelet.TAINTS, NodeRoles.masterTaint(cluster.kubernetes()) + "=:NoSchedule");
         }
         if (cluster.runtime().engine() == Engine.DOCKER) {
             flags.set(Flanneld.isUsed(cluster) ? Map.of() : Map.of("network-plugin", "cni"));
@@ -67,7 +67,8 @@ public final class NodeFlags {
                     .set("cluster-domain", cluster.dnsDomain());
             dns(cluster).ifPresent(address -> flags.set("cluster-dns", address));
         }
-        return flags.of(Component.KUBELET);
+        flags.set(cluster.node(host).kubeletArgs());
+        return flags.set(PoolKubelet.flags(cluster, host, flags.all())).all();
     }
 
     /** Without a DNS in the cluster, pods use the host's. */
@@ -98,7 +99,7 @@ public final class NodeFlags {
                     .set("clusterDomain", cluster.dnsDomain())
                     .set("resolvConf", found.resolver())
                     .over(KubeadmDefaults.kubelet(cluster, found.cgroupDriver()));
-            return Map.of(KUBELET, Yaml.write(fields.over(cluster.kubeadm().kubelet())));
+            return Map.of(KUBELET, Yaml.write(fields.over(PoolKubelet.fields(cluster, host))));
         }
         if (program == UnitProgram.PROXY && Release.of(cluster).hasProxyFile()) {
             var fields = Tree.of("kubeproxy.config.k8s.io/v1alpha1", "KubeProxyConfiguration")

@@ -3,6 +3,7 @@ package io.kha.internal.render;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.kha.Cluster;
+import io.kha.Host;
 import io.kha.Kubeadm.Component;
 import io.kha.internal.model.Ip;
 import java.util.ArrayList;
@@ -42,6 +43,15 @@ public final class SettingLines {
     public static SettingLines of(Cluster cluster) {
         return in(KubeadmDocuments.init(cluster, cluster.masters().get(0), ""), cluster)
                 .orElseThrow();
+    }
+
+    /** What a definition says now of {@link SettingGroup#KUBELET_FLAGS}, the only group that differs between nodes. */
+    public static Set<String> kubeletFlags(Cluster cluster, Host node) {
+        var defaults = KubeadmDefaults.flags(cluster, node, Component.KUBELET);
+        return KubeadmDocuments.flags(cluster, node, Component.KUBELET).entrySet().stream()
+                .filter(flag -> !defaults.containsKey(flag.getKey()))
+                .map(flag -> "--" + flag)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     public static String name(String line) {

@@ -1,22 +1,22 @@
 package io.kha.internal.step;
 
 import io.kha.Cluster;
+import io.kha.Host;
 import io.kha.step.Seen;
 import io.kha.step.Step;
+import java.util.List;
 
 /**
  * A step that few applies need. An apply leaves such a step out unless the plan shows it on some host, so that hosts do
  * not wait for each other in vain. A skipped step passes on none of its dependencies, so name every step that has to come before.
  */
 public interface MaintenanceStep extends Step {
-    /** For a rolling step: how many of its first hosts are changed alone, one at least. */
-    default int alone(Cluster cluster) {
-        return 1;
-    }
+    /** Hosts of a rolling step: the first is changed alone, then so many of the others at once. */
+    record Group(List<Host> hosts, int atOnce) {}
 
-    /** For a rolling step: how many of the other hosts are changed at once. */
-    default int atOnce(Cluster cluster) {
-        return 1;
+    /** For a rolling step: its hosts in groups. Each group begins when the one before has ended. */
+    default List<Group> groups(List<Host> hosts, Cluster cluster) {
+        return List.of(new Group(hosts, 1));
     }
 
     /** For a rolling step whose gate is on other hosts: whether the gate also runs before the first host. */

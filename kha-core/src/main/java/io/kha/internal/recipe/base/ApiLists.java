@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Host;
 import io.kha.internal.adoption.Documents;
+import io.kha.internal.nodes.NodeRoles;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
@@ -14,7 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
 /** Lists of the Kubernetes API, for steps that decide on them or change them from a host. */
@@ -55,6 +56,11 @@ public final class ApiLists {
         return StreamSupport.stream(found.path("items").spliterator(), false).toList();
     }
 
+    /** The Nodes by their names. */
+    public static Map<String, JsonNode> nodes(Fleet fleet) {
+        return items(fleet, NODES).stream().collect(Collectors.toMap(ApiLists::name, node -> node, (a, b) -> a));
+    }
+
     /** An object; empty if it does not exist. */
     public static Optional<JsonNode> object(Fleet fleet, Read.Api path) {
         return Optional.of(Documents.object(fleet.seen(Fleet.API), path)).filter(found -> !found.isMissingNode());
@@ -79,8 +85,7 @@ public final class ApiLists {
     }
 
     public static boolean isMaster(JsonNode node) {
-        return Stream.of("control-plane", "master")
-                .anyMatch(role -> node.at("/metadata/labels").has("node-role.kubernetes.io/" + role));
+        return NodeRoles.KEYS.stream().anyMatch(node.at("/metadata/labels")::has);
     }
 
     public static Read.Api node(Host host) {

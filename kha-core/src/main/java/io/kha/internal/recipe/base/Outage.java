@@ -14,7 +14,7 @@ public enum Outage {
     PODS_ENDED(
             "pods end without an eviction, because kha drains nodes from Kubernetes 1.15 on",
             "run `kubectl drain` before the apply"),
-    /** Felt only if no other worker stays. */
+    /** Felt only if no other node takes the pods: each has a taint that the host has not. */
     EVICTION(
             "evicted pods have no other worker to go to",
             "add a worker first, or accept that these pods do not run meanwhile"),

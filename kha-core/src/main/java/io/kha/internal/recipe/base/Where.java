@@ -16,6 +16,11 @@ public final class Where {
         return Lists.concat(cluster.masters(), cluster.workers());
     }
 
+    /** The nodes that are there for ordinary pods, whatever taints their pools have. */
+    public static List<Host> takingPods(Cluster cluster) {
+        return cluster.mastersRunPods() ? nodes(cluster) : cluster.workers();
+    }
+
     /** The masters, then the members of etcd that are no masters. */
     public static List<Host> mastersAndEtcd(Cluster cluster) {
         return Lists.concat(cluster.masters(), cluster.etcdMembers()).stream()

@@ -48,9 +48,9 @@ public record UnitHealth(UnitProgram program, Host host, Cluster cluster) {
                         "http",
                         flags.getOrDefault(
                                 "healthz-bind-address",
-                                field(cluster.kubeadm().kubelet(), "healthzBindAddress", "127.0.0.1")),
+                                field(cluster.node(host).kubelet(), "healthzBindAddress", "127.0.0.1")),
                         flags.getOrDefault(
-                                "healthz-port", field(cluster.kubeadm().kubelet(), "healthzPort", "10248")));
+                                "healthz-port", field(cluster.node(host).kubelet(), "healthzPort", "10248")));
             case PROXY ->
                 cluster.kubeadm().kubeProxy().containsKey("healthzBindAddress")
                         ? Optional.empty()

@@ -89,7 +89,10 @@ public final class FlagFiles {
     private static List<Named> named(Host host, Cluster cluster) {
         var all = new ArrayList<Named>();
         for (var component : Component.values()) {
-            cluster.kubeadm().extraArgs(component).forEach((flag, value) -> {
+            var flags = component == Component.KUBELET
+                    ? cluster.node(host).kubeletArgs()
+                    : cluster.kubeadm().extraArgs(component);
+            flags.forEach((flag, value) -> {
                 var hosts = component == Component.KUBELET ? Where.nodes(cluster) : cluster.masters();
                 if (READ.matcher(flag).matches() && hosts.contains(host)) {
                     paths(flag, value)

@@ -57,7 +57,8 @@ public final class NodeRequirements {
         }
         return one
                         && Release.of(cluster).refusesCgroups1()
-                        && !Boolean.FALSE.equals(cluster.kubeadm().kubelet().get("failCgroupV1"))
+                        && !Boolean.FALSE.equals(
+                                cluster.node(seen.host()).kubelet().get("failCgroupV1"))
                 ? refused(
                         seen,
                         "the host has cgroups of version 1, with which the kubelet does not start from 1.35 on",

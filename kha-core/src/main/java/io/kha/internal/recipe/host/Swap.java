@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.host;
 
 import io.kha.Cluster;
+import io.kha.Host;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
@@ -55,7 +56,7 @@ public final class Swap extends NamedStep {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        if (!hinders(fleet.cluster())) {
+        if (!hinders(fleet.cluster(), seen.host())) {
             return Decision.satisfied();
         }
         var ops = new ArrayList<Op>();
@@ -94,9 +95,9 @@ public final class Swap extends NamedStep {
                 services.isEmpty() ? "swap is on" : String.join(", ", services) + " turns swap on at each boot", ops);
     }
 
-    /** Whether kubelets refuse to start with swap. */
-    public static boolean hinders(Cluster cluster) {
-        return !Boolean.FALSE.equals(cluster.kubeadm().kubelet().get("failSwapOn"));
+    /** Whether a node's kubelet refuses to start with swap. */
+    public static boolean hinders(Cluster cluster, Host node) {
+        return !Boolean.FALSE.equals(cluster.node(node).kubelet().get("failSwapOn"));
     }
 
     private static boolean mounts(String line) {

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.kubeadm;
 
 import io.kha.Cluster;
 import io.kha.internal.model.Release;
+import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
@@ -225,6 +226,10 @@ public record KubeadmRun(String verb, String mark) {
                 Roles.WRITTEN,
                 new Read.Unit("kubelet.service"),
                 Op.Unsettled.UNSETTLED));
+        if (cluster.mastersRunPods()
+                && mark.equals(Notes.MASTER)) { // also a Node that exists gets the label against load balancers
+            makes.put(ApiLists.NODES, Op.Unsettled.UNSETTLED);
+        }
         if (verb.equals("init") && release.leavesSuperAdmin(cluster.programs())) {
             makes.put(Roles.SUPER_ADMIN, Roles.WRITTEN);
         }

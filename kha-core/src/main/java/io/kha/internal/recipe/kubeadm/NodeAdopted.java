@@ -12,6 +12,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.identity.ClusterIdentity;
 import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.node.PoolFieldsPlaced;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
@@ -93,7 +94,8 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep {
                             + String.join("; ", against),
                     "apply the definition that kha.adopt(master) reads, and change it afterwards");
         }
-        var ops = new ArrayList<Op>();
+        var ops = new ArrayList<>(PoolFieldsPlaced.ops(seen, cluster));
+        ops.addAll(new NodeFiles(seen).withPoolFlags(cluster));
         if (master) {
             ops.add(write(
                     Names.INIT_DOCUMENT,

@@ -65,6 +65,13 @@ public final class SettingNotes {
         return FleetCache.get(fleet, SettingLines.class, () -> SettingLines.of(fleet.cluster()));
     }
 
+    /** What the definition says of a node. */
+    public static Set<String> wanted(SettingGroup group, Host node, Fleet fleet) {
+        return group == SettingGroup.KUBELET_FLAGS
+                ? SettingLines.kubeletFlags(fleet.cluster(), node)
+                : wanted(fleet).lines(group);
+    }
+
     private static String document(SettingGroup group, Seen seen, Fleet fleet) {
         if (group != SettingGroup.KUBELET_FLAGS) {
             return KubeadmInit.founder(fleet)

@@ -42,7 +42,7 @@ public final class KubeletCheck extends NamedCheck {
             if (!seen.get(Roles.KUBELET).exists()) {
                 continue; // not a node yet
             }
-            if (Swap.hinders(fleet.cluster())
+            if (Swap.hinders(fleet.cluster(), node)
                     && seen.get(Swap.ACTIVE).out().lines().count() > 1) {
                 findings.add(error(
                         node.name(),

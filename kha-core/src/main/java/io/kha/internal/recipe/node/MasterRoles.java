@@ -1,8 +1,10 @@
 package io.kha.internal.recipe.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kha.internal.model.NodeRoles;
+import io.kha.Cluster;
+import io.kha.Host;
 import io.kha.internal.model.Release;
+import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.step.NamedStep;
@@ -47,8 +49,11 @@ public final class MasterRoles extends NamedStep implements Safeguard {
         var fleet = PlannedFleet.unchanged(planned);
         var nodes = ApiLists.items(fleet, ApiLists.NODES);
         var marked = nodes.stream().filter(ApiLists::isMaster).toList();
-        var tainting =
-                marked.isEmpty() || marked.stream().anyMatch(NodeRoles::isTaintedMaster); // as the other masters are
+        var cluster = fleet.cluster();
+        // As the other masters are, or are again after this apply.
+        var tainting = !cluster.mastersRunPods()
+                && (marked.isEmpty()
+                        || marked.stream().anyMatch(each -> NodeRoles.isTaintedMaster(each) || Marks.runsPods(each)));
         var release = Release.of(fleet.cluster());
         var ops = new ArrayList<Op>();
         for (var master : Apiservers.existing(fleet)) {
@@ -70,7 +75,7 @@ public final class MasterRoles extends NamedStep implements Safeguard {
             }
             // The patch replaces all taints, and those of a new node change from moment to moment.
             var patch = new Cells.Cell<>(
-                    ID + "/" + master, "the node's other taints", making -> patch(node, tainting, release));
+                    ID + "/" + master, "the node's other taints", making -> patch(node, tainting, master, cluster));
             ops.add(ApiLists.merge(
                     "give " + master + " the label " + (tainting ? "and the taint " : "") + "of a master",
                     ApiLists.node(master).path(),
@@ -86,13 +91,18 @@ public final class MasterRoles extends NamedStep implements Safeguard {
         return Decision.satisfied();
     }
 
-    private static Content patch(Optional<JsonNode> node, boolean tainting, Release release) {
+    private static Content patch(Optional<JsonNode> node, boolean tainting, Host master, Cluster cluster) {
         var labels = new TreeMap<String, String>();
-        release.masterLabels().forEach(label -> labels.put(label, ""));
+        Release.of(cluster).masterLabels().forEach(label -> labels.put(label, ""));
+        if (cluster.mastersRunPods()) {
+            labels.remove(NodeRoles.NO_BALANCERS);
+        }
         var patch = new TreeMap<String, Object>(Map.of("metadata", Map.of("labels", labels)));
         if (tainting && node.filter(NodeRoles::isTaintedMaster).isEmpty()) {
-            var others = node.stream().flatMap(found -> Lists.stream(found.at("/spec/taints")));
-            var own = Map.of("key", release.masterTaint(), "effect", "NoSchedule");
+            var others = node.isPresent()
+                    ? Lists.stream(node.get().at("/spec/taints"))
+                    : cluster.node(master).taints().stream().map(Marks::json);
+            var own = Marks.json(Marks.masterTaint(cluster));
             patch.put(
                     "spec",
                     Map.of("taints", Stream.concat(others, Stream.of(own)).toList()));

@@ -3,11 +3,13 @@ package io.kha.internal.recipe.node;
 import io.kha.Host;
 import io.kha.PlannedStep;
 import io.kha.Problem;
-import io.kha.internal.model.NodeRoles;
-import io.kha.internal.model.Release;
+import io.kha.Taint;
+import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import java.util.List;
@@ -16,8 +18,13 @@ import java.util.Set;
 /** Warns of a cluster in which no node takes ordinary pods. */
 public final class NoWorkers {
     /** The steps that make, upgrade or remove nodes. */
-    private static final Set<String> OF_NODES =
-            Set.of("kubeadm/init", Names.JOIN_MASTER_STEP, Names.NODE_UNITS_STEP, "upgrade/kubelet", "leaving/nodes");
+    private static final Set<String> OF_NODES = Set.of(
+            "kubeadm/init",
+            Names.JOIN_MASTER_STEP,
+            Names.NODE_UNITS_STEP,
+            "upgrade/kubelet",
+            "leaving/nodes",
+            NodesMarked.ID);
 
     private NoWorkers() {}
 
@@ -25,22 +32,32 @@ public final class NoWorkers {
     public static List<Problem> warnings(Fleet fleet, List<PlannedStep> steps) {
         var cluster = fleet.cluster();
         return steps.stream().map(PlannedStep::id).noneMatch(OF_NODES::contains)
-                        || !cluster.workers().isEmpty()
+                        || Where.takingPods(cluster).stream().map(cluster::node).anyMatch(node -> node.taints().stream()
+                                .noneMatch(Taint::isStrict))
                         || !isClosed(fleet)
                 ? List.of()
                 : List.of(Problem.warning(
                         cluster.name(),
-                        "no node takes ordinary pods: the cluster has no workers, and masters have a taint",
-                        "add a worker, or let the masters run pods after the apply: `kubectl taint nodes --all "
-                                + Release.of(cluster).masterTaint() + "-`"));
+                        Where.takingPods(cluster).isEmpty()
+                                ? "no node takes ordinary pods: the cluster has no workers, and masters have a taint"
+                                : "no node takes ordinary pods: each has the taint of a master or of its pool",
+                        cluster.mastersRunPods()
+                                ? "leave some nodes without a taint, or give the pods tolerations"
+                                : "add a worker without a taint, or let the masters run pods: .mastersRunPods(true)"));
     }
 
     private static boolean isClosed(Fleet fleet) {
-        var leaving = fleet.cluster().leaving().stream().map(Host::name).toList();
+        var cluster = fleet.cluster();
+        // The nodes that leave, and those that have a pool's taint after the apply.
+        var closing = Lists.concat(cluster.leaving(), Where.takingPods(cluster)).stream()
+                .map(Host::name)
+                .toList();
         try {
             return Apiservers.existing(fleet).isEmpty()
                     || ApiLists.items(fleet, ApiLists.NODES).stream()
-                            .allMatch(node -> leaving.contains(ApiLists.name(node)) || NodeRoles.isTaintedMaster(node));
+                            .allMatch(node -> closing.contains(ApiLists.name(node))
+                                    || NodeRoles.isTaintedMaster(node)
+                                    || Marks.runsPods(node));
         } catch (UnknownRead u) {
             return false; // the user may have removed the taints
         }

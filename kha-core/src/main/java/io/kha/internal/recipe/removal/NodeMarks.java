@@ -5,7 +5,9 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.Problem;
+import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.node.Marks;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;
@@ -25,8 +27,6 @@ public final class NodeMarks {
     private static final Pattern AUTOMATIC = Pattern.compile(
             "(beta\\.)?kubernetes\\.io/(hostname|os|arch)|node-role\\.kubernetes\\.io/(control-plane|master)"
                     + "|node\\.kubernetes\\.io/(not-ready|unreachable|unschedulable|network-unavailable|\\w+-pressure)");
-
-    private static final String NO_BALANCERS = "node.kubernetes.io/exclude-from-external-load-balancers";
 
     private NodeMarks() {}
 
@@ -55,16 +55,16 @@ public final class NodeMarks {
         var flags = cluster.kubeadm().extraArgs(Kubeadm.Component.KUBELET);
         var labels = node.at("/metadata/labels").properties().stream()
                 .filter(label -> !AUTOMATIC.matcher(label.getKey()).matches())
-                .filter(label -> !label.getKey().equals(NO_BALANCERS) || !ApiLists.isMaster(node))
+                .filter(label -> !label.getKey().equals(NodeRoles.NO_BALANCERS) || !ApiLists.isMaster(node))
+                .filter(label -> !Marks.isOwn(node, label.getKey()))
                 .map(label -> label.getKey() + "=" + label.getValue().asText())
                 .filter(Predicate.not(
                         List.of(flags.getOrDefault("node-labels", "").split(","))::contains))
                 .collect(Collectors.joining(" "));
         var taints = Lists.stream(node.at("/spec/taints"))
-                .filter(taint -> !AUTOMATIC.matcher(taint.path("key").asText()).matches())
-                .map(taint ->
-                        taint.path("key").asText() + "=" + taint.path("value").asText() + ":"
-                                + taint.path("effect").asText())
+                .map(NodeRoles::taint)
+                .filter(taint -> !AUTOMATIC.matcher(taint.key()).matches() && !Marks.isOwn(node, taint))
+                .map(taint -> taint.key() + "=" + taint.value() + ":" + taint.effect())
                 .filter(Predicate.not(
                         List.of(flags.getOrDefault("register-with-taints", "").split(","))::contains))
                 .collect(Collectors.joining(" "));

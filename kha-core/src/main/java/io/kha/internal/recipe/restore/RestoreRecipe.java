@@ -20,6 +20,7 @@ import io.kha.internal.recipe.identity.FoundingAllowed;
 import io.kha.internal.recipe.identity.HostIdentity;
 import io.kha.internal.recipe.node.MasterRoles;
 import io.kha.internal.recipe.node.NodeRegistered;
+import io.kha.internal.recipe.node.NodesMarked;
 import io.kha.internal.recipe.restore.Restore.Stage;
 import io.kha.internal.util.Lists;
 import io.kha.step.Placement;
@@ -74,6 +75,7 @@ public final class RestoreRecipe {
                         case "host/claim" ->
                             List.of(with(
                                     placement, new HostClaim(restore.backup().isPresent())));
+                        case NodesMarked.ID -> List.of(with(placement, new NodesMarked(true)));
                         case "host/identity" -> List.of(with(placement, new HostIdentity(origin)));
                         case "snapshot/upgrade" ->
                             !restore.swaps()

@@ -2,7 +2,6 @@ package io.kha.internal.recipe.settings;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.Kubeadm;
 import io.kha.internal.model.Ip;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.ApiLists;
@@ -35,12 +34,11 @@ public final class KubeletMoved extends NamedStep implements Safeguard {
 
     /** The nodes whose kubelets have their address from kha, in kubeadm's file. Other kubelets follow it with their other flags. */
     public static List<Host> nodes(Cluster cluster) {
-        return cluster.binaries().isEmpty()
-                        && Release.of(cluster).joins()
-                        && !cluster.kubeadm()
-                                .extraArgs(Kubeadm.Component.KUBELET)
-                                .containsKey("node-ip")
-                ? cluster.dualStack().isPresent() ? Where.nodes(cluster) : cluster.workers()
+var nodes = cluster.dualStack().isPresent() ? Where.nodes(cluster) : cluster.workers();
+        return cluster.binaries().isEmpty() && Release.of(cluster).joins()
+                ? nodes.stream()
+                        .filter(host -> !cluster.node(host).kubeletArgs().containsKey("node-ip"))
+                        .toList()
                 : List.of();
     }
 

@@ -5,11 +5,13 @@ import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.BatchedStep;
+import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.KubeadmDocuments;
+import io.kha.internal.render.PoolKubelet;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
 import io.kha.step.Decision;
@@ -19,6 +21,7 @@ import io.kha.transport.Op;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -41,6 +44,10 @@ public final class KubeletSet extends SettingsStep implements BatchedStep {
             ops.addAll(checkFields(
                     "KubeletConfiguration", fleet.cluster().kubeadm().kubelet(), seen, fleet));
         }
+        if (due.contains(SettingGroup.KUBELET_FLAGS)) {
+            PoolKubelet.dropIn(fleet.cluster(), seen.host())
+                    .ifPresent(fields -> ops.add(checkPoolFields(fields, seen, fleet.cluster())));
+        }
         if (Roles.isMaster(seen)) {
             ops.addAll(Components.awaitOthers(seen, fleet));
         }
@@ -53,15 +60,28 @@ public final class KubeletSet extends SettingsStep implements BatchedStep {
         var fields = !due.contains(SettingGroup.KUBELET)
                 ? "keep"
                 : cluster.masters().contains(seen.host()) ? "upload" : "download";
-        var former = SettingNotes.inForce(SettingGroup.KUBELET_FLAGS, seen, fleet).orElse(Set.of()).stream()
-                .map(SettingLines::name)
-                .sorted()
-                .collect(Collectors.joining(" "));
+        var inForce =
+                SettingNotes.inForce(SettingGroup.KUBELET_FLAGS, seen, fleet).orElse(Set.of());
+        var former = inForce.stream().map(SettingLines::name).sorted().collect(Collectors.joining(" "));
         var flags = due.contains(SettingGroup.KUBELET_FLAGS) ? flags(seen.host(), cluster) : List.<String>of();
-        return List.of(script("set-kubelet", seen, cluster)
+        var ops = new ArrayList<Op>();
+        ops.add(script("set-kubelet", seen, cluster)
                 .with(List.of(fields, former))
                 .with(flags)
                 .detached(Duration.ofMinutes(15), ApiLists.DISTURBED));
+        inForce.stream()
+                .filter(flag -> !flags.isEmpty() && !flags.contains(flag))
+                .filter(flag -> flag.startsWith("--" + PoolKubelet.DROP_INS + "=" + PoolKubelet.FOLDER))
+                .forEach(flag -> ops.add(new Op.Remove(PoolKubelet.file(flag.split("=", 2)[1]))));
+        return ops;
+    }
+
+    /** The kubelet would ignore a field that it does not know. kubeadm reads a KubeletConfiguration only beside a document of its own. */
+    private static Op checkPoolFields(String fields, Seen seen, Cluster cluster) {
+        return HostScript.of("check-fields", "KubeletConfiguration")
+                .restarting(seen.host(), cluster)
+                .defining("documents", List.of("printf", "%s", KubeadmDocuments.beside(cluster, seen.host(), fields)))
+                .attached(Duration.ofMinutes(2), Map.of());
     }
 
     /** The flags that kha gives a kubelet: the definition's, and the host's address. */

@@ -33,8 +33,7 @@ public final class SettingsNoted extends NamedStep implements MaintenanceStep {
                         .filter(group ->
                                 masters.stream().anyMatch(master -> SettingNotes.isNoted(group, fleet.seen(master))))
                         .flatMap(group ->
-                                SettingNotes.write(
-                                        group, SettingNotes.wanted(fleet).lines(group), seen)
+                                SettingNotes.write(group, SettingNotes.wanted(group, seen.host(), fleet), seen)
                                         .stream())
                         .toList());
     }

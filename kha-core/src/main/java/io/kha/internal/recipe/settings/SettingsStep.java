@@ -90,11 +90,12 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
         if (!Roles.isNode(seen)) {
             return Decision.satisfied();
         }
-        var wanted = SettingNotes.wanted(fleet);
+
         var reasons = new EnumMap<SettingGroup, String>(SettingGroup.class);
         for (var group : groups) {
             var changed = SettingNotes.inForce(group, seen, fleet)
-                    .map(was -> String.join(", ", SettingLines.changed(was, wanted.lines(group))))
+                    .map(was -> String.join(
+                            ", ", SettingLines.changed(was, SettingNotes.wanted(group, seen.host(), fleet))))
                     .filter(names -> !names.isEmpty());
             unfinished(group).or(seen, changed).ifPresent(reason -> reasons.put(group, group + " (" + reason + ")"));
         }
@@ -124,14 +125,14 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
                     "the definition has another version together with " + reason,
                     "apply the settings and the version one after the other");
         }
-        return refusal(due, seen, fleet).orElseGet(() -> Decision.change(reason, ops(due, wanted, seen, fleet)));
+        return refusal(due, seen, fleet).orElseGet(() -> Decision.change(reason, ops(due, seen, fleet)));
     }
 
-    private List<Op> ops(List<SettingGroup> due, SettingLines wanted, Seen seen, Fleet fleet) {
+    private List<Op> ops(List<SettingGroup> due, Seen seen, Fleet fleet) {
         List<Op> ops = new ArrayList<>(work(due, seen, fleet));
         var works = !ops.isEmpty();
         for (var group : due) {
-            ops.addAll(SettingNotes.write(group, wanted.lines(group), seen));
+            ops.addAll(SettingNotes.write(group, SettingNotes.wanted(group, seen.host(), fleet), seen));
         }
         var interrupted = due.stream()
                 .anyMatch(group -> seen.get(unfinished(group).read()).exists());

@@ -10,6 +10,7 @@ import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Unfinished;
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.binaries.ProgramsPlaced;
 import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.node.KubeletRuns;
@@ -144,7 +145,7 @@ public abstract class DrainingStep extends NamedStep implements BatchedStep, Des
         if (cluster.masters().contains(host)) {
             outages.add(Outage.APISERVER_RESTART);
         }
-        if (cluster.workers().contains(host) || cluster.workers().isEmpty()) {
+        if (Where.takingPods(cluster).contains(host) || cluster.workers().isEmpty()) {
             outages.add(Outage.EVICTION);
         }
         if (cluster.etcdMembers().contains(host)) {

@@ -51,7 +51,7 @@ public final class KubeletAsked extends NamedStep implements MaintenanceStep {
         var cluster = fleet.cluster();
         var flags = new TreeSet<String>();
         if (!KubeletUpgraded.install(seen, fleet).isEmpty()) {
-            flags.addAll(cluster.kubeadm().extraArgs(Kubeadm.Component.KUBELET).keySet());
+            flags.addAll(cluster.node(seen.host()).kubeletArgs().keySet());
             flags.addAll(new NodeFiles(seen).kubeletFlagNames());
             var refusal = VersionSkew.otherHostName(seen, cluster).or(() -> removed(flags, seen, fleet));
             if (refusal.isPresent()) {
@@ -76,7 +76,7 @@ public final class KubeletAsked extends NamedStep implements MaintenanceStep {
         if (removed.isEmpty()) {
             return Optional.empty();
         }
-        var defined = fleet.cluster().kubeadm().extraArgs(Kubeadm.Component.KUBELET);
+        var defined = fleet.cluster().node(seen.host()).kubeletArgs();
         return Optional.of(Decision.refused(
                 seen.host().name(),
                 "the kubelet " + fleet.cluster().kubernetes() + " does not start with these flags: "

@@ -3,8 +3,8 @@ package io.kha.internal.recipe.workloads;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.internal.model.NodeRoles;
 import io.kha.internal.model.ReadyWorkloads;
+import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
@@ -144,12 +144,12 @@ public final class DrainsPaced extends NamedStep implements Safeguard {
     }
 
     static String note(JsonNode node) {
-        return node.at("/metadata/annotations").path(ReadyWorkloads.NOTE).asText();
+        return node.at("/metadata/annotations").path(NodeRoles.READY_BEFORE).asText();
     }
 
     /** The patch that gives a node a note, or removes it if it is empty. */
     static Content patch(String note) {
-        var annotation = Collections.singletonMap(ReadyWorkloads.NOTE, note.isEmpty() ? null : note);
+        var annotation = Collections.singletonMap(NodeRoles.READY_BEFORE, note.isEmpty() ? null : note);
         return ApiLists.json(Map.of("metadata", Map.of("annotations", annotation)));
     }
 

@@ -63,16 +63,6 @@ public record ApiRelease(Version version) {
         return since(20);
     }
 
-    /** The label of a master's node. */
-    public String masterLabel() {
-        return "node-role.kubernetes.io/" + (since(20) ? "control-plane" : "master");
-    }
-
-    /** The key of the taint that keeps pods away from a master. */
-    public String masterTaint() {
-        return "node-role.kubernetes.io/" + (since(24) ? "control-plane" : "master");
-    }
-
     /** Whether EndpointSlices have the version v1. */
     public boolean hasEndpointSlices() {
         return since(21);

@@ -1,5 +1,6 @@
 package io.kha.k8s.internal.cluster;
 
+import io.kha.internal.nodes.NodeRoles;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.step.Seen;
 import java.util.List;
@@ -11,8 +12,8 @@ final class DnsNodes {
      * The taints that keep no pod of kubeadm's DNS away: it tolerates those of masters ({@code master} before 1.25), and the last stays for a
      * moment on a node that has become Ready.
      */
-    private static final Set<String> NO_MATTER = Set.of(
-            "node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master", "node.kubernetes.io/not-ready");
+    private static final Set<String> NO_MATTER =
+            Set.of(NodeRoles.CONTROL_PLANE, NodeRoles.MASTER, "node.kubernetes.io/not-ready");
 
     private DnsNodes() {}
 

@@ -1,7 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.Host;
-import io.kha.k8s.internal.client.ApiRelease;
+import io.kha.internal.nodes.NodeRoles;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
@@ -29,7 +29,7 @@ final class MastersLabelled extends ApiStep {
 
     @Override
     Decision decideOnAnswers(Seen seen, Fleet fleet) {
-        var label = ApiRelease.of(fleet.cluster()).masterLabel();
+        var label = NodeRoles.masterLabel(fleet.cluster().kubernetes());
         var without = Doc.list(seen, NodesReady.NODES).stream()
                 .filter(node -> !node.at("metadata", "labels").texts().containsKey(label))
                 .map(Doc::name)
@@ -43,7 +43,7 @@ final class MastersLabelled extends ApiStep {
     }
 
     private static List<Op> ops(Fleet fleet, Predicate<String> which) {
-        var label = ApiRelease.of(fleet.cluster()).masterLabel();
+        var label = NodeRoles.masterLabel(fleet.cluster().kubernetes());
         var body = Doc.of(Map.of("metadata", Map.of("labels", Map.of(label, ""))));
         return fleet.cluster().masters().stream()
                 .map(Host::name)

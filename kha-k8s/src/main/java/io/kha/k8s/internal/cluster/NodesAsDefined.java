@@ -2,8 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.Kubeadm;
-import io.kha.k8s.internal.client.ApiRelease;
+import io.kha.internal.nodes.NodeRoles;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -15,8 +14,7 @@ import java.util.stream.Collectors;
 
 /** {@code nodes/defined}: each node has its host's address and role, and no drain still waits for what it evicted. */
 final class NodesAsDefined extends ApiCheck {
-    private static final List<String> ROLES =
-            List.of("node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master");
+
     private static final String RUNS_PODS = "io.kha/runs-pods";
 
     @Override
@@ -46,15 +44,17 @@ final class NodesAsDefined extends ApiCheck {
                                 : "apply the cluster; if the plan has no changes, start the kubelet with --node-ip="
                                         + host.address());
             }
-            var roles = ROLES.stream()
+            var roles = NodeRoles.KEYS.stream()
                     .filter(node.at("metadata", "labels").texts()::containsKey)
                     .toList();
             if (master && roles.isEmpty()) {
                 findings.error(
                         host.name(),
                         "the master's node lacks the label "
-                                + ApiRelease.of(cluster).masterLabel()
-                                + (isTainted(node) ? "" : " and the taint, so it takes ordinary pods"),
+                                + NodeRoles.masterLabel(cluster.kubernetes())
+                                + (isTainted(node) || cluster.mastersRunPods()
+                                        ? ""
+                                        : " and the taint, so it takes ordinary pods"),
                         "apply the cluster, which gives the node its role again");
             } else if (master) {
                 taint(node, cluster, findings);
@@ -65,7 +65,7 @@ final class NodesAsDefined extends ApiCheck {
                         "kubectl label node " + host + " " + String.join("- ", roles) + "-");
             }
         });
-        if (nodes.values().stream().anyMatch(node -> !node.text("metadata", "annotations", "io.kha/ready-before")
+        if (nodes.values().stream().anyMatch(node -> !node.text("metadata", "annotations", NodeRoles.READY_BEFORE)
                 .isEmpty())) {
             findings.warning(
                     "",
@@ -77,13 +77,14 @@ final class NodesAsDefined extends ApiCheck {
     /** Only a warning, and none without workers: users remove the taint on purpose, and no apply puts it back. */
     private static void taint(Doc node, Cluster cluster, Findings findings) {
         if (!isTainted(node)
+                && !cluster.mastersRunPods()
                 && !cluster.workers().isEmpty()
                 && !node.text("metadata", "annotations", RUNS_PODS).equals("true")) {
             findings.warning(
                     node.name(),
                     "the master's node has no taint, so it takes ordinary pods",
                     "kubectl taint node " + node.name() + " "
-                            + ApiRelease.of(cluster).masterTaint()
+                            + NodeRoles.masterTaint(cluster.kubernetes())
                             + ":NoSchedule; or if it is meant to: kubectl annotate node " + node.name() + " "
                             + RUNS_PODS + "=true");
         }
@@ -115,7 +116,7 @@ final class NodesAsDefined extends ApiCheck {
 
     /** False if the definition lets kubelets or a cloud choose the address. Both sides write an address in its canonical form. */
     static boolean hasOtherAddress(Doc node, Host host, Cluster cluster) {
-        var flags = cluster.kubeadm().extraArgs(Kubeadm.Component.KUBELET);
+        var flags = cluster.node(host).kubeletArgs();
         var addresses = addresses(node);
         return !flags.containsKey("node-ip")
                 && !flags.containsKey("cloud-provider")

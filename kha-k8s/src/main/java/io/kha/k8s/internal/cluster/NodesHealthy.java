@@ -6,7 +6,6 @@ import io.kha.k8s.internal.json.Doc;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,10 +25,9 @@ final class NodesHealthy extends ApiCheck {
     @Override
     void find(Seen api, Fleet fleet, Findings findings) {
         var cluster = fleet.cluster();
-        var nodes = Doc.list(api, NodesReady.NODES).stream()
-                .collect(Collectors.toMap(Doc::name, Function.identity(), (a, b) -> a));
+        var nodes = NodesAsDefined.nodes(api, cluster);
         for (var host : NodesReady.nodes(cluster)) {
-            var node = nodes.get(host.name());
+            var node = nodes.get(host);
             if (node == null) {
                 findings.error(host.name(), "the host is not a node of the cluster", NodesReady.join(cluster));
                 continue;
@@ -51,7 +49,7 @@ final class NodesHealthy extends ApiCheck {
         var known = NodesReady.nodes(cluster).stream()
                 .flatMap(host -> Stream.of(host.name(), host.address()))
                 .collect(Collectors.toSet());
-        var others = nodes.values().stream()
+        var others = Doc.list(api, NodesReady.NODES).stream()
                 .filter(node -> !known.contains(node.name())
                         && node.at("status", "addresses").items().stream()
                                 .noneMatch(a -> known.contains(a.text("address"))))

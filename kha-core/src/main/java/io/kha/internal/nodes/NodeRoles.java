@@ -1,0 +1,51 @@
+package io.kha.internal.nodes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Taint;
+import io.kha.Version;
+import io.kha.internal.util.Lists;
+import java.util.List;
+
+/** The labels and taints that mark the node of a master, and the annotation that marks a node during drains. */
+public final class NodeRoles {
+    /** The key of a master's label and taint. */
+    public static final String CONTROL_PLANE = "node-role.kubernetes.io/control-plane";
+
+    /** The former key. */
+    public static final String MASTER = "node-role.kubernetes.io/master";
+
+    public static final List<String> KEYS = List.of(CONTROL_PLANE, MASTER);
+
+    /** The label with which kubeadm keeps the traffic of load balancers away from masters. */
+    public static final String NO_BALANCERS = "node.kubernetes.io/exclude-from-external-load-balancers";
+
+    /** The annotation of a node that is drained: {@code namespace/Kind/name=count} for each of its workloads, separated by blanks. */
+    public static final String READY_BEFORE = "io.kha/ready-before";
+
+    private NodeRoles() {}
+
+    /** The label of a master's node. */
+    public static String masterLabel(Version version) {
+        return version.atLeast(1, 20) ? CONTROL_PLANE : MASTER;
+    }
+
+    /** The key of the taint that keeps pods away from a master. */
+    public static String masterTaint(Version version) {
+        return version.atLeast(1, 24) ? CONTROL_PLANE : MASTER;
+    }
+
+    /** Reads a taint as the API has it. */
+    public static Taint taint(JsonNode taint) {
+        return new Taint(
+                taint.path("key").asText(),
+                taint.path("value").asText(),
+                taint.path("effect").asText());
+    }
+
+    /** Whether a node has a master's taint, which keeps ordinary pods away. */
+    public static boolean isTaintedMaster(JsonNode node) {
+        return Lists.stream(node.at("/spec/taints"))
+                .anyMatch(taint -> KEYS.contains(taint.path("key").asText())
+                        && !taint.path("effect").asText().equals("PreferNoSchedule"));
+    }
+}

@@ -1,0 +1,5 @@
+/** The keys on a Node that the steps of kha-core and of kha-k8s both know. */
+@NullMarked
+package io.kha.internal.nodes;
+
+import org.jspecify.annotations.NullMarked;

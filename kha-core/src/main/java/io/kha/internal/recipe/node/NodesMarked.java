@@ -1,0 +1,150 @@
+package io.kha.internal.recipe.node;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Host;
+import io.kha.PlannedStep;
+import io.kha.Problem;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.PlannedFleet;
+import io.kha.step.Cells;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Gives nodes the labels and taints of their pools, lets masters run pods or not, and removes what an earlier definition has set. */
+public final class NodesMarked extends NamedStep implements MaintenanceStep {
+    public static final String ID = "nodes/marks";
+    private static final String UNKNOWN = "the labels and taints that the node has then";
+
+    private final boolean restoring;
+
+    /** @param restoring whether the plan replaces the cluster's objects, so that today's Nodes tell nothing */
+    public NodesMarked(boolean restoring) {
+        super(ID, "the nodes have their labels and taints");
+        this.restoring = restoring;
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of(ApiLists.NODES);
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var nodes = ApiLists.nodes(fleet);
+        var ops = new ArrayList<Op>();
+        for (var host : Where.nodes(fleet.cluster())) {
+            differences(host, nodes, fleet).ifPresent(marks -> ops.add(op(host, marks, fleet)));
+        }
+        return Decision.of("labels or taints differ from the definition", ops);
+    }
+
+    /** Decides on the nodes as they are now, and adds those that the plan makes anew. */
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        var now = PlannedFleet.unchanged(fleet);
+        var cluster = fleet.cluster();
+        var nodes = known(now);
+        var used = !cluster.pools().isEmpty() || cluster.mastersRunPods();
+        var ops = new ArrayList<Op>();
+        for (var host : Where.nodes(cluster)) {
+            var marks = differences(host, nodes, now);
+            if (marks.isPresent()) {
+                ops.add(op(host, marks.get(), fleet));
+            } else if (used && mayDiffer(host, nodes, now)) {
+                ops.add(op(host, "give " + host + " the definition's labels and taints", new Content.Later(UNKNOWN)));
+            }
+        }
+        return Decision.of("labels or taints differ from the definition, or the nodes are new", ops);
+    }
+
+    private boolean mayDiffer(Host host, Map<String, JsonNode> nodes, Fleet now) {
+        var cluster = now.cluster();
+        var isNew = now.answers(host) && !Roles.isNode(now.seen(host));
+        if (Marks.note(host, cluster).isEmpty()) { // it may have marks to lose
+            return restoring || (nodes.isEmpty() && !isNew);
+        }
+        // Some upgrades of kubeadm mark the masters again.
+        return restoring
+                || isNew
+                || !nodes.containsKey(host.name())
+                || (cluster.mastersRunPods() && cluster.masters().contains(host) && Pending.upgrade(now));
+    }
+
+    /** None if the API does not answer: the same plan may make it or bring it back. */
+    private static Map<String, JsonNode> known(Fleet fleet) {
+        try {
+            return ApiLists.nodes(fleet);
+        } catch (UnknownRead u) {
+            return Map.of();
+        }
+    }
+
+    private static Optional<Marks> differences(Host host, Map<String, JsonNode> nodes, Fleet fleet) {
+        return Optional.ofNullable(nodes.get(host.name()))
+                .map(node -> new Marks(node, host, fleet.cluster()))
+                .filter(Marks::differ);
+    }
+
+    private static Op op(Host host, Marks marks, Fleet fleet) {
+        var words = new ArrayList<String>();
+        if (!marks.lacking().isEmpty()) {
+            words.add("give " + host + " " + String.join(", ", marks.lacking()));
+        }
+        if (!marks.surplus().isEmpty()) {
+            words.add("take from " + host + " " + String.join(", ", marks.surplus()));
+        }
+        // The patch has all of the node's taints, and others change those between a plan and its apply.
+        var patch = new Cells.Cell<>(ID + "/" + host + marks.patch(), UNKNOWN, making -> Content.of(marks.patch()));
+        return op(
+                host,
+                words.isEmpty()
+                        ? "note on " + host + " which labels and taints come from the definition"
+                        : String.join("; ", words),
+                fleet.cells().content(patch, content -> content));
+    }
+
+    private static Op op(Host host, String what, Content patch) {
+        return new Op.Api(
+                what,
+                "PATCH",
+                ApiLists.node(host).path(),
+                "application/json-patch+json",
+                patch,
+                Map.of(ApiLists.NODES, Op.Unsettled.UNSETTLED));
+    }
+
+    /** Warns of new taints that drive running pods away. Reads nothing itself. */
+    public static List<Problem> warnings(Fleet fleet, List<PlannedStep> steps) {
+        if (steps.stream().noneMatch(step -> step.id().equals(ID))) {
+            return List.of();
+        }
+        var nodes = known(fleet);
+        return Where.nodes(fleet.cluster()).stream()
+                .flatMap(host -> differences(host, nodes, fleet).stream()
+                        .flatMap(marks -> marks.newTaints().stream())
+                        .filter(taint -> taint.effect().equals("NoExecute"))
+                        .map(taint -> Problem.warning(
+                                host.name(),
+                                "the taint " + taint
+                                        + " ends all pods that do not tolerate it at once, whatever their disruption budgets say",
+                                "run `kubectl drain " + host
+                                        + " --ignore-daemonsets` before the apply and `kubectl uncordon " + host
+                                        + "` after it; or use the effect NoSchedule")))
+                .toList();
+    }
+}
