@@ -172,7 +172,7 @@ class CrashTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"UPGRADE", "MASTER_REPLACED"})
+    @EnumSource(names = {"UPGRADE", "MASTER_REPLACED", "POOLS"})
     void theControllerDiesAfterEveryOperationOnARunningCluster(Trial.Kind kind) {
         var whole = Trial.prepared(kind);
         var counted = new Killer(whole.fleet, 0, 0);

@@ -7,6 +7,7 @@ import io.kha.Etcd;
 import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Outcome;
+import io.kha.Pool;
 import io.kha.Problem;
 import io.kha.Programs;
 import io.kha.fixtures.Fleets;
@@ -19,7 +20,10 @@ import java.util.function.Consumer;
 
 /** One seed: a fleet, a schedule of faults while kha works on it, and one apply more in peace. */
 final class Trial {
-    private static final int ATTEMPTS = 4;
+    /** Pools have seeds of their own, so that all others keep their meaning. */
+static final long FIRST_WITH_POOLS = 47_000_000;
+
+private static final int ATTEMPTS = 4;
     private static final Secrets SECRETS = new Secrets(Lab.KEYS);
     private static final Map<Kind, Map<String, String>> UNDISTURBED = new ConcurrentHashMap<>();
 
@@ -37,12 +41,13 @@ final class Trial {
         MASTER_REPLACED,
         MASTER_INSTALLED_ANEW,
         MASTER_LEAVES,
-        DUAL_STACK;
+DUAL_STACK, POOLS;
 
         static Kind of(long seed) {
             if (TwoFamilies.areFor(seed)) {
                 return DUAL_STACK;
             }
+if (hasPools(seed)) { return POOLS; }
             return switch ((int) Math.floorMod(seed, 3L)) {
                 case 0 -> BRING_UP;
                 case 1 -> NOTHING;
@@ -58,6 +63,14 @@ final class Trial {
                     case WORKER_ADDED -> c.workers("10.0.0.11", "10.0.0.12", "10.0.0.13");
                     case UPGRADE -> c.kubernetes("1.37.0");
                     case DUAL_STACK -> c.dualStack(TwoFamilies.SECOND);
+                    case POOLS ->
+                        c.mastersRunPods(true)
+                                .pools(
+                                        Pool.masters().labels(Map.of("tier", "control")),
+                                        Pool.named("gpu")
+                                                .hosts("10.0.0.12", "10.0.0.13")
+                                                .taints("gpu:NoSchedule")
+                                                .kubelet(Map.of("maxPods", 30)));
                     case MASTER_REPLACED, MASTER_LEAVES ->
                         c.masters("10.0.0.2", "10.0.0.3", "10.0.0.13").leaving("10.0.0.1");
                     case ROUTER_ID ->
@@ -103,7 +116,9 @@ final class Trial {
                         .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s")))));
     }
 
-    private static SimulatedFleet bareHosts() {
+    static boolean hasPools(long seed) { return seed >= FIRST_WITH_POOLS && seed < FIRST_WITH_POOLS + 1_000_000; }
+
+private static SimulatedFleet bareHosts() {
         return SimulatedFleet.of(Kind.WORKER_ADDED.cluster());
     }
 

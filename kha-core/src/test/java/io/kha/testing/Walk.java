@@ -10,6 +10,7 @@ import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Plan;
+import io.kha.Pool;
 import io.kha.Problem;
 import io.kha.Rotation;
 import io.kha.Version;
@@ -39,6 +40,8 @@ import java.util.stream.Collectors;
 final class Walk {
     /** The object by which the walk tells clusters apart, whatever kha thinks of them. It comes along in backups. */
     private static final String BIRTH = "cluster-";
+
+    
 
     /**
      * A plan that somebody has kept.
@@ -83,6 +86,13 @@ final class Walk {
                 c.etcd(random.nextInt(3) == 0 ? Etcd.stacked() : Etcd.external());
                 if (TwoFamilies.areFor(seed)) {
                     c.dualStack(TwoFamilies.SECOND);
+}
+                if (Trial.hasPools(seed)) {
+                    c.pools(Pool.masters()
+                                    .labels(Map.of("tier", "control"))
+                                    .taints("quiet:PreferNoSchedule")
+                                    .kubelet(Map.of("maxPods", 30)))
+                            .mastersRunPods(seed % 4 < 2);
                 }
                 if (seed % 2 == 0) {
                     c.pki(p -> p.clusterCa(authority.certificate(), authority.key())

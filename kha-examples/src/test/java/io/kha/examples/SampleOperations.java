@@ -16,6 +16,7 @@ import io.kha.HttpProxy;
 import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Plan;
+import io.kha.Pool;
 import io.kha.Programs;
 import io.kha.Rotation;
 import io.kha.Secret;
@@ -156,6 +157,10 @@ final class SampleOperations {
             add(kha.plan(packaged.with(c -> c.workers(SPARE))));
             add(kha.plan(packaged.with(c -> c.kubeadm(k -> k.encryptionKeys(Secret.of("A".repeat(43) + "="))
                     .auditPolicy("{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}")))));
+            add(kha.plan(packaged.with(c -> c.pools(Pool.named("gpu")
+                    .hosts(List.of(SPARE))
+                    .taints("gpu:NoSchedule")
+                    .kubelet(Map.of("maxPods", 30))))));
             add(kha.resetHosts(packaged, WORKER.name()));
             add(kha.resetCluster(packaged));
             restore(kha, fleet, packaged);

@@ -67,7 +67,7 @@ class PoolsTest {
     /** One master and three workers. */
     private Cluster small(Layout layout) {
         var cluster = layout.cluster(folder)
-                .with(c -> c.masters(MASTER).workers(HOSTS.get(2), PLAIN).pools(GPUS, MASTERS));
+                .with(c -> c.masters(MASTER).workers(HOSTS.subList(2, 5)).pools(GPUS, MASTERS));
         return layout == Layout.BINARIES ? cluster.with(c -> c.programs(Built.PROGRAMS)) : cluster;
     }
 
@@ -105,6 +105,11 @@ class PoolsTest {
     private void addTaint(Host node, String key) {
         var others = get(node, "").at("/spec/taints").toString().replaceFirst("^\\[(.*)]$", "$1,");
         patch(node, "{spec: {taints: [" + others + " {key: " + key + ", effect: NoSchedule}]}}");
+    }
+
+    /** As kubeadm does on every master. */
+    private void keepBalancersAway() {
+        patch(MASTER, "{metadata: {labels: {" + NodeRoles.NO_BALANCERS + ": ''}}}");
     }
 
     private void isGpu(Host node) {
@@ -227,6 +232,9 @@ class PoolsTest {
     @EnumSource(names = {"STACKED", "BINARIES"})
     void mastersAreOpenedAndClosed(Layout layout) {
         var closed = given(small(layout));
+        if (layout != Layout.BINARIES) {
+            keepBalancersAway();
+        }
         var before = labels(MASTER);
         addTaint(MASTER, "foreign");
         Converged.to(kha, closed.with(c -> c.mastersRunPods(true)));
@@ -296,6 +304,7 @@ class PoolsTest {
                         "/var/lib/kha", "/etc/kubernetes/kha-init.yaml", "/etc/kubernetes/kha-join.yaml")
                 .forEach(host::delete));
         patch(MASTER, "{spec: {taints: null}}");
+        keepBalancersAway();
         patch(
                 GPU,
                 "{metadata: {labels: {example.org/gpu: a100, feature.node.kubernetes.io/cpu: x}}, spec: {taints: ["

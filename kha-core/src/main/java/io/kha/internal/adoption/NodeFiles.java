@@ -1,9 +1,9 @@
 package io.kha.internal.adoption;
 
-import io.kha.Endpoint;
-import io.kha.internal.render.NginxConfig;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
+import io.kha.Endpoint;
+import io.kha.internal.render.NginxConfig;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.render.PoolKubelet;
 import io.kha.step.Seen;

@@ -11,6 +11,7 @@ import io.kha.Endpoint;
 import io.kha.Etcd;
 import io.kha.Host;
 import io.kha.Kubeadm;
+import io.kha.Pool;
 import io.kha.Programs;
 import io.kha.step.Inventory;
 import io.kha.transport.Content;
@@ -121,6 +122,7 @@ final class GivenCluster {
                 strings(node).forEach((registry, mirrors) -> c.images(i -> i.mirror(registry, mirrors.split(" "))));
             case "images" -> c.images(i -> i.archives(folder));
             case "kubelet" -> c.kubeadm(k -> k.kubelet(tree(node)));
+            case "masters-kubelet" -> c.pools(Pool.masters().kubelet(tree(node)));
             case "kube-proxy" -> c.kubeadm(k -> k.kubeProxy(tree(node)));
             case "cert-sans" -> c.kubeadm(k -> k.certSans(strings(node).keySet().toArray(String[]::new)));
             case "bind-port" -> c.kubeadm(k -> k.bindPort(node.asInt()));

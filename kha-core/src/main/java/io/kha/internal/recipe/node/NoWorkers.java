@@ -31,6 +31,7 @@ public final class NoWorkers {
     /** For a plan that changes nodes. Uses what other steps have read, and reads nothing itself. */
     public static List<Problem> warnings(Fleet fleet, List<PlannedStep> steps) {
         var cluster = fleet.cluster();
+        var bare = Where.takingPods(cluster).isEmpty();
         return steps.stream().map(PlannedStep::id).noneMatch(OF_NODES::contains)
                         || Where.takingPods(cluster).stream().map(cluster::node).anyMatch(node -> node.taints().stream()
                                 .noneMatch(Taint::isStrict))
@@ -38,12 +39,13 @@ public final class NoWorkers {
                 ? List.of()
                 : List.of(Problem.warning(
                         cluster.name(),
-                        Where.takingPods(cluster).isEmpty()
+                        bare
                                 ? "no node takes ordinary pods: the cluster has no workers, and masters have a taint"
                                 : "no node takes ordinary pods: each has the taint of a master or of its pool",
-                        cluster.mastersRunPods()
-                                ? "leave some nodes without a taint, or give the pods tolerations"
-                                : "add a worker without a taint, or let the masters run pods: .mastersRunPods(true)"));
+                        bare
+                                ? "add a worker, or let the masters run pods after the apply: `kubectl taint nodes --all "
+                                        + NodeRoles.masterTaint(cluster.kubernetes()) + "-`"
+                                : "leave some nodes without a taint, or give the pods tolerations"));
     }
 
     private static boolean isClosed(Fleet fleet) {

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /** {@code nodes/pools}: nodes have the definition's labels and taints, and kubelets say that they run with their pool's fields. */
 public final class PoolsCheck extends NamedCheck {
-    private static final String DURATION = "([0-9.]+(h|ms|m|s|us|µs|ns))+";
+    private static final String DURATION = "([0-9]+(\\.[0-9]+)?(h|ms|m|s|us|µs|ns))+";
 
     public PoolsCheck() {
         super("nodes/pools");

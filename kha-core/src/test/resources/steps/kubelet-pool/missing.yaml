@@ -1,0 +1,4 @@
+cluster: {masters-kubelet: {maxPods: 30}}
+expect:
+  change: the file with these fields is missing
+  ops: [write /var/lib/kha/settings/pool-b4d8aeecfa87/pool.conf 0600]
