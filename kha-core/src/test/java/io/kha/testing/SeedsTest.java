@@ -45,13 +45,13 @@ class SeedsTest {
         for (long seed = TwoFamilies.FIRST_SEED; seed < TwoFamilies.FIRST_SEED + 3; seed++) {
             assertEquals("", new Trial(seed).run(Trial.undisturbed(Trial.Kind.DUAL_STACK)));
         }
-}
+    }
 
-@Test
-void theSameWithPools() {
-for (long seed = Trial.FIRST_WITH_POOLS; seed < Trial.FIRST_WITH_POOLS + 3; seed++) {
-assertEquals("", new Trial(seed).run(Trial.undisturbed(Trial.Kind.POOLS)));
-}
+    @Test
+    void theSameWithPools() {
+        for (long seed = Trial.FIRST_WITH_POOLS; seed < Trial.FIRST_WITH_POOLS + 3; seed++) {
+            assertEquals("", new Trial(seed).run(Trial.undisturbed(Trial.Kind.POOLS)));
+        }
     }
 
     @Test

@@ -21,9 +21,9 @@ import java.util.function.Consumer;
 /** One seed: a fleet, a schedule of faults while kha works on it, and one apply more in peace. */
 final class Trial {
     /** Pools have seeds of their own, so that all others keep their meaning. */
-static final long FIRST_WITH_POOLS = 47_000_000;
+    static final long FIRST_WITH_POOLS = 47_000_000;
 
-private static final int ATTEMPTS = 4;
+    private static final int ATTEMPTS = 4;
     private static final Secrets SECRETS = new Secrets(Lab.KEYS);
     private static final Map<Kind, Map<String, String>> UNDISTURBED = new ConcurrentHashMap<>();
 
@@ -41,13 +41,16 @@ private static final int ATTEMPTS = 4;
         MASTER_REPLACED,
         MASTER_INSTALLED_ANEW,
         MASTER_LEAVES,
-DUAL_STACK, POOLS;
+        DUAL_STACK,
+        POOLS;
 
         static Kind of(long seed) {
             if (TwoFamilies.areFor(seed)) {
                 return DUAL_STACK;
             }
-if (hasPools(seed)) { return POOLS; }
+            if (hasPools(seed)) {
+                return POOLS;
+            }
             return switch ((int) Math.floorMod(seed, 3L)) {
                 case 0 -> BRING_UP;
                 case 1 -> NOTHING;
@@ -116,9 +119,11 @@ if (hasPools(seed)) { return POOLS; }
                         .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s")))));
     }
 
-    static boolean hasPools(long seed) { return seed >= FIRST_WITH_POOLS && seed < FIRST_WITH_POOLS + 1_000_000; }
+    static boolean hasPools(long seed) {
+        return seed >= FIRST_WITH_POOLS && seed < FIRST_WITH_POOLS + 1_000_000;
+    }
 
-private static SimulatedFleet bareHosts() {
+    private static SimulatedFleet bareHosts() {
         return SimulatedFleet.of(Kind.WORKER_ADDED.cluster());
     }
 

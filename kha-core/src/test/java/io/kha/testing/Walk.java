@@ -41,8 +41,6 @@ final class Walk {
     /** The object by which the walk tells clusters apart, whatever kha thinks of them. It comes along in backups. */
     private static final String BIRTH = "cluster-";
 
-    
-
     /**
      * A plan that somebody has kept.
      *
@@ -86,7 +84,7 @@ final class Walk {
                 c.etcd(random.nextInt(3) == 0 ? Etcd.stacked() : Etcd.external());
                 if (TwoFamilies.areFor(seed)) {
                     c.dualStack(TwoFamilies.SECOND);
-}
+                }
                 if (Trial.hasPools(seed)) {
                     c.pools(Pool.masters()
                                     .labels(Map.of("tier", "control"))

@@ -93,8 +93,8 @@ public final class Losses {
         var name = node.seen().host().name();
         var settings = cluster.node(node.seen().host());
         var own = node.kubeletFlags();
-own.remove("node-ip", IpFamily.nodeIp(cluster, node.seen().host()));
-var flags = Documents.differences(own, settings.kubeletArgs());
+        own.remove("node-ip", IpFamily.nodeIp(cluster, node.seen().host()));
+        var flags = Documents.differences(own, settings.kubeletArgs());
         warn(
                 name,
                 "these flags of the kubelet are not in the definition, and are lost when the host joins anew",

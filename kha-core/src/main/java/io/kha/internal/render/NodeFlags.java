@@ -3,7 +3,6 @@ package io.kha.internal.render;
 import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.Kubeadm.Component;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.model.KubeProxyFlags;
 import io.kha.internal.model.Release;

@@ -34,7 +34,7 @@ public final class KubeletMoved extends NamedStep implements Safeguard {
 
     /** The nodes whose kubelets have their address from kha, in kubeadm's file. Other kubelets follow it with their other flags. */
     public static List<Host> nodes(Cluster cluster) {
-var nodes = cluster.dualStack().isPresent() ? Where.nodes(cluster) : cluster.workers();
+        var nodes = cluster.dualStack().isPresent() ? Where.nodes(cluster) : cluster.workers();
         return cluster.binaries().isEmpty() && Release.of(cluster).joins()
                 ? nodes.stream()
                         .filter(host -> !cluster.node(host).kubeletArgs().containsKey("node-ip"))
