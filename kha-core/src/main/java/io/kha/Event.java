@@ -58,6 +58,40 @@ public interface Event {
         }
     }
 
+    /** A call has done its work, but has seen something that needs attention, such as an alarm of etcd during a backup. */
+    final class Warned implements Event {
+        private final String host;
+        private final String step;
+        private final String what;
+
+        /** Creates a warning. */
+        public Warned(String host, String step, String what) {
+            this.host = host;
+            this.step = step;
+            this.what = what;
+        }
+
+        @Override
+        public String host() {
+            return host;
+        }
+
+        @Override
+        public String step() {
+            return step;
+        }
+
+        /** What was seen, and what to do. */
+        public String what() {
+            return what;
+        }
+
+        @Override
+        public String toString() {
+            return host + ": " + step + ": WARNING: " + what;
+        }
+    }
+
     /** A step failed. */
     record Failed(String host, String step, String what) implements Event {
         @Override

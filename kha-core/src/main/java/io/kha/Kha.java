@@ -155,7 +155,7 @@ public final class Kha implements AutoCloseable {
         }
 
         /**
-         * Adds a listener for the events of every apply. The thread that called {@code apply} calls it. A listener that is given to
+         * Adds a listener for the events of every apply, and for the warnings of a backup. The thread that called {@code apply} calls it. A listener that is given to
          * {@code apply} is called after this one.
          */
         public Builder listener(Consumer<? super RunEvent> listener) {
@@ -468,12 +468,13 @@ public final class Kha implements AutoCloseable {
 
     /**
      * Writes a snapshot of etcd and the cluster's keys into a new file, and checks the file. Needs a quorum of etcd and one master.
+     * If etcd has an alarm, the {@link Builder#listener listeners} get an {@link Event.Warned}.
      *
      * @return the size of the snapshot in bytes, without compression
      */
     public synchronized long backup(Cluster cluster, Backup backup) {
         var resolved = resources.resolved(cluster);
-        return calls.run(() -> new BackupRun(engine, resolved, inventories.read(resolved), backup).run());
+        return calls.run(() -> new BackupRun(engine, resolved, inventories.read(resolved), backup).run(listener));
     }
 
     /**
@@ -487,7 +488,7 @@ public final class Kha implements AutoCloseable {
      */
     public synchronized long backup(Cluster cluster, Backup backup, String survivor) {
         var resolved = resources.resolved(cluster);
-        return calls.run(() -> new BackupRun(engine, resolved, inventories.read(resolved), backup).from(survivor));
+        return calls.run(() -> new BackupRun(engine, resolved, inventories.read(resolved), backup).from(survivor, listener));
     }
 
     /**

@@ -42,7 +42,7 @@ public final class Progress {
 
     /**
      * Returns a listener that logs every event in one line, with the cluster, the run, the host and the step. Finished steps are logged at
-     * INFO, lost connections and failed operations at WARN, failed steps at ERROR, and everything else at DEBUG. The slf4j logger is
+     * INFO, warnings, lost connections and failed operations at WARN, failed steps at ERROR, and everything else at DEBUG. The slf4j logger is
      * {@code io.kha.Progress}. Several {@link Kha} can share the listener.
      */
     public static Consumer<RunEvent> logged() {
@@ -61,7 +61,9 @@ public final class Progress {
         if (event instanceof Event.Failed) {
             return Level.ERROR;
         }
-        if (event instanceof Event.Reconnected || event instanceof Event.Ended e && e.exit() != 0) {
+        if (event instanceof Event.Warned
+                || event instanceof Event.Reconnected
+                || event instanceof Event.Ended e && e.exit() != 0) {
             return Level.WARN;
         }
         return event instanceof Event.Proven ? Level.INFO : Level.DEBUG;

@@ -1,7 +1,9 @@
 package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Kha;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,6 +38,16 @@ class VipCheckTest {
                         "WARNING endpoint/vip: the VIP 10.0.0.80 is on no master whose addresses are known:"
                                 + " check these masters, because one of them may have the VIP: [ip-10-0-0-1]"),
                 findings());
+    }
+
+    @Test
+    void a_dead_master_has_one_finding() {
+        lab.fleet.crash(lab.fleet.host("ip-10-0-0-1"));
+        try (var kha = Kha.over(lab.fleet, o -> o.api(Lab.API).executor(Runnable::run))) {
+            var found = kha.verify(lab.cluster).findings();
+            assertEquals(1, found.size(), found::toString);
+            assertTrue(found.toString().contains("one more failure stops etcd"), found::toString);
+        }
     }
 
     @Test

@@ -141,6 +141,15 @@ class NodesTest {
     }
 
     @Test
+    void aDeadHostHasOneFinding() {
+        fleet.crash(fleet.host("w1"));
+        fleet.advance(Duration.ofMinutes(2));
+        var findings = kha.verify(cluster).findings();
+        assertEquals(1, findings.size(), findings::toString);
+        has(findings, "host/answers w1", "nodes/healthy (not Ready");
+    }
+
+    @Test
     void theLastNodeIsWaitedForAndHoldsUpTheNextKindOfWork() {
         deploy("web", 1, "nodeSelector: {kubernetes.io/hostname: w2}");
         webhook("Fail");

@@ -122,6 +122,11 @@ public final class Engine implements AutoCloseable {
         apply(plan, job, event -> {}, () -> {}, Cancellation.create()).orThrow();
     }
 
+    /** Gives a listener an event that belongs to the last run. */
+    public void tell(Cluster cluster, Consumer<RunEvent> listener, Event event) {
+        new EventReporter(cluster, id + "-" + runs, source::now, listener).accept(event);
+    }
+
     /** Reads some hosts once. */
     public Fleet read(Cluster cluster, List<Host> hosts, Function<Host, List<Read<?>>> reads)
             throws InterruptedException {

@@ -2,6 +2,7 @@ package io.kha.internal.engine;
 
 import io.kha.Finding;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -9,12 +10,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The findings of a report. Where one cause keeps several checks from reading, its finding stands once and names the other checks. */
+/** The findings of a report. A cause has one finding, which names the checks that it has hindered, and what else is wrong with a silent host. */
 final class OneCause {
     /** The API gives the same status for every path, with a message that names the path. */
     private static final Pattern REFUSED = Pattern.compile("GET \\S+ answered (\\d+)");
 
-    private record Told(Finding finding, Set<String> hindered) {}
+    private record Told(Finding finding, Set<String> hindered, List<String> following) {}
 
     private final List<Told> all = new ArrayList<>();
     private final Map<String, Told> byCause = new LinkedHashMap<>();
@@ -22,18 +23,21 @@ final class OneCause {
     /** Adds what a check has found. */
     void add(Finding finding) {
         var refused = REFUSED.matcher(finding.what());
-        if (refused.lookingAt()) {
+        var silent = byCause.get(finding.host());
+        if (silent != null) {
+            silent.following().add(finding.check() + " (" + finding.what() + ")");
+        } else if (refused.lookingAt()) {
             add("status " + refused.group(1), finding);
         } else {
-            all.add(new Told(finding, Set.of()));
+            all.add(new Told(finding, Set.of(), List.of()));
         }
     }
 
-    /** Adds a finding, unless one of the same cause is there. */
+    /** Adds a finding, unless one of the same cause is there. For a host that does not answer, the cause is its name. */
     void add(String cause, Finding finding) {
         var first = byCause.get(cause);
         if (first == null) {
-            byCause.put(cause, new Told(finding, new LinkedHashSet<>()));
+            byCause.put(cause, new Told(finding, new LinkedHashSet<>(), new ArrayList<>()));
             all.add(byCause.get(cause));
         } else if (!first.finding().check().equals(finding.check())) {
             first.hindered().add(finding.check());
@@ -46,9 +50,13 @@ final class OneCause {
 
     private static Finding finding(Told told) {
         var first = told.finding();
-        var also = "; so these checks could not be made: " + String.join(", ", told.hindered());
-        return told.hindered().isEmpty()
-                ? first
-                : new Finding(first.severity(), first.check(), first.host(), first.what() + also, first.remedy());
+        var what = first.what()
+                + listed("; so these checks could not be made: ", told.hindered())
+                + listed("; this may also explain what these checks found: ", told.following());
+        return new Finding(first.severity(), first.check(), first.host(), what, first.remedy());
+    }
+
+    private static String listed(String before, Collection<String> all) {
+        return all.isEmpty() ? "" : before + String.join(", ", all);
     }
 }

@@ -16,7 +16,6 @@ import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -66,16 +65,14 @@ final class Verifier {
         status.addReads(wanted);
         survey.read(wanted);
         var fleet = new FleetView(cluster, facts, null, inventory, CellBox.PLANNED, now);
-        var silent = new HashSet<String>();
         for (var host : wanted.keySet()) {
             var silence = facts.silence(host);
             if (silence != null) {
-                silent.add(host.name());
                 findings.add(host.name(), silent(host, silence));
             }
         }
         for (var check : asked) {
-            ask(check, fleet, silent, findings);
+            ask(check, fleet, findings);
         }
         var leaders = StatusText.line(status.status(fleet, facts).leaders());
         return new Report(
@@ -98,16 +95,6 @@ final class Verifier {
                 : facts.remedy(host);
     }
 
-    /** Points to the silent host as the possible cause of a finding. */
-    private static Finding consequence(Finding finding) {
-        return new Finding(
-                finding.severity(),
-                finding.check(),
-                finding.host(),
-                finding.what(),
-                finding.remedy() + "; the cause may be the problem that " + ANSWERS + " reports");
-    }
-
     private Map<Host, List<Read<?>>> reads(Check check) {
         var all = new LinkedHashMap<Host, List<Read<?>>>();
         for (var host : check.hosts(cluster)) {
@@ -128,18 +115,12 @@ final class Verifier {
                 "fix the check, then verify again");
     }
 
-    /**
-     * Asks a check for its findings, and reads what it needs but has not announced.
-     *
-     * @param silent the names of the hosts that do not answer, which the report has said already
-     */
-    private void ask(Check check, Fleet fleet, Set<String> silent, OneCause findings) throws InterruptedException {
+    /** Asks a check for its findings, and reads what it needs but has not announced. */
+    private void ask(Check check, Fleet fleet, OneCause findings) throws InterruptedException {
         for (int round = 0; round < ROUNDS; round++) {
             try {
                 readFurther(check, fleet);
-                check.findings(fleet)
-                        .forEach(finding ->
-                                findings.add(silent.contains(finding.host()) ? consequence(finding) : finding));
+                check.findings(fleet).forEach(findings::add);
                 return;
             } catch (UnknownRead u) {
                 if (u.why() != UnknownRead.Why.UNASKED) {

@@ -3,8 +3,10 @@ package io.kha.internal.operations;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Backup;
 import io.kha.Cluster;
+import io.kha.Event;
 import io.kha.Host;
 import io.kha.KhaException;
+import io.kha.RunEvent;
 import io.kha.Secret;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.recipe.backup.BackupAllowed;
@@ -14,6 +16,7 @@ import io.kha.internal.recipe.backup.SavedEtcd;
 import io.kha.internal.recipe.backup.SnapshotFolder;
 import io.kha.internal.recipe.backup.SnapshotName;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.etcd.EtcdAlarms;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
@@ -40,6 +43,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -53,35 +57,53 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
     }
 
     /** A backup from the first healthy member. */
-    public long run() throws InterruptedException {
-        return made(part -> {
-            var fleet = read(false);
+    public long run(Consumer<RunEvent> listener) throws InterruptedException {
+        return made(listener, false, fleet -> {
             BackupAllowed.require(fleet);
-            var master = BackupContents.source(fleet);
-            return take(
-                    part,
-                    fleet,
-                    master,
-                    BackupSnapshot.source(fleet, inventory, () -> RestoreFinished.cause(fleet)),
+            return new Origin(
+                    BackupContents.source(fleet),
+                    BackupSnapshot.source(fleet, inventory, () -> RestoreFinished.cause(fleet)
+                            .or(() -> EtcdAlarms.of(fleet).obstacleToBackup())),
                     BackupSnapshot.Work.TAKE);
         });
     }
 
     /** A backup from a member that needs no quorum. */
-    public long from(String survivor) throws InterruptedException {
+    public long from(String survivor, Consumer<RunEvent> listener) throws InterruptedException {
         var named = cluster.host(survivor);
         if (!cluster.etcdMembers().contains(named)) {
             throw new IllegalArgumentException(
                     survivor + " is no member of etcd; the members are " + cluster.etcdMembers());
         }
-        return made(part -> {
-            var fleet = read(true);
+        return made(listener, true, fleet -> {
             BackupAllowed.require(fleet, List.of(named));
             var master = BackupContents.source(fleet);
             return BackupSnapshot.isCurrent(named, fleet, inventory)
-                    ? take(part, fleet, master, named, BackupSnapshot.Work.TAKE)
-                    : take(part, fleet, master, SurvivingMembers.newest(survivor, fleet), BackupSnapshot.Work.REPLAY);
+                    ? new Origin(master, named, BackupSnapshot.Work.TAKE)
+                    : new Origin(master, SurvivingMembers.newest(survivor, fleet), BackupSnapshot.Work.REPLAY);
         });
+    }
+
+    /** Where keys and data come from. */
+    private record Origin(Seen master, Host member, BackupSnapshot.Work work) {}
+
+    /** Warns only once the file has its name, so that a listener that fails costs no backup. */
+    private long made(Consumer<RunEvent> listener, boolean logs, Function<Fleet, Origin> origin)
+            throws InterruptedException {
+        var warnings = new ArrayList<Event>();
+        long bytes = made(part -> {
+            var fleet = read(logs);
+            var from = origin.apply(fleet);
+            EtcdAlarms.of(fleet)
+                    .findings("")
+                    .forEach(alarm -> warnings.add(new Event.Warned(
+                            from.member().name(),
+                            BackupSnapshot.ID,
+                            "the backup was made, but " + alarm.what() + ": " + alarm.remedy())));
+            return take(part, fleet, from.master(), from.member(), from.work());
+        });
+        warnings.forEach(warning -> engine.tell(cluster, listener, warning));
+        return bytes;
     }
 
     /** A backup of a snapshot that a master keeps. */

@@ -1,15 +1,19 @@
 package io.kha.internal.operations;
 
 import io.kha.Cluster;
+import io.kha.Finding;
 import io.kha.Report;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.recipe.certificates.ExpiredCertificates;
+import io.kha.internal.recipe.etcd.EtcdCheck;
 import io.kha.step.Check;
 import io.kha.step.Inventory;
 import io.kha.step.StatusPart;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
-/** Runs checks, and explains the findings that expired certificates cause. */
+/** Runs checks, explains the findings that expired certificates cause, and leaves out those that only say that nothing was built yet. */
 public final class Verification {
     private Verification() {}
 
@@ -21,6 +25,11 @@ public final class Verification {
     }
 
     static Report explained(Report report, Cluster cluster) {
-        return new Report(report.checks(), ExpiredCertificates.explain(report.findings(), cluster));
+        Predicate<Finding> unbuilt = finding -> finding.remedy().equals(EtcdCheck.UNBUILT);
+        var findings = new ArrayList<>(report.findings());
+        if (findings.stream().anyMatch(unbuilt)) {
+            findings.removeIf(unbuilt.negate().and(ExpiredCertificates::isDependent));
+        }
+        return new Report(report.checks(), ExpiredCertificates.explain(findings, cluster));
     }
 }

@@ -98,7 +98,7 @@ class VerifierTest {
     }
 
     @Test
-    void whatIsFoundOfASilentHostPointsAtThat() {
+    void whatIsFoundOfASilentHostIsPartOfItsOneFinding() {
         bench.fleet.crash(bench.fleet.host("m1"));
         var check = new Given(
                 "own/pods", cluster -> List.of(), scope -> List.of(), fleet -> bench.cluster.masters().stream()
@@ -114,10 +114,25 @@ class VerifierTest {
             assertEquals(
                     List.of(
                             "host/answers m1: make m1 reachable, then verify again",
-                            "own/pods m1: look there; the cause may be the problem that host/answers reports",
                             "own/pods m2: look there",
                             "own/pods m3: look there"),
                     remedies);
+            var first = kha.verify(bench.cluster).findings().get(0).what();
+            assertTrue(
+                    first.contains("this may also explain what these checks found: ")
+                            && first.endsWith("own/pods (no pod)"),
+                    first);
+        }
+    }
+
+    @Test
+    void bareHostsAreOnlyToldToApply() {
+        try (var kha = Kha.over(bench.fleet, o -> o.executor(Runnable::run))) {
+            var findings = kha.verify(bench.cluster).findings();
+            assertEquals(
+                    List.of("apply a plan first"),
+                    findings.stream().map(Finding::remedy).toList(),
+                    findings::toString);
         }
     }
 

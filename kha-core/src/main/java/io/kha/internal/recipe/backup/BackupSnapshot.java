@@ -37,6 +37,8 @@ import java.util.function.Supplier;
  * @param prefix what the keys of Kubernetes' objects begin with
  */
 public record BackupSnapshot(SnapshotFolder folder, String prefix, Work work) implements Step {
+    public static final String ID = "backup/snapshot";
+
     /** What is to be done. */
     public enum Work {
         /** Asks the running member. */
@@ -60,7 +62,7 @@ public record BackupSnapshot(SnapshotFolder folder, String prefix, Work work) im
 
     @Override
     public String id() {
-        return "backup/snapshot";
+        return ID;
     }
 
     @Override

@@ -66,7 +66,8 @@ public final class ExpiredCertificates {
         return all;
     }
 
-    private static boolean isDependent(Finding finding) {
+    /** Whether a finding comes from a check that needs a working control plane. */
+    public static boolean isDependent(Finding finding) {
         return finding.host().equals(Fleet.API.name()) || DEPENDENT.stream().anyMatch(finding.check()::startsWith);
     }
 

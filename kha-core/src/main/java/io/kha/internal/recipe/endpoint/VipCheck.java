@@ -79,7 +79,7 @@ public final class VipCheck extends NamedCheck {
         silent.addAll(untold);
         if (holders.isEmpty() && !silent.isEmpty()) {
             findings.add(warning(
-                    "",
+                    untold.isEmpty() ? silent.get(0).name() : "", // a report tells it together with that host's silence
                     "the VIP " + address + " is on no master whose addresses are known",
                     "check these masters, because one of them may have the VIP: " + silent));
         } else if (holders.size() != 1) {

@@ -5,14 +5,17 @@ import io.kha.Finding.Severity;
 import io.kha.internal.recipe.etcdmember.EtcdInstructions;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
+import io.kha.internal.recipe.identity.Ownership;
+import io.kha.step.Fleet;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /** Collects etcd's alarms from the status of its members. Each member reports the alarms of all. Not thread-safe. */
-final class EtcdAlarms {
+public final class EtcdAlarms {
     private final Map<String, EtcdMember> members = new LinkedHashMap<>();
     private final TreeSet<String> full = new TreeSet<>();
     private final TreeSet<String> corrupt = new TreeSet<>();
@@ -25,7 +28,7 @@ final class EtcdAlarms {
         }
     }
 
-    List<Finding> findings(String check) {
+    public List<Finding> findings(String check) {
         var findings = new ArrayList<Finding>();
         if (!full.isEmpty()) {
             findings.add(new Finding(
@@ -63,5 +66,26 @@ final class EtcdAlarms {
         ids.forEach(
                 id -> names.add(members.containsKey(id) ? members.get(id).host().name() : id));
         return String.join(", ", names);
+    }
+
+    /** The alarms that the members report. A member whose status is unknown reports none. */
+    public static EtcdAlarms of(Fleet fleet) {
+        var alarms = new EtcdAlarms();
+        for (var host : fleet.answering(fleet.cluster().etcdMembers())) {
+            var member = EtcdMember.of(host, fleet);
+            Ownership.ifKnown(() -> Optional.of(fleet.seen(host).get(member.statusRead())))
+                    .ifPresent(answer -> alarms.add(member, EtcdStatus.of(answer)));
+        }
+        return alarms;
+    }
+
+    /** With the alarm CORRUPT no member counts as healthy, although etcd has its quorum. */
+    public Optional<String> obstacleToBackup() {
+        return members.keySet().stream()
+                .filter(id -> !corrupt.isEmpty() && !corrupt.contains(id))
+                .findFirst()
+                .map(id -> "no backup was made, because the data of etcd member " + names(corrupt)
+                        + " differ from the other members (alarm CORRUPT): take a member without this alarm, with"
+                        + " kha.backup(cluster, backup, \"" + names(List.of(id)) + "\")");
     }
 }

@@ -5,6 +5,7 @@ import io.kha.Finding;
 import io.kha.Finding.Severity;
 import io.kha.Host;
 import io.kha.internal.recipe.base.NamedCheck;
+import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.etcdmember.EtcdHealth;
 import io.kha.internal.recipe.etcdmember.EtcdInstructions;
@@ -12,6 +13,7 @@ import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.identity.IdentityCheck;
+import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -31,6 +33,9 @@ import java.util.TreeMap;
 public final class EtcdCheck extends NamedCheck {
     private static final String ID = "etcd/health";
 
+    /** The remedy for hosts on which there is no cluster yet. */
+    public static final String UNBUILT = "apply a plan first";
+
     public EtcdCheck() {
         super(ID);
     }
@@ -48,6 +53,9 @@ public final class EtcdCheck extends NamedCheck {
 
     @Override
     public List<Finding> findings(Fleet fleet) {
+        if (isBare(fleet)) {
+            return List.of(error("", "the cluster has not been built: no host has etcd's data or is a node", UNBUILT));
+        }
         var divided = EtcdUndivided.refusal(fleet);
         if (divided.isPresent()) { // what they say of leaders and of each other would only mislead
             return List.of(IdentityCheck.finding(ID, divided.get(), fleet.cluster()));
@@ -104,10 +112,29 @@ public final class EtcdCheck extends NamedCheck {
         }
         findings.addAll(alarms.findings(ID));
         if (healthy > 0 || !dataless) { // no advice to restore where a mount may do
-            margin(healthy, fleet.cluster().etcdMembers().size() + strangers.size(), SurvivingMembers.remedy(fleet))
-                    .ifPresent(findings::add);
+            var members = fleet.cluster().etcdMembers();
+            var silent = members.stream().filter(host -> !fleet.answers(host)).toList();
+            // While etcd works, a report tells this together with the silence that is its only cause.
+            var host = healthy > 0 && !silent.isEmpty() && healthy + silent.size() == members.size()
+                    ? silent.get(0).name()
+                    : "";
+            margin(healthy, members.size() + strangers.size(), SurvivingMembers.remedy(fleet))
+                    .ifPresent(found -> findings.add(error(host, found.what(), found.remedy())));
         }
         return findings;
+    }
+
+    private static boolean isBare(Fleet fleet) {
+        var cluster = fleet.cluster();
+        return !cluster.etcdMembers().isEmpty()
+                && cluster.etcdMembers().stream()
+                        .allMatch(host -> fleet.answers(host)
+                                && !fleet.seen(host).file(Notes.ETCD_FORMED).exists()
+                                && !EtcdData.exists(fleet.seen(host), cluster))
+                && fleet.answering(cluster.hosts()).stream()
+                        .map(fleet::seen)
+                        .noneMatch(seen -> seen.get(Roles.KUBELET).exists()
+                                || seen.get(Roles.ADMIN).exists());
     }
 
     /** The finding if etcd has lost its quorum, or would with one more failure. A member that is healthy proves a quorum. */

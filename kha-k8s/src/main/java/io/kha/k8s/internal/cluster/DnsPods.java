@@ -52,7 +52,9 @@ final class DnsPods extends ApiCheck {
         }
         var staying = new Pods(pods).staying();
         var crowded = staying.onlyNode();
-        if (crowded.isPresent() && DnsNodes.of(api).size() > 1) {
+        // While a node is down, the pods that are left are needed where they are.
+        var whole = NodesReady.nodes(cluster).stream().allMatch(fleet::answers);
+        if (crowded.isPresent() && whole && DnsNodes.of(api).size() > 1) {
             findings.warning(
                     crowded.get(),
                     "all DNS pods are on this node: if the node fails, pods cannot resolve names",
