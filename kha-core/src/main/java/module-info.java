@@ -21,6 +21,10 @@ module io.kha.core {
             io.kha.ssh;
     exports io.kha.internal.nodes to
             io.kha.k8s;
+    exports io.kha.internal.step to
+            io.kha.k8s;
+    exports io.kha.internal.util to
+            io.kha.k8s;
 
     opens io.kha.internal.document to
             com.fasterxml.jackson.databind;

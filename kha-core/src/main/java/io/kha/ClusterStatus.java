@@ -2,6 +2,7 @@ package io.kha;
 
 import io.kha.internal.document.StatusDocument;
 import io.kha.internal.document.StatusText;
+import io.kha.internal.engine.Redactor;
 import io.kha.internal.model.Shown;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -147,7 +148,7 @@ public final class ClusterStatus {
         return StatusText.of(this);
     }
 
-    /** Collects the values of a status. Values that are not set are unknown. Not thread-safe. */
+    /** Collects the values of a status. Values that are not set are unknown. Secrets in texts are masked. Not thread-safe. */
     public static final class Builder {
         private final Cluster cluster;
         private final Map<String, HostStatus.Builder> hosts = new LinkedHashMap<>();
@@ -157,9 +158,14 @@ public final class ClusterStatus {
         private final List<CertificateStatus> certificates = new ArrayList<>();
         private final Set<String> unknown = new LinkedHashSet<>();
 
+        private final Redactor redactor;
+
         private Builder(Cluster cluster) {
             this.cluster = cluster;
-            cluster.hosts().forEach(h -> hosts.put(h.name(), new HostStatus.Builder(h.name(), h.address(), roles(h))));
+            this.redactor = Redactor.of(cluster);
+            cluster.hosts()
+                    .forEach(h ->
+                            hosts.put(h.name(), new HostStatus.Builder(h.name(), h.address(), roles(h), this::shown)));
             cluster.etcdMembers().forEach(h -> member(h.name()));
             for (var component : List.of(Leader.CONTROLLER_MANAGER, Leader.SCHEDULER, Leader.ETCD)) {
                 leaders.put(component, Leader.unknown(component));
@@ -167,6 +173,14 @@ public final class ClusterStatus {
             if (cluster.endpoint().vip().isPresent()) {
                 leaders.put(Leader.VIP, Leader.unknown(Leader.VIP));
             }
+        }
+
+        private String shown(String text) {
+            return Shown.visible(redactor.masked(text));
+        }
+
+        private String hostName(String name) {
+            return hosts.containsKey(name) ? name : shown(name);
         }
 
         private List<String> roles(Host host) {
@@ -188,12 +202,13 @@ public final class ClusterStatus {
             var host = hosts.get(name);
             return host != null
                     ? host
-                    : otherNodes.computeIfAbsent(name, n -> new HostStatus.Builder(n, "", List.of()));
+                    : otherNodes.computeIfAbsent(
+                            name, n -> new HostStatus.Builder(shown(n), "", List.of(), this::shown));
         }
 
         /** Returns the builder of an etcd member: by its host's name, or by etcd's name for a member that is not in the definition. */
         public EtcdMemberStatus.Builder member(String name) {
-            return members.computeIfAbsent(name, EtcdMemberStatus.Builder::new);
+            return members.computeIfAbsent(name, n -> new EtcdMemberStatus.Builder(hostName(n), this::shown));
         }
 
         /**
@@ -206,7 +221,7 @@ public final class ClusterStatus {
         public Builder leads(String component, String host, @Nullable Instant since) {
             leaders.put(
                     component,
-                    leaders.getOrDefault(component, Leader.unknown(component)).and(host, since));
+                    leaders.getOrDefault(component, Leader.unknown(component)).and(hostName(host), since));
             return this;
         }
 
@@ -215,7 +230,7 @@ public final class ClusterStatus {
             if (leaders.getOrDefault(component, Leader.unknown(component))
                     .hosts()
                     .isEmpty()) {
-                leaders.put(component, Leader.nobody(component, reason));
+                leaders.put(component, Leader.nobody(component, shown(reason)));
             }
             return this;
         }
@@ -230,13 +245,13 @@ public final class ClusterStatus {
 
         /** Adds a certificate. */
         public Builder certificate(String host, String file, X509Certificate certificate) {
-            certificates.add(new CertificateStatus(host, file, certificate));
+            certificates.add(new CertificateStatus(hostName(host), shown(file), certificate));
             return this;
         }
 
         /** Adds a sentence that says what could not be read, and why. */
         public Builder unknown(String what) {
-            unknown.add(Shown.visible(what));
+            unknown.add(shown(what));
             return this;
         }
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The state of an etcd member, as the members report it. An unknown value is empty. Immutable. */
@@ -59,6 +60,7 @@ public final class EtcdMemberStatus {
 
     /** Collects the values of a member. Values that are not set are unknown. Not thread-safe. */
     public static final class Builder {
+        private final UnaryOperator<String> shown;
         private final String name;
         private final TreeSet<String> alarms = new TreeSet<>();
         private long size = -1;
@@ -75,12 +77,13 @@ public final class EtcdMemberStatus {
         @Nullable
         private String version;
 
-        Builder(String name) {
+        Builder(String name, UnaryOperator<String> shown) {
+            this.shown = shown;
             this.name = Shown.visible(name);
         }
 
         private Builder(Builder other) {
-            this(other.name);
+            this(other.name, Shown::visible);
             alarms.addAll(other.alarms);
             size = other.size;
             healthy = other.healthy;
@@ -109,7 +112,7 @@ public final class EtcdMemberStatus {
 
         /** Sets the version of etcd. Blank text means unknown. */
         public Builder version(String version) {
-            this.version = version.isBlank() ? null : Shown.visible(version);
+            this.version = version.isBlank() ? null : shown.apply(version);
             return this;
         }
 
@@ -121,7 +124,7 @@ public final class EtcdMemberStatus {
 
         /** Adds an alarm. */
         public Builder alarm(String name) {
-            alarms.add(Shown.visible(name));
+            alarms.add(shown.apply(name));
             return this;
         }
 

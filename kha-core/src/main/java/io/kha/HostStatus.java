@@ -3,6 +3,7 @@ package io.kha;
 import io.kha.internal.model.Shown;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The state of a host, as the host itself and the Kubernetes API report it. An unknown value is empty. Immutable. */
@@ -87,6 +88,7 @@ public final class HostStatus {
 
     /** Collects the values of a host. Values that are not set are unknown. Not thread-safe. */
     public static final class Builder {
+        private final UnaryOperator<String> shown;
         private final String name;
         private final List<String> roles;
         private String address;
@@ -116,14 +118,15 @@ public final class HostStatus {
         @Nullable
         private String apiserverVersion;
 
-        Builder(String name, String address, List<String> roles) {
+        Builder(String name, String address, List<String> roles, UnaryOperator<String> shown) {
+            this.shown = shown;
             this.name = Shown.visible(name);
             this.address = Shown.visible(address);
             this.roles = List.copyOf(roles);
         }
 
         private Builder(Builder other) {
-            this(other.name, other.address, other.roles);
+            this(other.name, other.address, other.roles, Shown::visible);
             unreachableReason = other.unreachableReason;
             os = other.os;
             node = other.node;
@@ -137,7 +140,7 @@ public final class HostStatus {
 
         /** Sets that kha did not reach the host, and why. */
         public Builder unreachable(String reason) {
-            unreachableReason = reason.isBlank() ? "the reason is unknown" : Shown.visible(reason);
+            unreachableReason = reason.isBlank() ? "the reason is unknown" : shown.apply(reason);
             return this;
         }
 
@@ -149,7 +152,7 @@ public final class HostStatus {
 
         /** Sets the host's node. */
         public Builder node(String name, boolean ready, boolean cordoned) {
-            this.node = Shown.visible(name);
+            this.node = shown.apply(name);
             this.ready = ready;
             this.cordoned = cordoned;
             return this;
@@ -165,7 +168,7 @@ public final class HostStatus {
 
         /** Sets the address. */
         public Builder address(String address) {
-            this.address = Shown.visible(address);
+            this.address = shown.apply(address);
             return this;
         }
 
@@ -194,8 +197,8 @@ public final class HostStatus {
         }
 
         @Nullable
-        private static String known(String text) {
-            return text.isBlank() ? null : Shown.visible(text);
+        private String known(String text) {
+            return text.isBlank() ? null : shown.apply(text);
         }
 
         HostStatus build() {

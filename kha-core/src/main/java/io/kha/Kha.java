@@ -488,7 +488,8 @@ public final class Kha implements AutoCloseable {
      */
     public synchronized long backup(Cluster cluster, Backup backup, String survivor) {
         var resolved = resources.resolved(cluster);
-        return calls.run(() -> new BackupRun(engine, resolved, inventories.read(resolved), backup).from(survivor, listener));
+        return calls.run(
+                () -> new BackupRun(engine, resolved, inventories.read(resolved), backup).from(survivor, listener));
     }
 
     /**

@@ -150,9 +150,12 @@ class GivenFilesTest {
         var definition = BRIDGE + "kubeadm:\n  auditPolicy: |\n";
         var policy = "apiVersion: audit.k8s.io/v1\nkind:\tPolicy\nrules:\n- level: Metadata\t# all\n";
 
+        // As earlier releases read it: another text would restart the apiservers.
+        var inline = Definition.parse(definition + policy.indent(4));
+        assertEquals(policy.replace('\t', ' '), inline.kubeadm().auditPolicy());
+        var tabbed = inline.with(c -> c.kubeadm(k -> k.auditPolicy(policy)));
         assertEquals(
-                policy,
-                Definition.parse(definition + policy.indent(4)).kubeadm().auditPolicy());
+                policy, Definition.parse(Definition.toYaml(tabbed)).kubeadm().auditPolicy());
         refused("near its line 5", () -> Definition.parse(definition + (policy + "@x\n").indent(4)));
     }
 

@@ -95,7 +95,7 @@ final class SyntaxErrors {
                     "// and /* do not begin a comment here",
                     "remove the comment, or begin it with #");
         } else if (e instanceof ReaderException reader) {
-            var before = text.substring(0, Math.min(text.length(), reader.getPosition()));
+            var before = text.substring(0, Math.min(text.length(), reader.getPosition() + 1));
             context.error(
                     new Position((int) before.lines().count(), 1),
                     "",

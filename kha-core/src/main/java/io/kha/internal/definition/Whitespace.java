@@ -4,6 +4,7 @@ import io.kha.internal.model.GivenText;
 import io.kha.internal.model.Tabs;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 
 /** Replaces tabs and non-breaking spaces, which YAML refuses. */
@@ -44,7 +45,11 @@ final class Whitespace {
                     "a tab indents this line" + others(tabbed.subList(1, tabbed.size())),
                     "use two spaces for each level");
         }
-        return Tabs.blanked(plain.toString(), scalar -> !scalar.getPlain());
+        var previous = new AtomicReference<>("");
+        // An audit policy has always been read with blanks, and another text would restart the apiservers.
+        return Tabs.blanked(
+                plain.toString(),
+                scalar -> !previous.getAndSet(scalar.getValue()).equals("auditPolicy") && !scalar.getPlain());
     }
 
     private static String others(List<Integer> lines) {

@@ -2,6 +2,7 @@ package io.kha.internal.definition;
 
 import io.kha.internal.model.GivenText;
 import io.kha.internal.model.Shown;
+import io.kha.internal.util.YamlText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -20,7 +21,6 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.parser.ParserImpl;
-import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.resolver.Resolver;
 
 /** Parses YAML, and JSON as a subset of YAML, into values with their positions. Resolves anchors and merge keys. */
@@ -74,7 +74,7 @@ final class YamlReader {
         options.setCodePointLimit(LONGEST);
         options.setNestingDepthLimit(DEEPEST);
         options.setMaxAliasesForCollections(MOST_VALUES);
-        var parser = new CountingParser(new ParserImpl(new StreamReader(text), options), position -> {
+        var parser = new CountingParser(new ParserImpl(new YamlText(text), options), position -> {
             if (++parsed > MOST_VALUES) {
                 throw tooMany(position);
             }

@@ -72,12 +72,14 @@ final class Graph {
             } catch (UnknownRead u) {
                 throw u;
             } catch (RuntimeException e) {
-                var trace = new StringWriter(); // its messages may quote a host
-                e.printStackTrace(new PrintWriter(trace));
-                LOG.debug(
-                        "{} could not decide: {}",
-                        this,
-                        Redactor.of(fleet.cluster()).clean(trace.toString()));
+                if (LOG.isDebugEnabled()) {
+                    var trace = new StringWriter(); // its messages may quote a host
+                    e.printStackTrace(new PrintWriter(trace));
+                    LOG.debug(
+                            "{} could not decide: {}",
+                            this,
+                            Redactor.of(fleet.cluster()).clean(trace.toString()));
+                }
                 var what = e instanceof KhaException ? e.getMessage() : e.toString();
                 return Decision.refused(
                         host.name(),

@@ -17,13 +17,17 @@ import io.kha.Secret;
 import io.kha.internal.model.Logins;
 import io.kha.internal.model.ManifestSecrets;
 import io.kha.internal.model.Shown;
+import io.kha.internal.render.Templates;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -46,6 +50,21 @@ public final class Redactor {
             Pattern.compile("-----BEGIN [A-Z ]*PRIVATE KEY-----\\s*([A-Za-z0-9+/=\\\\\\s]*[A-Za-z0-9+/=])"),
             Pattern.compile("(?<![\\w.-])[a-z0-9]{6}\\.([a-z0-9]{16})(?![\\w-]|\\.\\w)"));
 
+    /** The words that kha's messages and those of a cluster's programs use most, in lower case. */
+    private static final Set<String> ORDINARY =
+            Set.of(Templates.text("ordinary-words").strip().split("\\s+"));
+
+    /** The places of a password: after its name, or as all of a value or a line. */
+    private static final String AS_PASSWORD =
+            "(?m)(?i:pass(?:word|wd|phrase)?|pwd|secret|token)(?: is)?[\\\\\"' =:]{1,8}(%1$s)(?![\\w/-]|\\.\\w)"
+                    + "|(?:^|[=:])[\"' ]{0,8}(%1$s)[\"']?\\.?$";
+
+    /** Names that the definition gives away anyway. */
+    private final Set<String> names = new HashSet<>();
+
+    /** For secrets that are ordinary words. To mask each occurrence would garble messages, and the gaps would tell the word. */
+    private final Map<String, Pattern> places = new HashMap<>();
+
     private final KnownTexts known = new KnownTexts();
 
     /** The definition, until the first text is cleaned. */
@@ -62,6 +81,8 @@ public final class Redactor {
     }
 
     private void learn(Cluster cluster) {
+        names.add(cluster.name());
+        cluster.hosts().forEach(host -> names.add(host.name()));
         cluster.system().proxy().ifPresent(proxy -> proxy.password()
                 .ifPresent(password -> login(proxy.user().orElse(""), password.revealText())));
         cluster.images()
@@ -84,7 +105,11 @@ public final class Redactor {
     }
 
     private void login(String user, String password) {
+        names.add(user);
         password(password);
+        if (isOrdinary(password)) {
+            known.add(user + ":" + password);
+        }
         known.add(Base64.getEncoder().encodeToString((user + ":" + password).getBytes(UTF_8)));
     }
 
@@ -129,9 +154,19 @@ public final class Redactor {
 
     /** Adds what a line is after {@link #clean} has removed control characters, and after {@link Escapes} were undone. */
     private void spellings(String line) {
+        if (isOrdinary(line)) {
+            places.put(line, Pattern.compile(AS_PASSWORD.formatted(Pattern.quote(line))));
+            return;
+        }
         var plain = CONTROL.matcher(line).replaceAll("");
         var bytes = new String(line.getBytes(UTF_8), ISO_8859_1);
         Stream.of(plain, bytes, bytes.replace(' ', '+')).distinct().forEach(known::add);
+    }
+
+    private boolean isOrdinary(String word) {
+        return !word.isEmpty()
+                && (names.contains(word)
+                        || ORDINARY.contains(Character.toLowerCase(word.charAt(0)) + word.substring(1)));
     }
 
     private void object(String text) {
@@ -179,7 +214,7 @@ public final class Redactor {
     }
 
     /** Returns the text without secrets, for callers that escape its control characters. */
-    String masked(String text) {
+    public String masked(String text) {
         if (unread != null) {
             learn(unread);
             unread = null;
@@ -189,6 +224,10 @@ public final class Redactor {
             secret.or(escapes.search(text, known::in));
         }
         FORMS.forEach(form -> form.matcher(text).results().forEach(it -> secret.set(it.start(1), it.end(1))));
+        places.forEach((word, place) -> place.matcher(text).results().forEach(it -> {
+            int end = Math.max(it.end(1), it.end(2));
+            secret.set(end - word.length(), end);
+        }));
         var clean = new StringBuilder(text.length());
         int done = 0;
         for (int start = secret.nextSetBit(0); start >= 0; start = secret.nextSetBit(done)) {

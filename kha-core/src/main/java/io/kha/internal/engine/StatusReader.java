@@ -88,25 +88,25 @@ final class StatusReader {
             } else if (silence != null) {
                 status.unknown(FROM_API + silence);
             }
-            failures.stream().map(facts.redactor()::masked).forEach(status::unknown);
+            failures.forEach(status::unknown);
             for (var each : placed) {
                 for (var host : each.hosts()) {
                     if (facts.silence(host) == null) {
-                        add(each.part(), host, fleet, status, facts.redactor());
+                        add(each.part(), host, fleet, status);
                     }
                 }
             }
         });
     }
 
-    private static void add(StatusPart part, Host host, Fleet fleet, ClusterStatus.Builder status, Redactor redactor) {
+    private static void add(StatusPart part, Host host, Fleet fleet, ClusterStatus.Builder status) {
         try {
             part.add(fleet.seen(host), fleet, status);
         } catch (UnknownRead u) {
             status.unknown(u.host() + ": " + Shown.plain(ReadName.of(u.read())) + " is unknown: "
                     + (u.words().isEmpty() ? ReadName.reason(u.why()) : u.words()));
         } catch (RuntimeException e) {
-            status.unknown(redactor.masked(failed(part, e)));
+            status.unknown(failed(part, e));
         }
     }
 

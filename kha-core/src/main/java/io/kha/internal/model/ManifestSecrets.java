@@ -1,16 +1,23 @@
 package io.kha.internal.model;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.kha.internal.util.YamlText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.composer.Composer;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.parser.ParserImpl;
+import org.yaml.snakeyaml.resolver.Resolver;
 
 /** The Secrets among the objects of a manifest, such as the private keys that {@code helm template} makes for Cilium. */
 public final class ManifestSecrets {
@@ -30,24 +37,42 @@ public final class ManifestSecrets {
         if (!manifest.contains("Secret")) {
             return found;
         }
-        var limits = new LoaderOptions();
-        limits.setCodePointLimit(Integer.MAX_VALUE);
-        var yaml = new YAMLMapper(YAMLFactory.builder()
-                .loaderOptions(limits)
-                .disable(JsonFactory.Feature.USE_THREAD_LOCAL_FOR_BUFFER_RECYCLING) // no secret stays with the thread
-                .build());
-        try (var documents = (ManifestShape.isJson(manifest) ? new JsonMapper() : yaml)
-                .readerFor(JsonNode.class)
-                .<JsonNode>readValues(manifest)) {
-            while (documents.hasNextValue()) {
-                add(documents.nextValue(), found);
+        if (ManifestShape.isJson(manifest)) {
+            try (var documents = new JsonMapper().readerFor(JsonNode.class).<JsonNode>readValues(manifest)) {
+                documents.readAll().forEach(document -> add(document, found));
+            } catch (JsonProcessingException e) {
+                return found; // a value that is too long for Jackson, and far too long for the API
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
-        } catch (JsonProcessingException e) {
-            return found; // a key that is no name, for which the plan refuses the manifest
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            return found;
+        }
+        var options = YamlText.unlimited();
+        var documents = new Composer(new ParserImpl(new YamlText(manifest), options), new Resolver(), options);
+        try {
+            while (documents.checkNode()) {
+                add(tree(documents.getNode()), found);
+            }
+        } catch (YAMLException e) {
+            return found; // the plan refuses such a manifest
         }
         return found;
+    }
+
+    /** All values are texts, as they are written. */
+    private static JsonNode tree(Node node) {
+        var json = JsonNodeFactory.instance;
+        if (node instanceof MappingNode mapping) {
+            var object = json.objectNode();
+            mapping.getValue()
+                    .forEach(field -> object.set(tree(field.getKeyNode()).asText(), tree(field.getValueNode())));
+            return object;
+        }
+        if (node instanceof SequenceNode list) {
+            return json.arrayNode()
+                    .addAll(list.getValue().stream().map(ManifestSecrets::tree).toList());
+        }
+        return node.getTag().equals(Tag.NULL) ? json.nullNode() : json.textNode(((ScalarNode) node).getValue());
     }
 
     private static void add(JsonNode object, List<Found> found) {

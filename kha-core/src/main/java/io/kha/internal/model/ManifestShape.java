@@ -1,15 +1,13 @@
 package io.kha.internal.model;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import io.kha.internal.util.YamlText;
 import java.io.IOException;
-import java.io.StringReader;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.events.AliasEvent;
@@ -17,6 +15,7 @@ import org.yaml.snakeyaml.events.CollectionEndEvent;
 import org.yaml.snakeyaml.events.CollectionStartEvent;
 import org.yaml.snakeyaml.events.Event;
 import org.yaml.snakeyaml.events.ScalarEvent;
+import org.yaml.snakeyaml.parser.ParserImpl;
 
 /** Checks that a text is YAML or JSON that can be held in memory once its aliases are followed. Builds nothing of it. */
 final class ManifestShape {
@@ -40,11 +39,11 @@ final class ManifestShape {
         if (GivenText.isWebPage(text)) {
             return "the manifest is a web page, not YAML";
         }
-        var limits = new LoaderOptions();
-        limits.setCodePointLimit(LONGEST);
         var shape = new ManifestShape();
         try {
-            for (var event : new Yaml(limits).parse(new StringReader(text))) {
+            var parser = new ParserImpl(new YamlText(text), YamlText.unlimited());
+            while (!parser.checkEvent(Event.ID.StreamEnd)) {
+                var event = parser.getEvent();
                 var trouble = shape.add(event);
                 if (trouble.isPresent()) {
                     return "the manifest " + trouble.get() + " (line "

@@ -1,8 +1,7 @@
 package io.kha.internal.model;
 
+import io.kha.internal.util.YamlText;
 import java.util.function.Predicate;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.scanner.ScannerImpl;
 import org.yaml.snakeyaml.tokens.ScalarToken;
 import org.yaml.snakeyaml.tokens.Token;
@@ -27,19 +26,14 @@ public final class Tabs {
                 result.setCharAt(i, ' ');
             }
         }
-        var limits = new LoaderOptions();
-        limits.setCodePointLimit(Integer.MAX_VALUE); // the callers have limited the text
-        var tokens = new ScannerImpl(new StreamReader(result.toString()), limits);
-        int end = 0;
-        int endInCodePoints = 0;
+        var tokens = new ScannerImpl(new YamlText(result.toString()), YamlText.unlimited());
         while (!tokens.checkToken(Token.ID.StreamEnd)) {
             if (tokens.getToken() instanceof ScalarToken scalar && keeps.test(scalar)) {
-                int start = text.offsetByCodePoints(end, scalar.getStartMark().getIndex() - endInCodePoints);
-                endInCodePoints = scalar.getEndMark().getIndex();
-                end = text.offsetByCodePoints(
-                        start, endInCodePoints - scalar.getStartMark().getIndex());
+                int start = scalar.getStartMark().getIndex();
                 boolean block = "|>".indexOf(text.charAt(start)) >= 0;
-                for (int i = block ? text.indexOf('\n', start) : start; i >= 0 && i < end; i++) {
+                for (int i = block ? text.indexOf('\n', start) : start;
+                        i >= 0 && i < scalar.getEndMark().getIndex();
+                        i++) {
                     result.setCharAt(i, text.charAt(i));
                 }
             }

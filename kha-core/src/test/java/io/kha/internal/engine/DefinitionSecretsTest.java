@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.*;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.kha.*;
+import io.kha.ClusterStatus;
+import io.kha.Leader;
 import io.kha.step.Check;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;
@@ -14,6 +16,7 @@ import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.net.URLEncoder;
+import java.time.Instant;
 import java.util.*;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -153,5 +156,30 @@ class DefinitionSecretsTest {
 
             assertTrue(report.contains("a log has ******"), report);
         }
+    }
+
+    @Test
+    void anOrdinaryWordOnlyWhereItStandsAsAPassword() {
+        var redactor = Redactor.of(cluster("kubernetes"));
+        var sentence = "cannot reach the kubernetes API with /etc/kubernetes/admin.conf";
+        assertEquals(sentence, redactor.clean(sentence));
+        for (var form :
+                List.of("--password %s -v", "{\"password\": \"%s\"}", "PROXY_PASS=%s x", "cannot use: %s", "%s")) {
+            assertEquals(form.formatted("******"), redactor.clean(form.formatted("kubernetes")));
+        }
+        assertEquals("-U ****** or ******", redactor.clean("-U kha:kubernetes or " + base64("kha:kubernetes")));
+        assertEquals("a ****** b", Redactor.of(cluster("swordfish")).clean("a swordfish b"));
+    }
+
+    @Test
+    void notInAStatus() {
+        var text = "it says example-password";
+        var status = ClusterStatus.of(cluster("example-password"), Instant.EPOCH, values -> {
+            values.unknown(text).nobodyLeads(Leader.ETCD, text).leads(Leader.SCHEDULER, text, null);
+            values.host(text).os(text).kubelet(text).runtime(text).address(text).unreachable(text);
+            values.member(text).version(text).alarm(text);
+        });
+        var json = status.toJson();
+        assertTrue(json.contains("it says ******") && !json.contains("example-password"), json);
     }
 }

@@ -43,7 +43,7 @@ record ZeroDowntime(Doc deployment, List<String> notes) {
     }
 
     private static void strategy(JsonObject spec, List<String> notes) {
-        if (!spec.has("strategy")) {
+        if (!new Doc(spec).has("strategy")) {
             spec.add(
                     "strategy",
                     json(Map.of(
@@ -55,7 +55,7 @@ record ZeroDowntime(Doc deployment, List<String> notes) {
     }
 
     private static void readiness(Doc container, JsonObject fields, List<String> notes) {
-        if (fields.has("readinessProbe")) {
+        if (container.has("readinessProbe")) {
             return;
         }
         var port = port(container);
@@ -91,7 +91,7 @@ record ZeroDowntime(Doc deployment, List<String> notes) {
                             + " a pod ends: use more than " + SECONDS);
             return;
         }
-        if (!fields.has("lifecycle")) {
+        if (!container.has("lifecycle")) {
             fields.add("lifecycle", new JsonObject());
         }
         var hook = new ApiRelease(version).hasSleepHook();

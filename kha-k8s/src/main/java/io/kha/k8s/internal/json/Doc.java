@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /** A JSON document to look things up in: what is not there reads as empty, never as an error. */
 public record Doc(JsonElement json) {
@@ -77,6 +76,11 @@ public record Doc(JsonElement json) {
         return new Doc(now);
     }
 
+    /** Whether there is a value under these keys, other than null. */
+    public boolean has(String... keys) {
+        return !at(keys).json.isJsonNull();
+    }
+
     /** The text under these keys, numbers and booleans too; empty when there is none. */
     public String text(String... keys) {
         return at(keys).json instanceof JsonPrimitive p ? p.getAsString() : "";
@@ -90,7 +94,7 @@ public record Doc(JsonElement json) {
     /** The elements of an array; none when it is not one. */
     public List<Doc> items() {
         return json instanceof JsonArray array
-                ? StreamSupport.stream(array.spliterator(), false).map(Doc::new).toList()
+                ? array.asList().stream().map(Doc::new).toList()
                 : List.of();
     }
 

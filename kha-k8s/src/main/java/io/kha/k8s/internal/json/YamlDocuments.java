@@ -4,13 +4,13 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.kha.internal.util.YamlText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.events.AliasEvent;
@@ -22,11 +22,10 @@ import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.parser.Parser;
 import org.yaml.snakeyaml.parser.ParserImpl;
-import org.yaml.snakeyaml.reader.StreamReader;
 
 /**
  * Turns YAML into JSON as kubectl does. It refuses two things that kubectl loses in silence: an unknown tag, and a repeated key at the top
- * of a document, where a {@code ---} is missing. Fields that are null are left out. No message quotes a value, which may be a secret.
+ * of a document, where a {@code ---} is missing. No message quotes a value, which may be a secret.
  */
 final class YamlDocuments {
     private static final int MOST_VALUES = 600_000;
@@ -37,9 +36,7 @@ final class YamlDocuments {
     private int values;
 
     private YamlDocuments(String text) {
-        var limits = new LoaderOptions();
-        limits.setCodePointLimit(Integer.MAX_VALUE); // the kinds that some operators define have several MB
-        parser = new ParserImpl(new StreamReader(text), limits);
+        parser = new ParserImpl(new YamlText(text), YamlText.unlimited());
     }
 
     /**
@@ -141,7 +138,6 @@ final class YamlDocuments {
             }
         }
         parser.getEvent();
-        object.asMap().values().removeIf(JsonElement::isJsonNull);
         return object;
     }
 

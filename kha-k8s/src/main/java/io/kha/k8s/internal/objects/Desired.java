@@ -1,5 +1,6 @@
 package io.kha.k8s.internal.objects;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.kha.KhaException;
@@ -34,10 +35,34 @@ public record Desired(String name, String list, String path, String digest, Stri
         var kinds = new Kinds(objects);
         return objects.stream()
                 .map(object -> {
-                    var digest = Digests.sha256(object.toString().getBytes(StandardCharsets.UTF_8));
+                    var digest =
+                            Digests.sha256(compared(object, kinds).toString().getBytes(StandardCharsets.UTF_8));
                     return of(object, kinds.require(object), digest, annotated(object, digest));
                 })
                 .toList();
+    }
+
+    /** An object without the nulls that mean nothing, such as {@code creationTimestamp: null}. They are no reason to apply it again. */
+    private static JsonObject compared(Doc object, Kinds kinds) {
+        var custom =
+                kinds.defined(object.text("apiVersion"), object.text("kind")).isPresent();
+        var copy = object.json().getAsJsonObject().deepCopy();
+        copy.asMap().values().removeIf(JsonElement::isJsonNull);
+        copy.asMap().forEach((key, value) -> {
+            if (custom ? key.equals("metadata") : !key.equals("data") && !key.equals("stringData")) {
+                removeNulls(value);
+            }
+        });
+        return copy;
+    }
+
+    private static void removeNulls(JsonElement value) {
+        if (value instanceof JsonObject object) {
+            object.asMap().values().removeIf(JsonElement::isJsonNull);
+            object.asMap().values().forEach(Desired::removeNulls);
+        } else if (value.isJsonArray()) {
+            value.getAsJsonArray().forEach(Desired::removeNulls);
+        }
     }
 
     /** An object that carries no digest: it is applied each time. */
@@ -98,7 +123,7 @@ public record Desired(String name, String list, String path, String digest, Stri
                     .flatMap(i ->
                             differing(name, own.items().get(i), there.items().get(i)));
         }
-        return own.equals(there) ? Stream.empty() : Stream.of(name);
+        return own.equals(there) || !own.has() ? Stream.empty() : Stream.of(name);
     }
 
     /** Makes it so by server-side apply. */

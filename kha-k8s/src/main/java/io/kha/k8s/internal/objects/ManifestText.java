@@ -98,7 +98,8 @@ public final class ManifestText {
     }
 
     private static void protocol(JsonElement port) {
-        if (port instanceof JsonObject object && !object.has("protocol")) {
+        if (port instanceof JsonObject object && !new Doc(object).has("protocol")) {
+            object.remove("protocol"); // a null, whose place would change the object's digest
             object.addProperty("protocol", "TCP");
         }
     }

@@ -1,11 +1,14 @@
 package io.kha.k8s.internal.json;
 
 import static org.junit.jupiter.api.Assertions.*;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
+import io.kha.Cni;
 import io.kha.KhaException;
 import io.kha.k8s.Application;
+import io.kha.k8s.internal.objects.Desired;
 import io.kha.k8s.internal.objects.ManifestText;
 import io.kubernetes.client.openapi.ApiClient;
 import java.io.IOException;
@@ -18,6 +21,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +37,7 @@ class YamlsTest {
             [1e3, 1.0, 1.50, .5, 1., -.5, 1__0.5, 1e400]         => [1000,1,1.5,0.5,1,-0.5,10.5,"1e400"]
             [!!str 12, !!int "3", !!binary aGk=, ! 12, "1"]      => ["12",3,"hi","12","1"]
             {on: a, 1.0: b, 010: c, 12:30: d, 1.10: e}           => {"true":"a","1":"b","8":"c","12:30":"d","1.1":"e"}
+            {a: ~, b: {c: null}}                                 => {"a":null,"b":{"c":null}}
             {a: 1, a: 2}                                         => {"a":2}
             [&b {p: 1, q: 1}, {p: 0, <<: *b}]                    => [{"p":1,"q":1},{"p":1,"q":1}]
             {<<: [{p: 1, q: 1}, {p: 2}], q: 0}                   => {"p":1,"q":0}
@@ -116,5 +121,29 @@ class YamlsTest {
                 "cannot read " + latin + ": the manifest's line 2 is not UTF-8",
                 assertThrows(KhaException.class, () -> Application.deploy(none, latin))
                         .getMessage());
+    }
+
+    @Test
+    void nullsAreSent_andCountAsAChangeWhereTheyMeanSomething() {
+        var text = "{apiVersion: v1, kind: ConfigMap, metadata: {name: a%s}, data: {b: c%s}}";
+        var plain = Desired.of(text.formatted("", "")).get(0);
+        var stamped =
+                Desired.of(text.formatted(", creationTimestamp: null", "")).get(0);
+        var more = Desired.of(text.formatted("", ", empty: null")).get(0);
+        assertEquals(plain.digest(), stamped.digest());
+        assertNotEquals(plain.digest(), more.digest());
+        assertTrue(more.body().contains("\"empty\":null"), more::body);
+    }
+
+    /** This took minutes while the time grew with the square of a word's length. */
+    @Test
+    @Timeout(60)
+    void aValueOfMegabytesIsReadAtOnce() {
+        var value = "A".repeat(8 << 20);
+        var text = "apiVersion: v1\nkind: Secret\nmetadata: {name: a}\ndata:\n  b: " + value + "\n";
+        var manifest = Cni.manifest("10.244.0.0/16", text).manifest().orElseThrow();
+        assertEquals(
+                value.length(),
+                ManifestText.objects(manifest).get(0).text("data", "b").length());
     }
 }
