@@ -80,7 +80,10 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
             var master = BackupContents.source(fleet);
             return BackupSnapshot.isCurrent(named, fleet, inventory)
                     ? new Origin(master, named, BackupSnapshot.Work.TAKE)
-                    : new Origin(master, SurvivingMembers.newest(survivor, fleet), BackupSnapshot.Work.REPLAY);
+                    : new Origin(
+                            master,
+                            EtcdAlarms.of(fleet).isSound(named) ? named : SurvivingMembers.newest(survivor, fleet),
+                            BackupSnapshot.Work.REPLAY);
         });
     }
 

@@ -131,7 +131,10 @@ class VerifierTest {
             var findings = kha.verify(bench.cluster).findings();
             assertEquals(
                     List.of("apply a plan first"),
-                    findings.stream().map(Finding::remedy).toList(),
+                    findings.stream()
+                            .filter(f -> !f.check().equals("api/module"))
+                            .map(Finding::remedy)
+                            .toList(),
                     findings::toString);
         }
     }

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.etcd;
 
 import io.kha.Finding;
 import io.kha.Finding.Severity;
+import io.kha.Host;
 import io.kha.internal.recipe.etcdmember.EtcdInstructions;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
@@ -13,18 +14,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Collects etcd's alarms from the status of its members. Each member reports the alarms of all. Not thread-safe. */
 public final class EtcdAlarms {
     private final Map<String, EtcdMember> members = new LinkedHashMap<>();
     private final TreeSet<String> full = new TreeSet<>();
     private final TreeSet<String> corrupt = new TreeSet<>();
+    private final TreeSet<String> led = new TreeSet<>();
 
     void add(EtcdMember member, EtcdStatus status) {
         if (!status.member().isEmpty()) {
             members.put(status.member(), member);
             full.addAll(status.full());
             corrupt.addAll(status.corrupt());
+            if (!status.leader().isEmpty()) {
+                led.add(status.member());
+            }
         }
     }
 
@@ -79,13 +85,23 @@ public final class EtcdAlarms {
         return alarms;
     }
 
+    /** Whether a member follows a leader while only others have the alarm CORRUPT. Its data is current then, although it is not healthy. */
+    public boolean isSound(Host host) {
+        return sound().anyMatch(host::equals);
+    }
+
+    private Stream<Host> sound() {
+        return members.entrySet().stream()
+                .filter(member ->
+                        !corrupt.isEmpty() && !corrupt.contains(member.getKey()) && led.contains(member.getKey()))
+                .map(member -> member.getValue().host());
+    }
+
     /** With the alarm CORRUPT no member counts as healthy, although etcd has its quorum. */
     public Optional<String> obstacleToBackup() {
-        return members.keySet().stream()
-                .filter(id -> !corrupt.isEmpty() && !corrupt.contains(id))
-                .findFirst()
-                .map(id -> "no backup was made, because the data of etcd member " + names(corrupt)
+        return sound().findFirst()
+                .map(host -> "no backup was made, because the data of etcd member " + names(corrupt)
                         + " differ from the other members (alarm CORRUPT): take a member without this alarm, with"
-                        + " kha.backup(cluster, backup, \"" + names(List.of(id)) + "\")");
+                        + " kha.backup(cluster, backup, \"" + host.name() + "\")");
     }
 }
