@@ -172,7 +172,7 @@ class CrashTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"UPGRADE", "MASTER_REPLACED", "POOLS"})
+    @EnumSource(names = {"UPGRADE", "MASTER_REPLACED", "POOLS", "REPLACED_UNDER_PROXIES"})
     void theControllerDiesAfterEveryOperationOnARunningCluster(Trial.Kind kind) {
         var whole = Trial.prepared(kind);
         var counted = new Killer(whole.fleet, 0, 0);

@@ -153,7 +153,12 @@ final class Operator {
                                     .filter(host -> site.stored(host.name()).isPresent()
                                             && site.fleet
                                                     .host(host.name())
-                                                    .text("/etc/kha/keepalived.conf")
+                                                    .text(
+                                                            cluster.endpoint()
+                                                                            .vip()
+                                                                            .isPresent()
+                                                                    ? "/etc/kha/keepalived.conf"
+                                                                    : "/etc/kubernetes/admin.conf")
                                                     .contains(cluster.endpoint().address())))
                     .toList();
             return with(cluster, masters, cluster.workers(), List.of());

@@ -42,9 +42,14 @@ final class Trial {
         MASTER_INSTALLED_ANEW,
         MASTER_LEAVES,
         DUAL_STACK,
-        POOLS;
+        POOLS,
+        PROXIES_BROUGHT_UP,
+        REPLACED_UNDER_PROXIES;
 
         static Kind of(long seed) {
+            if (seed < 0) {
+                return seed % 2 == 0 ? PROXIES_BROUGHT_UP : REPLACED_UNDER_PROXIES;
+            }
             if (TwoFamilies.areFor(seed)) {
                 return DUAL_STACK;
             }
@@ -76,6 +81,11 @@ final class Trial {
                                                 .kubelet(Map.of("maxPods", 30)));
                     case MASTER_REPLACED, MASTER_LEAVES ->
                         c.masters("10.0.0.2", "10.0.0.3", "10.0.0.13").leaving("10.0.0.1");
+                    case PROXIES_BROUGHT_UP -> c.endpoint(Endpoint.nodeProxy());
+                    case REPLACED_UNDER_PROXIES ->
+                        c.endpoint(Endpoint.nodeProxy())
+                                .masters("10.0.0.2", "10.0.0.3", "10.0.0.13")
+                                .leaving("10.0.0.1");
                     case ROUTER_ID ->
                         c.endpoint(Endpoint.vip("10.0.0.80").on("eth0").routerId(77));
                     default -> {}
@@ -127,8 +137,8 @@ final class Trial {
         return SimulatedFleet.of(Kind.WORKER_ADDED.cluster());
     }
 
-    private static SimulatedFleet broughtUp() {
-        var lab = new Lab(Kind.NOTHING.cluster(), bareHosts());
+    private static SimulatedFleet broughtUp(Kind kind) {
+        var lab = new Lab(kind.cluster(), bareHosts());
         lab.apply().orThrow();
         lab.fleet.forget();
         return lab.fleet;
@@ -136,13 +146,14 @@ final class Trial {
 
     /** A fleet as it is before things go wrong. */
     static Lab prepared(Kind kind) {
-        if (kind == Kind.BRING_UP) {
+        if (kind == Kind.BRING_UP || kind == Kind.PROXIES_BROUGHT_UP) {
             return new Lab(kind.cluster(), bareHosts());
         }
         if (kind == Kind.DUAL_STACK) {
             return new Lab(kind.cluster());
         }
-        var fleet = Fleets.builtOnce(Trial::broughtUp);
+        var start = kind == Kind.REPLACED_UNDER_PROXIES ? Kind.PROXIES_BROUGHT_UP : Kind.NOTHING;
+        var fleet = Fleets.builtOnce(() -> broughtUp(start), start);
         var lab = new Lab(kind.cluster(), fleet);
         switch (kind) {
             case CERTIFICATES -> lab.nearTheEndOfCertificates();
@@ -155,7 +166,7 @@ final class Trial {
                 objects.remove(ApiPath.of(MapsApi.MAPS.get(0)));
                 objects.put(ApiPath.of(MapsApi.MAPS.get(1)), Json.object());
             }
-            case MASTER_REPLACED, MASTER_INSTALLED_ANEW -> lab.wipe("ip-10-0-0-1");
+            case MASTER_REPLACED, MASTER_INSTALLED_ANEW, REPLACED_UNDER_PROXIES -> lab.wipe("ip-10-0-0-1");
             case MEMBER_STOPPED -> fleet.host("ip-10-0-0-2").stop("kha-etcd.service");
             default -> {}
         }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.kha.Backup;
 import io.kha.Cluster;
+import io.kha.Endpoint;
 import io.kha.Etcd;
 import io.kha.Host;
 import io.kha.Kha;
@@ -80,7 +81,11 @@ final class Walk {
 
         for (int team = 0; team < 2; team++) {
             var cluster = team == 0 ? Site.cluster(0, "h1 h2 h3", "h4") : Site.cluster(1, "h5", "h6");
+            boolean proxies = seed < 0 && team == 0;
             definitions.add(new ArrayList<>(List.of(cluster.with(c -> {
+                if (proxies) {
+                    c.endpoint(Endpoint.nodeProxy());
+                }
                 c.etcd(random.nextInt(3) == 0 ? Etcd.stacked() : Etcd.external());
                 if (TwoFamilies.areFor(seed)) {
                     c.dualStack(TwoFamilies.SECOND);

@@ -13,6 +13,8 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.Collections;
 import java.util.List;
@@ -56,9 +58,12 @@ public final class AbsentProxiesNoted extends NamedStep {
                 note.append(node.name() + " " + String.join(" ", known) + "\n");
             }
         }
-        return Decision.of(
+        if (seen.text(NOTE).contentEquals(note)) {
+            return Decision.satisfied();
+        }
+        return Decision.change(
                 "other nodes than before miss a change of the masters",
-                note.isEmpty() ? NeededOps.removed(seen, NOTE) : NeededOps.text(seen, NOTE, note.toString()));
+                note.isEmpty() ? new Op.Remove(NOTE) : NeededOps.written(NOTE, "0644", Content.of(note.toString())));
     }
 
     /** A node without a line in the note has missed nothing, and knows what the masters' own proxies know. */

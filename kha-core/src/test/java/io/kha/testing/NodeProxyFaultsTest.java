@@ -1,0 +1,22 @@
+package io.kha.testing;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Faults, crashes and the walk of mistakes with a proxy on every node. Negative seeds have that endpoint. */
+class NodeProxyFaultsTest {
+    @Test
+    void whateverGoesWrongOneApplyInPeaceMendsIt() {
+        for (long seed = -1; seed >= -6; seed--) {
+            assertEquals("", new Trial(seed).run(Trial.undisturbed(Trial.Kind.of(seed))));
+        }
+    }
+
+    @Test
+    void nothingIsLostUnsaid(@TempDir Path folder) {
+        assertEquals("", new Walk(-1, folder, "").run(16));
+    }
+}
