@@ -55,8 +55,7 @@ public sealed interface Endpoint permits Vip, NodeProxy, ExistingEndpoint {
 
     /** Whether the address is a loopback address, at which each node reaches a proxy of its own: kha's, or one that exists. */
     default boolean isLocal() {
-        return address().equals("localhost")
-                || Ip.address(address()).filter(ip -> ip.isLoopback()).isPresent();
+        return Ip.isLoopback(address());
     }
 
     /** The address and the port as in a URL, with IPv6 addresses in brackets. kubeadm calls this {@code controlPlaneEndpoint}. */
