@@ -74,6 +74,7 @@ final class HostScripts implements Program {
             case "pull-images",
                     "rotate-tokens",
                     "restart-pod",
+                    "node-moved",
                     "restore-config",
                     "restore-watchers",
                     "rewrite-secrets" -> objects(host); // these only need the API

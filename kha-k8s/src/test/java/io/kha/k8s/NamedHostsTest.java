@@ -1,0 +1,114 @@
+package io.kha.k8s;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Backup;
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.Etcd;
+import io.kha.Host;
+import io.kha.Hosts;
+import io.kha.Kha;
+import io.kha.Binaries;
+import io.kha.Plan;
+import io.kha.Programs;
+import io.kha.Rotation;
+import io.kha.testing.SimulatedFleet;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Hosts by DNS name, whose nodes have dots in their names, on simulated hosts. */
+class NamedHostsTest {
+    /** As long as a node's name can be. */
+    private static final String MASTER = "m1." + "a".repeat(48) + ".example.org";
+
+    private static final String WORKER = "w1.example.org";
+
+    private static Cluster cluster(Layout layout) {
+        var cluster = Cluster.of("prod", c -> c.kubernetes("1.34.2")
+                .masters(MASTER)
+                .workers(WORKER)
+                .etcd(layout == Layout.STACKED ? Etcd.stacked() : Etcd.external())
+                .network(Cni.bridge("10.244.0.0/16"))
+                .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+        return layout == Layout.BINARIES ? cluster.with(c -> c.programs(Built.PROGRAMS).binaries(Binaries.units())) : cluster;
+    }
+
+    private static void says(Object said, String... words) {
+        Stream.of(words).forEach(word -> assertTrue(said.toString().contains(word), said::toString));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"EXTERNAL", "STACKED", "BINARIES"})
+    void aWorkerFollowsItsNameAndAMasterIsRefused(Layout layout) {
+        var cluster = cluster(layout);
+        var fleet = Built.fleet(cluster);
+        try (var kha = Built.kha(fleet)) {
+            var former = fleet.host(WORKER).address();
+            fleet.host(WORKER).moveTo("198.18.0.99");
+            says(kha.verify(cluster).findings(), "the node has the address " + former);
+            says(Converged.to(kha, cluster).diff(), WORKER + " has the address 198.18.0.99");
+            says(fleet.host(MASTER).text("/etc/hosts"), "198.18.0.99 " + WORKER + "\n");
+
+            var own = fleet.host(MASTER).address();
+            fleet.host(MASTER).moveTo("198.18.0.98");
+            says(kha.plan(cluster).errors(), own, "198.18.0.98");
+        }
+    }
+
+    @Test
+    void aSavedPlanIsAppliedWithoutALookup() {
+        var cluster = cluster(Layout.EXTERNAL);
+        var fleet = Built.fleet(cluster);
+        fleet.host(WORKER).write("/etc/hosts", "");
+        String saved;
+        try (var kha = Built.kha(fleet)) {
+            saved = kha.plan(cluster).toJson();
+        }
+        try (var kha = Kha.over(fleet, o -> o.executor(Runnable::run).resolver(name -> List.of("198.18.0.99")))) {
+            kha.apply(Plan.read(cluster, saved)).orThrow();
+        }
+        says(fleet.host(WORKER).text("/etc/hosts"), fleet.host(MASTER).address() + " " + MASTER + "\n");
+    }
+
+    @Test
+    void theClusterIsKept(@TempDir Path folder) {
+        var cluster = cluster(Layout.EXTERNAL);
+        var fleet = Built.fleet(cluster);
+        try (var kha = Built.kha(fleet)) {
+            assertEquals(fleet.host(WORKER).address(), kha.status(cluster).host(WORKER).address());
+            assertEquals(MASTER, kha.certificates(cluster).stream().map(each -> each.host()).sorted().findFirst().orElseThrow());
+            kha.diagnose(cluster, folder.resolve("ticket.zip"));
+            var backup = Backup.at(folder.resolve("backup"));
+            kha.backup(cluster, backup);
+            kha.apply(kha.restore(cluster, backup)).orThrow();
+            for (var stage : Rotation.values()) {
+                kha.apply(kha.rotate(cluster, stage, Rotation.Key.values())).orThrow();
+            }
+            kha.apply(Plan.read(cluster, kha.resetHosts(cluster, WORKER).toJson())).orThrow();
+            Converged.to(kha, cluster);
+            var newer = cluster.with(c -> c.kubernetes("1.35.2"));
+            Converged.to(kha, newer);
+            kha.apply(kha.plan(newer.with(c -> c.workers(List.of()).leaving(WORKER)))).orThrow();
+            assertEquals(404, fleet.ask("GET", "/api/v1/nodes/" + WORKER, "", "").status());
+        }
+    }
+
+    @Test
+    void adoptionKeepsTheNamesOfNodes() {
+        var fleet = Built.fleet(cluster(Layout.STACKED));
+        fleet.hosts().forEach(host -> host.delete("/var/lib/kha"));
+        try (var kha = Built.kha(fleet)) {
+            var found = kha.adopt(Host.of(MASTER));
+            assertEquals(
+                    fleet.hosts().stream().map(host -> Host.of(host.name(), host.address())).toList(), found.hosts());
+            Converged.to(kha, found.with(c -> c.masters(MASTER).workers(WORKER).network(Cni.bridge("10.244.0.0/16"))));
+        }
+    }
+}
