@@ -70,6 +70,7 @@ public final class ClusterClient implements AutoCloseable {
      *
      * @param hosts the transport to the masters, as given to {@code Kha}. This client does not close it, and stays usable after {@code Kha}
      *     is closed
+     * @param cluster if {@code Kha} has a resolver of its own for the masters' DNS names, the cluster of a plan, which has their addresses
      * @throws KhaException if the kubeconfig cannot be used
      */
     public static ClusterClient through(Transport hosts, Cluster cluster, Access access) {

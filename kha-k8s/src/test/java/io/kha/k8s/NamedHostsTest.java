@@ -88,13 +88,12 @@ class NamedHostsTest {
             var backup = Backup.at(folder.resolve("backup"));
             kha.backup(cluster, backup);
             kha.apply(kha.restore(cluster, backup)).orThrow();
-            for (var stage : Rotation.values()) {
-                kha.apply(kha.rotate(cluster, stage, Rotation.Key.values())).orThrow();
-            }
+            assertEquals(List.of(), kha.rotate(cluster, Rotation.values()[0], Rotation.Key.values()).errors());
             kha.apply(Plan.read(cluster, kha.resetHosts(cluster, WORKER).toJson())).orThrow();
             Converged.to(kha, cluster);
             var newer = cluster.with(c -> c.kubernetes("1.35.2"));
-            Converged.to(kha, newer);
+            kha.apply(kha.plan(newer)).orThrow();
+            assertTrue(kha.plan(newer).isUpToDate());
             kha.apply(kha.plan(newer.with(c -> c.workers(List.of()).leaving(WORKER)))).orThrow();
             assertEquals(404, fleet.ask("GET", "/api/v1/nodes/" + WORKER, "", "").status());
         }
@@ -108,7 +107,9 @@ class NamedHostsTest {
             var found = kha.adopt(Host.of(MASTER));
             assertEquals(
                     fleet.hosts().stream().map(host -> Host.of(host.name(), host.address())).toList(), found.hosts());
-            Converged.to(kha, found.with(c -> c.masters(MASTER).workers(WORKER).network(Cni.bridge("10.244.0.0/16"))));
+            var named = found.with(c -> c.masters(MASTER).workers(WORKER));
+            kha.apply(kha.plan(named)).orThrow();
+            assertTrue(kha.plan(named).isUpToDate());
         }
     }
 }

@@ -1,5 +1,9 @@
 package io.kha.internal.recipe.host;
 
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.Kubeadm;
+import io.kha.Cluster;
+import java.util.regex.Pattern;
 import io.kha.Host;
 import io.kha.internal.model.Ip;
 import io.kha.internal.recipe.base.CommandOutput;
@@ -15,16 +19,25 @@ import java.util.List;
 
 /**
  * Refuses a host without its defined address on any interface, such as a machine behind a floating IP. etcd, the API and the kubelet cannot
- * use such an address.
+ * use such an address. Also refuses a master that has lost the address with which kubeadm set it up.
  */
 public final class HostAddress extends NamedStep {
+    private static final Pattern ADVERTISED = Pattern.compile("--advertise-address=([0-9A-Fa-f.:]+)");
+
     public HostAddress() {
         super("host/address", "the host has its address");
     }
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return List.of(HostAddresses.READ);
+        return advertises(scope.host(), scope.cluster()) ? List.of(HostAddresses.READ, Apiservers.MANIFEST) : List.of(HostAddresses.READ);
+    }
+
+    /** Whether the host has an apiserver of kubeadm that announces the host's own address. */
+    private static boolean advertises(Host host, Cluster cluster) {
+        return cluster.binaries().isEmpty()
+                && cluster.masters().contains(host)
+                && !cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER).containsKey("advertise-address");
     }
 
     @Override
@@ -44,7 +57,7 @@ public final class HostAddress extends NamedStep {
                     .flatMap(dual -> dual.addressOf(host))
                     .filter(second -> !addresses.has(Ip.address(second).orElseThrow()))
                     .map(second -> lacks(host, second, addresses))
-                    .orElseGet(Decision::satisfied);
+                    .orElseGet(() -> advertises(host, fleet.cluster()) ? unmoved(seen, addresses) : Decision.satisfied());
         }
         var others = addresses.others();
         var name = fleet.cluster().dnsName(host);
@@ -66,6 +79,20 @@ public final class HostAddress extends NamedStep {
                 "the host does not have its second address " + second + "; found in that family: "
                         + (others.isEmpty() ? "none" : String.join(", ", others)),
                 "give the host this address, or name one of its own in dualStack");
+    }
+
+    /** etcd would tell too, but not where the master had its only member. */
+    private static Decision unmoved(Seen master, HostAddresses addresses) {
+        return ADVERTISED.matcher(master.text(Apiservers.MANIFEST.path())).results()
+                .flatMap(flag -> Ip.address(flag.group(1)).stream())
+                .filter(former -> !former.isZero() && !addresses.has(former))
+                .findFirst()
+                .map(former -> Decision.refused(
+                        master.host().name(),
+                        "the master's address was " + former + " and is now " + master.host().address()
+                                + ", but a master cannot change its address",
+                        "give the host its former address again, also in the definition or in DNS; to move a master, replace it"))
+                .orElseGet(Decision::satisfied);
     }
 
     private static String example(Host host, String reached, String own) {

@@ -71,7 +71,8 @@ final class FlannelHealthy extends ApiCheck {
                     host.name(),
                     "flannel has told the other nodes the address " + told + ", not " + host.address()
                             + ": pods on other nodes cannot reach pods on this node",
-                    "apply the cluster, then verify again; if the address stays, read flannel's log on the node");
+                    "apply the cluster, then verify again; if the address stays, run `kubectl -n kube-flannel delete pods --field-selector spec.nodeName="
+                            + host + "`, and read the log of the new pod");
         }
     }
 }
