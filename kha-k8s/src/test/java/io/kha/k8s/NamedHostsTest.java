@@ -88,7 +88,7 @@ class NamedHostsTest {
             var backup = Backup.at(folder.resolve("backup"));
             kha.backup(cluster, backup);
             kha.apply(kha.restore(cluster, backup)).orThrow();
-            assertEquals(List.of(), kha.rotate(cluster, Rotation.values()[0], Rotation.Key.values()).errors());
+            assertEquals(List.of(), kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.values()).errors());
             kha.apply(Plan.read(cluster, kha.resetHosts(cluster, WORKER).toJson())).orThrow();
             Converged.to(kha, cluster);
             var newer = cluster.with(c -> c.kubernetes("1.35.2"));
