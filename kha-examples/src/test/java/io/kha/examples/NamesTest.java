@@ -77,14 +77,18 @@ class NamesTest extends OnTheLab {
         var ssh = common.forHost(MASTER, common.user("ops").sudo())
                 .forPool("edge", common.user("dev").sudoPassword(Secret.of("lab-password")));
         kha.close();
-        kha = Kha.over(ssh, o -> o.resolver(name -> Stream.ofNullable(records.get(name)).toList()));
+        kha = Kha.over(
+                ssh,
+                o -> o.resolver(name -> Stream.ofNullable(records.get(name)).toList()));
     }
 
     private String kubeProxy() {
-        return onMaster("-n kube-system get pods -l k8s-app=kube-proxy -o name --field-selector spec.nodeName=" + WORKER);
+        return onMaster(
+                "-n kube-system get pods -l k8s-app=kube-proxy -o name --field-selector spec.nodeName=" + WORKER);
     }
 
     private String onMaster(String arguments) {
-        return script.ssh("master-1", "set -f; kubectl --kubeconfig /etc/kubernetes/admin.conf " + arguments).strip();
+        return script.ssh("master-1", "set -f; kubectl --kubeconfig /etc/kubernetes/admin.conf " + arguments)
+                .strip();
     }
 }

@@ -4,17 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Backup;
+import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Etcd;
 import io.kha.Host;
-import io.kha.Hosts;
 import io.kha.Kha;
-import io.kha.Binaries;
 import io.kha.Plan;
 import io.kha.Programs;
 import io.kha.Rotation;
-import io.kha.testing.SimulatedFleet;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -37,7 +35,9 @@ class NamedHostsTest {
                 .etcd(layout == Layout.STACKED ? Etcd.stacked() : Etcd.external())
                 .network(Cni.bridge("10.244.0.0/16"))
                 .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
-        return layout == Layout.BINARIES ? cluster.with(c -> c.programs(Built.PROGRAMS).binaries(Binaries.units())) : cluster;
+        return layout == Layout.BINARIES
+                ? cluster.with(c -> c.programs(Built.PROGRAMS).binaries(Binaries.units()))
+                : cluster;
     }
 
     private static void says(Object said, String... words) {
@@ -82,20 +82,34 @@ class NamedHostsTest {
         var cluster = cluster(Layout.EXTERNAL);
         var fleet = Built.fleet(cluster);
         try (var kha = Built.kha(fleet)) {
-            assertEquals(fleet.host(WORKER).address(), kha.status(cluster).host(WORKER).address());
-            assertEquals(MASTER, kha.certificates(cluster).stream().map(each -> each.host()).sorted().findFirst().orElseThrow());
+            assertEquals(
+                    fleet.host(WORKER).address(),
+                    kha.status(cluster).host(WORKER).address());
+            assertEquals(
+                    MASTER,
+                    kha.certificates(cluster).stream()
+                            .map(each -> each.host())
+                            .sorted()
+                            .findFirst()
+                            .orElseThrow());
             kha.diagnose(cluster, folder.resolve("ticket.zip"));
             var backup = Backup.at(folder.resolve("backup"));
             kha.backup(cluster, backup);
             kha.apply(kha.restore(cluster, backup)).orThrow();
-            assertEquals(List.of(), kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.values()).errors());
-            kha.apply(Plan.read(cluster, kha.resetHosts(cluster, WORKER).toJson())).orThrow();
+            assertEquals(
+                    List.of(),
+                    kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.values())
+                            .errors());
+            kha.apply(Plan.read(cluster, kha.resetHosts(cluster, WORKER).toJson()))
+                    .orThrow();
             Converged.to(kha, cluster);
             var newer = cluster.with(c -> c.kubernetes("1.35.2"));
             kha.apply(kha.plan(newer)).orThrow();
             assertTrue(kha.plan(newer).isUpToDate());
-            kha.apply(kha.plan(newer.with(c -> c.workers(List.of()).leaving(WORKER)))).orThrow();
-            assertEquals(404, fleet.ask("GET", "/api/v1/nodes/" + WORKER, "", "").status());
+            kha.apply(kha.plan(newer.with(c -> c.workers(List.of()).leaving(WORKER))))
+                    .orThrow();
+            assertEquals(
+                    404, fleet.ask("GET", "/api/v1/nodes/" + WORKER, "", "").status());
         }
     }
 
@@ -106,7 +120,10 @@ class NamedHostsTest {
         try (var kha = Built.kha(fleet)) {
             var found = kha.adopt(Host.of(MASTER));
             assertEquals(
-                    fleet.hosts().stream().map(host -> Host.of(host.name(), host.address())).toList(), found.hosts());
+                    fleet.hosts().stream()
+                            .map(host -> Host.of(host.name(), host.address()))
+                            .toList(),
+                    found.hosts());
             var named = found.with(c -> c.masters(MASTER).workers(WORKER));
             kha.apply(kha.plan(named)).orThrow();
             assertTrue(kha.plan(named).isUpToDate());

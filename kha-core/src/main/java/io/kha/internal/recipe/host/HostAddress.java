@@ -1,13 +1,12 @@
 package io.kha.internal.recipe.host;
 
-import io.kha.internal.recipe.state.Apiservers;
-import io.kha.Kubeadm;
 import io.kha.Cluster;
-import java.util.regex.Pattern;
 import io.kha.Host;
+import io.kha.Kubeadm;
 import io.kha.internal.model.Ip;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.HostAddresses;
+import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -16,6 +15,7 @@ import io.kha.step.Seen;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * Refuses a host without its defined address on any interface, such as a machine behind a floating IP. etcd, the API and the kubelet cannot
@@ -30,7 +30,9 @@ public final class HostAddress extends NamedStep {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return advertises(scope.host(), scope.cluster()) ? List.of(HostAddresses.READ, Apiservers.MANIFEST) : List.of(HostAddresses.READ);
+        return advertises(scope.host(), scope.cluster())
+                ? List.of(HostAddresses.READ, Apiservers.MANIFEST)
+                : List.of(HostAddresses.READ);
     }
 
     /** Whether the host has an apiserver of kubeadm that announces the host's own address. */
@@ -57,7 +59,8 @@ public final class HostAddress extends NamedStep {
                     .flatMap(dual -> dual.addressOf(host))
                     .filter(second -> !addresses.has(Ip.address(second).orElseThrow()))
                     .map(second -> lacks(host, second, addresses))
-                    .orElseGet(() -> advertises(host, fleet.cluster()) ? unmoved(seen, addresses) : Decision.satisfied());
+                    .orElseGet(
+                            () -> advertises(host, fleet.cluster()) ? unmoved(seen, addresses) : Decision.satisfied());
         }
         var others = addresses.others();
         var name = fleet.cluster().dnsName(host);
@@ -83,15 +86,18 @@ public final class HostAddress extends NamedStep {
 
     /** etcd would tell too, but not where the master had its only member. */
     private static Decision unmoved(Seen master, HostAddresses addresses) {
-        return ADVERTISED.matcher(master.text(Apiservers.MANIFEST.path())).results()
+        return ADVERTISED
+                .matcher(master.text(Apiservers.MANIFEST.path()))
+                .results()
                 .flatMap(flag -> Ip.address(flag.group(1)).stream())
                 .filter(former -> !former.isZero() && !addresses.has(former))
                 .findFirst()
-                .map(former -> Decision.refused(
-                        master.host().name(),
-                        "the master's address was " + former + " and is now " + master.host().address()
-                                + ", but a master cannot change its address",
-                        "give the host its former address again, also in the definition or in DNS; to move a master, replace it"))
+                .map(
+                        former -> Decision.refused(
+                                master.host().name(),
+                                "the master's address was " + former + " and is now "
+                                        + master.host().address() + ", but a master cannot change its address",
+                                "give the host its former address again, also in the definition or in DNS; to move a master, replace it"))
                 .orElseGet(Decision::satisfied);
     }
 

@@ -65,11 +65,17 @@ public final class KubeletMoved extends NamedStep implements Safeguard {
                 .or(seen, other)
                 .map(reason -> Decision.change(
                         reason,
-                        UNFINISHED.around(List.of(HostScript.of("set-kubelet", "keep", "")
-                                .with(flags)
-                                .restarting(host, fleet.cluster())
-                                .detached(Duration.ofMinutes(15), ApiLists.DISTURBED),
- HostScript.of("node-moved", host.name(), fleet.cluster().endpoint().hostPort(), host.address()).detached(Duration.ofMinutes(5), ApiLists.DISTURBED)))))
+                        UNFINISHED.around(List.of(
+                                HostScript.of("set-kubelet", "keep", "")
+                                        .with(flags)
+                                        .restarting(host, fleet.cluster())
+                                        .detached(Duration.ofMinutes(15), ApiLists.DISTURBED),
+                                HostScript.of(
+                                                "node-moved",
+                                                host.name(),
+                                                fleet.cluster().endpoint().hostPort(),
+                                                host.address())
+                                        .detached(Duration.ofMinutes(5), ApiLists.DISTURBED)))))
                 .orElseGet(Decision::satisfied);
     }
 

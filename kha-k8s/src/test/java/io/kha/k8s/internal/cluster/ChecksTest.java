@@ -280,7 +280,7 @@ class ChecksTest {
                 List.of("ERROR flannel/healthy m1: flannel has told the other nodes the address 10.0.2.15, not"
                         + " 192.168.60.71: pods on other nodes cannot reach pods on this node: apply the"
                         + " cluster, then verify again; if the address stays, run `kubectl -n kube-flannel delete pods"
- + " --field-selector spec.nodeName=m1`, and read the log of the new pod"),
+                        + " --field-selector spec.nodeName=m1`, and read the log of the new pod"),
                 found(new FlannelHealthy(), healthy().there(NodesReady.NODES, nat)));
         var right = ApiDocs.list(node.formatted("192.168.60.71", ""));
         assertEquals(List.of(), found(new FlannelHealthy(), healthy().there(NodesReady.NODES, right)));
