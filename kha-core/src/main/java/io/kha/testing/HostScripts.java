@@ -25,10 +25,7 @@ final class HostScripts implements Program {
             case "upgrade" -> new KubeadmUpgrade(host).upgrade(arguments);
             case "upgrade-addons" -> List.of("kube-proxy", "coredns").forEach(new KubeadmAddons(host)::setImage);
             case "forget-cgroup-driver" -> new KubeadmUpgrade(host).forgetCgroupDriver();
-            case "etcd-servers" -> {
-                new KubeadmUpgrade(host).etcdServers(arguments.get(0));
-                new ChangeScripts(host).manifest(input, "kube-apiserver");
-            }
+            case "etcd-servers" -> new ChangeScripts(host).manifest(input, "kube-apiserver");
             case "renew" -> {
                 KubeadmCertificates.renew(host, List.of("renew", "all"));
                 host.parts().files.flush();

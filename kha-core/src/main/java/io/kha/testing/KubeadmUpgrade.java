@@ -51,11 +51,6 @@ record KubeadmUpgrade(SimulatedHost host) {
         }
     }
 
-    void etcdServers(String servers) {
-        configure(cluster -> List.of(servers.split(","))
-                .forEach(cluster.withObject("/etcd/external").putArray("endpoints")::add));
-    }
-
     private void edit(String pod, String pattern, String replacement) {
         var path = StaticPods.FOLDER + "/" + pod + ".yaml";
         host.write(

@@ -1,6 +1,8 @@
 package io.kha.testing;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.transport.CommandAnswer;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
@@ -16,6 +18,8 @@ final class KubectlProgram implements Program {
             "kube-proxy",
             List.of("10256"));
 
+    private static final CommandAnswer NOT_FOUND = Program.failed(1, "Error from server (NotFound)");
+
     @Override
     public CommandAnswer run(SimulatedHost host, List<String> argv, byte[] input) {
         var kubeconfig = Flags.value(argv, "--kubeconfig");
@@ -23,7 +27,7 @@ final class KubectlProgram implements Program {
                 ? Flags.value(argv, "--server")
                 : host.text(kubeconfig).replaceFirst("(?s).*server: (\\S+).*", "$1");
         var server = url.replaceFirst("https?://", "");
-        if (!Flags.has(argv, "--raw") && !argv.contains("can-i")) {
+        if (!Flags.has(argv, "--raw") && !argv.contains("can-i") && !argv.contains("replace")) {
             return Defaults.unknown(argv);
         }
         if (!answers(host, server)) {
@@ -32,6 +36,13 @@ final class KubectlProgram implements Program {
         var path = Flags.value(argv, "--raw");
         if (!kubeconfig.isEmpty() && host.parts().validity.expired(kubeconfig)) {
             return Program.failed(1, "error: You must be logged in to the server (Unauthorized)");
+        }
+        if (argv.contains("replace")) {
+            return replace(HostScripts.objects(host), Json.read(new String(input, StandardCharsets.UTF_8)));
+        }
+        if (path.contains("/configmaps/kubeadm-config")) {
+            var map = HostScripts.objects(host).get(ApiPath.of(path));
+            return map == null ? NOT_FOUND : Program.ok(map.toString());
         }
         if (path.contains("/kube-node-lease/") && !host.unit("kubelet.service").isActive()) {
             return Program.failed(1, "the kubelet does not renew its lease");
@@ -68,5 +79,20 @@ final class KubectlProgram implements Program {
                 .at(server)
                 .filter(api -> !Trust.differ(host, api.host(), "ca.crt"))
                 .isPresent();
+    }
+
+    private static CommandAnswer replace(ApiObjects objects, ObjectNode map) {
+        var path =
+                ApiPath.of("/api/v1/namespaces/" + map.at("/metadata/namespace").asText() + "/configmaps/"
+                        + map.at("/metadata/name").asText());
+        var old = objects.get(path);
+        if (old == null) {
+            return NOT_FOUND;
+        }
+        if (!old.at("/metadata/resourceVersion").equals(map.at("/metadata/resourceVersion"))) {
+            return Program.failed(1, "Error from server (Conflict): the object has been modified");
+        }
+        objects.put(path, map);
+        return Program.ok("replaced");
     }
 }

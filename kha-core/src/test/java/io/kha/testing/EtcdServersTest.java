@@ -1,6 +1,7 @@
 package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -28,5 +29,25 @@ class EtcdServersTest {
                 findings());
         lab.apply().orThrow();
         assertEquals(List.of(), findings());
+    }
+
+    @Test
+    void kubeadmsConfigMapGetsTheMembersToo_andKeepsTheRest() {
+        var built = Lab.built();
+        var objects = HostScripts.objects(built.fleet.host("ip-10-0-0-1"));
+        var path = ApiPath.of("/api/v1/namespaces/kube-system/configmaps/kubeadm-config");
+        var right = objects.get(path).at("/data/ClusterConfiguration").asText();
+        var stale = objects.get(path).deepCopy();
+        stale.withObject("/data").put("ClusterConfiguration", right.replace("10.0.0.3:2379", "10.0.0.9:2379"));
+        assertNotEquals(objects.get(path), stale);
+        objects.put(path, stale);
+        for (var name : List.of("ip-10-0-0-1", "ip-10-0-0-2")) {
+            var host = built.fleet.host(name);
+            host.write(MANIFEST, host.text(MANIFEST).replace(",https://10.0.0.3:2379", ""));
+        }
+        built.apply().orThrow();
+        assertEquals(
+                Json.read(right),
+                Json.read(objects.get(path).at("/data/ClusterConfiguration").asText()));
     }
 }

@@ -3,6 +3,7 @@ package io.kha.internal.adoption;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
@@ -14,7 +15,6 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the documents that kubeadm keeps in a cluster and on its hosts. */
@@ -68,7 +68,7 @@ public final class Documents {
     }
 
     static Stream<JsonNode> items(JsonNode list) {
-        return StreamSupport.stream(list.spliterator(), false);
+        return Lists.stream(list);
     }
 
     /** A document without the values that a test names by their paths, such as {@code a.b}, and without maps that are empty then. */

@@ -121,6 +121,7 @@ import io.kha.internal.recipe.settings.ControlPlaneSet;
 import io.kha.internal.recipe.settings.EncryptionStage;
 import io.kha.internal.recipe.settings.EndpointMoved;
 import io.kha.internal.recipe.settings.EtcdServersListed;
+import io.kha.internal.recipe.settings.EtcdServersStored;
 import io.kha.internal.recipe.settings.KubeletMoved;
 import io.kha.internal.recipe.settings.KubeletSet;
 import io.kha.internal.recipe.settings.SettingsNoted;
@@ -183,7 +184,7 @@ public final class StandardRecipe {
     /** The steps that change settings or certificates. */
     private static final String[] SETTINGS = {NodeBack.ID, "kubeadm/renewed", "settings/control-plane", "settings/endpoint", "settings/address", "settings/kubelet", "encryption/keys", "encryption/first"};
     /** After these steps the control plane is as defined, and hosts can join it. */
-    private static final String[] CONTROL_PLANE = and(SETTINGS, "kubeadm/init", "kubeadm/etcd-servers", "upgrade/control-plane");
+    private static final String[] CONTROL_PLANE = and(SETTINGS, "kubeadm/init", "kubeadm/etcd-servers", "kubeadm/etcd-servers-stored", "upgrade/control-plane");
     /** After these steps the nodes that were there are as defined. */
     private static final String[] NODES_CHANGED = {"upgrade/kubelet", "binaries/node-set", "runtime/docker-proxy", "upgrade/host"};
 
@@ -323,6 +324,7 @@ public final class StandardRecipe {
                 on(KubeletExpired::nodes, new NodeBack()), // all at once: a stacked etcd needs the other masters
                 oneAtATime(STACKED_MASTERS, new DeadMembersRemoved()),
                 oneAtATime(Where.unlessStacked(KUBEADM_MASTERS), new EtcdServersListed()),
+                oneAtATime(Where.unlessStacked(KUBEADM_MASTERS), new EtcdServersStored()),
                 oneAtATime(SettingNotes.on(MASTERS), new ControlPlaneSet()),
                 oneAtATime(SettingNotes.on(NODES), new EndpointMoved()),
                 on(KubeletMoved::nodes, new KubeletMoved()),

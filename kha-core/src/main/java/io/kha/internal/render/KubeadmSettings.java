@@ -1,6 +1,7 @@
 package io.kha.internal.render;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -186,6 +187,20 @@ public final class KubeadmSettings {
             flags.forEach((flag, its) -> list.addObject().put("name", flag).put("value", its));
         }
         return Optional.of(Yaml.write(Yaml.tree(document)));
+    }
+
+    /** A stored configuration with these members of an external etcd; empty if it has them, or has no list of members. */
+    public static Optional<String> withEtcdEndpoints(String text, List<String> wanted) {
+        for (var document : byKind(text).values()) {
+            // Before 1.11 the list is directly under etcd.
+            if (document.path("etcd").findPath("endpoints") instanceof ArrayNode list) {
+                var before = list.deepCopy();
+                list.removeAll();
+                wanted.forEach(list::add);
+                return list.equals(before) ? Optional.empty() : Optional.of(Yaml.write(Yaml.tree(document)));
+            }
+        }
+        return Optional.empty();
     }
 
     /** Extra flags by name, from the form of any version of kubeadm. Of repeated flags the last counts. */

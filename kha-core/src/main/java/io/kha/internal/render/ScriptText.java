@@ -1,6 +1,8 @@
 package io.kha.internal.render;
 
 import java.util.ArrayDeque;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /** kha's scripts as hosts get them, without comments: a plan has a script's digest, and a changed comment must not make it stale. */
@@ -19,11 +21,14 @@ public final class ScriptText {
     private static final Pattern IN_BRACES = Pattern.compile("(?s)" + PLAIN + PIECE + "|.");
     private static final Pattern IN_QUOTES = Pattern.compile("(?s)" + PLAIN + "\\\\.|\\$[{(]|.");
 
+    /** Resources do not change, and each decision on each host needs its scripts. */
+    private static final Map<String, String> TEXTS = new ConcurrentHashMap<>();
+
     private ScriptText() {}
 
     /** The text of a script or a library of the folder {@code scripts}. */
     public static String of(String name) {
-        return withoutComments(Templates.text("scripts/" + name + ".sh"));
+        return TEXTS.computeIfAbsent(name, any -> withoutComments(Templates.text("scripts/" + name + ".sh")));
     }
 
     /** Leaves out comments and empty lines, except in strings and here-documents. */

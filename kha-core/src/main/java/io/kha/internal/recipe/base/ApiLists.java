@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Host;
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.nodes.NodeRoles;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
 
 /** Lists of the Kubernetes API, for steps that decide on them or change them from a host. */
 public final class ApiLists {
@@ -53,7 +53,7 @@ public final class ApiLists {
     public static List<JsonNode> items(Fleet fleet, Read.Api list) {
         var found = object(fleet, list)
                 .orElseThrow(() -> new UnknownRead(Fleet.API, list, UnknownRead.Why.UNANSWERED, "HTTP 404"));
-        return StreamSupport.stream(found.path("items").spliterator(), false).toList();
+        return Lists.stream(found.path("items")).toList();
     }
 
     /** The Nodes by their names. */

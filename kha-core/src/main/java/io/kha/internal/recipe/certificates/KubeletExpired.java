@@ -2,28 +2,22 @@ package io.kha.internal.recipe.certificates;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.Secret;
 import io.kha.internal.pki.CertificateText;
-import io.kha.internal.pki.Leaf;
-import io.kha.internal.pki.LeafRequest;
-import io.kha.internal.pki.Profile;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Expiry;
 import io.kha.internal.recipe.base.HostScript;
-import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.components.KubeletCertificates;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
-import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
@@ -36,7 +30,7 @@ import java.util.stream.Stream;
  * for another. kha signs the certificate itself, so no API is needed and the CA's key does not come to the node. The kubelet rotates it.
  */
 public final class KubeletExpired extends NamedStep implements MaintenanceStep {
-    private static final String PKI = "/var/lib/kubelet/pki/";
+    private static final String PKI = KubeletCertificates.PKI;
     private static final Unfinished UNFINISHED = new Unfinished("expired-kubelet");
     public static final List<Read.Certificates> CLIENT = List.of(
             new Read.Certificates(PKI + "kubelet-client-current.pem"), new Read.Certificates(Roles.KUBELET.path()));
@@ -75,10 +69,10 @@ public final class KubeletExpired extends NamedStep implements MaintenanceStep {
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        var ops = new ArrayList<>(List.of(NodeBack.AWAITED.begin(), client(seen.host(), fleet)));
+        var ops = new ArrayList<>(List.of(NodeBack.AWAITED.begin(), KubeletCertificates.client(seen.host(), fleet)));
         var script = HostScript.of("renew-kubelet", "client");
         if (Expiry.passed(Stream.of(SERVER), seen, fleet).isPresent()) {
-            ops.add(server(seen.host(), fleet));
+            ops.add(KubeletCertificates.server(seen.host(), fleet));
             script = script.with(List.of("server"));
         }
         if (Expiry.passed(Stream.of(SELF_SIGNED), seen, fleet).isPresent() && isKubeletsOwn(seen.get(SELF_SIGNED))) {
@@ -99,31 +93,5 @@ public final class KubeletExpired extends NamedStep implements MaintenanceStep {
                 .getIssuerX500Principal()
                 .getName()
                 .contains("-ca@");
-    }
-
-    /** Writes a new client certificate beside the one in use. */
-    public static Op client(Host node, Fleet fleet) {
-        return issue("client", LeafRequest.client("system:node:" + node.name(), "system:nodes"), node, fleet);
-    }
-
-    /** Writes a new serving certificate beside the one in use. */
-    public static Op server(Host node, Fleet fleet) {
-        var request =
-                LeafRequest.host(Profile.SERVER, "system:node:" + node.name(), List.of(node.address(), node.name()));
-        return issue("server", request.in("system:nodes"), node, fleet);
-    }
-
-    private static Op issue(String use, LeafRequest request, Host node, Fleet fleet) {
-        var cell = new Cells.Cell<Leaf>(
-                "kubelet-" + use + "@" + node, "a new certificate", making -> CaFiles.issuer(making, fleet.cluster())
-                        .leaf(making.value(CaFiles.CLUSTER.cell(fleet)), request, making.now()));
-        return NeededOps.written(
-                PKI + "kubelet-" + use + "-kha.pem",
-                "0600",
-                fleet.cells()
-                        .content(
-                                cell,
-                                leaf -> Content.of(Secret.of(
-                                        leaf.certificate() + leaf.key().revealText()))));
     }
 }

@@ -3,7 +3,9 @@ package io.kha.internal.recipe.components;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Rotation;
+import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Unfinished;
+import io.kha.internal.recipe.pki.LeafFiles;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.util.Lists;
@@ -14,12 +16,14 @@ import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
- * The programs of a master's control plane. A step restarts them through this type, and need not know how they run.
+ * The programs of a master's control plane, and those of a node. A step restarts them through this type, and need not know how they run.
  *
  * <p>Before a master's apiserver goes, the apiservers of all other masters must be ready. The exception is a master that is down until the
  * same work has had its turn there, because that wait would never end. Such a master is not waited for, and does not ask the others. It
@@ -36,6 +40,20 @@ public sealed interface Components permits StaticPods, Units {
         boolean contains(Rotation.Key key) {
             return keys.contains(key);
         }
+
+        /** A call of a script that takes the stage and the keys. */
+        public HostScript script(String name, Host host, Cluster cluster) {
+            return HostScript.of(
+                            name,
+                            word(stage),
+                            keys.stream().sorted().map(NewKeys::word).collect(Collectors.joining(",")))
+                    .restarting(host, cluster);
+        }
+
+        /** How a stage or a key is written. */
+        public static String word(Enum<?> constant) {
+            return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
     }
 
     static Components of(Cluster cluster) {
@@ -47,6 +65,18 @@ public sealed interface Components permits StaticPods, Units {
 
     /** Restarts programs with the keys and certificates of a stage of a rotation, and waits until each works. */
     List<Op> rotate(List<UnitProgram> programs, NewKeys keys, Seen seen, Fleet fleet);
+
+    /** The certificates of a host's programs that kha issues itself. */
+    List<LeafFiles> certificates(Host host);
+
+    /** Restarts the programs of a node with the keys of a stage of a rotation, and waits until the node reports. */
+    List<Op> rotateNode(NewKeys keys, Seen seen, Fleet fleet);
+
+    /** Whether a node's kubelet has another version than the definition. */
+    boolean hasOtherKubelet(Seen seen, Fleet fleet);
+
+    /** Gives a drained node the kubelet of the definition's version. */
+    List<Op> upgradeNode(Seen seen, Fleet fleet);
 
     /** The reads for {@link #rotate}. */
     List<Read<?>> reads(Scope scope);

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.components;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.kha.AptPrograms;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Rotation;
@@ -9,7 +10,10 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.node.KubernetesFiles;
+import io.kha.internal.recipe.node.KubernetesPackages;
 import io.kha.internal.recipe.pki.CaFiles;
+import io.kha.internal.recipe.pki.LeafFiles;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
@@ -21,9 +25,11 @@ import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -43,7 +49,7 @@ public record StaticPods(Cluster cluster) implements Components {
     }
 
     /** Restarts a master's kubelet. One of another minor version replaces the static pods with two seconds of grace, which would cut requests off. */
-    public static Op restartKubelet() {
+    private static Op restartKubelet() {
         return HostScript.of("end-control-plane", "restart", "kube-apiserver")
                 .detached(Duration.ofMinutes(3), Map.of());
     }
@@ -164,5 +170,78 @@ public record StaticPods(Cluster cluster) implements Components {
         return List.of(HostScript.of("end-control-plane", "stop", "kube-scheduler", MANAGER, "kube-apiserver")
                 .with(cluster.etcd().isStacked() ? List.of("etcd") : List.of())
                 .detached(Duration.ofMinutes(5), ApiLists.DISTURBED));
+    }
+
+    @Override
+    public List<LeafFiles> certificates(Host host) {
+        return List.of();
+    }
+
+    @Override
+    public List<Op> rotateNode(NewKeys keys, Seen seen, Fleet fleet) {
+        var ops = new ArrayList<Op>();
+        if (keys.stage() == Rotation.ISSUE_NEW && keys.contains(Rotation.Key.CLUSTER_CA)) {
+            ops.add(KubeletCertificates.client(seen.host(), fleet));
+            if (seen.file(KubeletCertificates.PKI + "kubelet-server-current.pem")
+                    .exists()) {
+                ops.add(KubeletCertificates.server(seen.host(), fleet));
+            }
+        }
+        ops.add(keys.script("rotate-kubelet", seen.host(), cluster).detached(Duration.ofMinutes(10), keys.makes()));
+        return ops;
+    }
+
+    @Override
+    public boolean hasOtherKubelet(Seen seen, Fleet fleet) {
+        return !newKubelet(seen, fleet).isEmpty();
+    }
+
+    @Override
+    public List<Op> upgradeNode(Seen seen, Fleet fleet) {
+        var ops = new ArrayList<Op>();
+        if (!Roles.isMaster(seen)) {
+            ops.add(upgrade(seen.host(), cluster, false, Map.of()));
+        }
+        ops.addAll(newKubelet(seen, fleet));
+        ops.add(new Op.Unit(Names.KUBELET, Op.Unit.Action.RELOAD));
+        ops.add(Roles.isMaster(seen) ? restartKubelet() : new Op.Unit(Names.KUBELET, Op.Unit.Action.RESTART));
+        return ops;
+    }
+
+    /** The operations that replace the kubelet of a node; none if the node has the wanted one. */
+    public static List<Op> newKubelet(Seen seen, Fleet fleet) {
+        if (!Roles.isNode(seen)) {
+            return List.of();
+        }
+        return fleet.cluster().programs() instanceof AptPrograms apt
+                ? KubernetesPackages.kubelet(seen, fleet.cluster(), apt)
+                : KubernetesFiles.kubelet(seen, fleet);
+    }
+
+    /** Runs {@code kubeadm upgrade}: {@code apply} on the first master, and {@code node} on all other nodes. */
+    public static Op upgrade(Host node, Cluster cluster, boolean first, Map<Read<?>, Object> makes) {
+        var version = "v" + cluster.kubernetes();
+        var argv = new ArrayList<>(first ? List.of("apply", version, "--yes") : List.of("node"));
+        argv.add("--certificate-renewal=true"); // not the default of 1.15 and 1.16
+        var ignored = new TreeSet<>(cluster.kubeadm().ignorePreflight());
+        var skipsAddons = Release.of(cluster).upgradeSkipsAddons();
+        if (skipsAddons) {
+            argv.add("--skip-phases=addon"); // a later step upgrades them
+        }
+        if (first && !ignored.contains("all")) {
+            if (skipsAddons) { // whether kubeadm could rewrite the Corefile
+                ignored.addAll(List.of("CoreDNSMigration", "CoreDNSUnsupportedPlugins"));
+            }
+            ignored.add("CreateJob"); // gives a pod 15 seconds, on a worker that may be busy or missing
+        }
+        if (first || Release.of(cluster).nodeUpgradeHasPreflight()) {
+            argv.addAll(Release.of(cluster).preflight(ignored));
+        }
+        var script = HostScript.of("upgrade", version, "kubeadm", "upgrade").with(argv);
+        if (cluster.etcd().isStacked() && cluster.masters().contains(node)) {
+            script = script.defining(
+                    "etcd_size", List.of("du", "-sb", cluster.etcd().dataDir() + "/member"));
+        }
+        return script.detached(Duration.ofMinutes(25), makes);
     }
 }

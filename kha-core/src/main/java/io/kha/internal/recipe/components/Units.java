@@ -5,7 +5,12 @@ import io.kha.Host;
 import io.kha.Rotation;
 import io.kha.internal.recipe.binaries.HostUnit;
 import io.kha.internal.recipe.binaries.KubeconfigsWritten;
+import io.kha.internal.recipe.binaries.UnitCertificates;
+import io.kha.internal.recipe.binaries.UnitHealth;
+import io.kha.internal.recipe.pki.LeafFiles;
+import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
@@ -55,5 +60,27 @@ public record Units(Cluster cluster) implements Components {
     @Override
     public List<Op> end() {
         return List.of();
+    }
+
+    @Override
+    public List<LeafFiles> certificates(Host host) {
+        return UnitCertificates.own(host, cluster);
+    }
+
+    @Override
+    public List<Op> rotateNode(NewKeys keys, Seen seen, Fleet fleet) {
+        return Lists.with(
+                rotate(UnitProgram.NODE, keys, seen, fleet),
+                new UnitHealth(UnitProgram.KUBELET, seen.host(), cluster).awaitNode());
+    }
+
+    @Override
+    public boolean hasOtherKubelet(Seen seen, Fleet fleet) {
+        return Pending.unitVersion(UnitProgram.KUBELET, seen, cluster).isPresent();
+    }
+
+    @Override
+    public List<Op> upgradeNode(Seen seen, Fleet fleet) {
+        return HostUnit.ops(HostUnit.of(UnitProgram.NODE, seen.host(), fleet), seen, true);
     }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.render.EtcdArguments;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.transport.CommandAnswer;
 import java.math.BigInteger;
@@ -22,7 +23,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /**
  * etcd's member list, compared with the definition.
@@ -157,7 +157,7 @@ public record EtcdMembership(
     }
 
     private static Optional<JsonNode> find(JsonNode members, Predicate<JsonNode> which) {
-        return StreamSupport.stream(members.spliterator(), false).filter(which).findFirst();
+        return Lists.stream(members).filter(which).findFirst();
     }
 
     private static String id(JsonNode member) {

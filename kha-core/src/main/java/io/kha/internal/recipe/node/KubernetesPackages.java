@@ -60,13 +60,7 @@ public final class KubernetesPackages extends NamedStep {
         var rpm = Distribution.of(seen).isRedHat();
         var version = fleet.cluster().kubernetes();
         var ops = new ArrayList<Op>();
-        var source =
-                rpm ? rpmSource(seen, apt, repository(fleet.cluster()), ops) : source(seen, apt, apt.uri(version), ops);
-        if (SigningKeys.hasExpired(fleet)) { // an old definition must not take a renewed key away
-            ops.removeIf(op -> op instanceof Op.WriteFile file
-                    && List.of(KEY, RPM_KEY).contains(file.path())
-                    && seen.get(Read.text(file.path())).exists());
-        }
+        var source = rpm ? rpmSource(seen, fleet, apt, ops) : source(seen, fleet, apt, ops);
         Map<String, String> wanted = new TreeMap<>();
         for (var name : HELD) {
             var now = seen.get(new Read.Package(name));
@@ -130,14 +124,16 @@ public final class KubernetesPackages extends NamedStep {
                 List.of("kubeadm", "kubectl", "kubelet", "kubernetes-cni", "cri-tools"));
     }
 
-    private static String rpmSource(Seen seen, AptPrograms apt, YumRepository repository, List<Op> ops) {
-        apt.key().ifPresent(key -> ops.addAll(NeededOps.file(seen, RPM_KEY, "0644", Content.of(key))));
+    private static String rpmSource(Seen seen, Fleet fleet, AptPrograms apt, List<Op> ops) {
+        var repository = repository(fleet.cluster());
+        ops.addAll(key(seen, fleet, apt, RPM_KEY));
         ops.addAll(NeededOps.text(seen, repository.path(), repository.text()));
         return repository.path();
     }
 
     /** The file with the repository's entry. Adds the operations that write kha's own entry, or remove it if the host has another. */
-    private static String source(Seen seen, AptPrograms apt, String uri, List<Op> ops) {
+    private static String source(Seen seen, Fleet fleet, AptPrograms apt, List<Op> ops) {
+        var uri = apt.uri(fleet.cluster().kubernetes());
         var files = HostFiles.of(seen);
         files.remove(Names.APT_SOURCE);
         var others = AptSource.in(files).stream().filter(s -> s.isAt(uri)).toList();
@@ -152,7 +148,7 @@ public final class KubernetesPackages extends NamedStep {
         var there = seen.get(Read.text(Names.APT_SOURCE)).exists();
         boolean own = other.isEmpty() || there && !AptSource.refuses(files, Names.APT_SOURCE, text);
         if (own && key.equals(KEY) || others.stream().anyMatch(s -> s.signedBy().equals(KEY))) {
-            apt.key().ifPresent(given -> ops.addAll(NeededOps.file(seen, KEY, "0644", Content.of(given))));
+            ops.addAll(key(seen, fleet, apt, KEY));
         }
         if (own) {
             ops.addAll(NeededOps.text(seen, Names.APT_SOURCE, text));
@@ -160,6 +156,14 @@ public final class KubernetesPackages extends NamedStep {
             ops.add(new Op.Remove(Names.APT_SOURCE));
         }
         return own ? Names.APT_SOURCE : other.map(AptSource::file).orElse(Names.APT_SOURCE);
+    }
+
+    /** An old definition must not take a renewed key away. */
+    private static List<Op> key(Seen seen, Fleet fleet, AptPrograms apt, String path) {
+        return apt.key()
+                .filter(key -> !seen.get(Read.text(path)).exists() || !SigningKeys.hasExpired(fleet))
+                .map(key -> NeededOps.file(seen, path, "0644", Content.of(key)))
+                .orElse(List.of());
     }
 
     private static boolean matches(String installed, String wanted) {

@@ -16,6 +16,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.host.RepositoriesPlaced;
+import io.kha.internal.step.FleetCache;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -93,11 +94,14 @@ public final class SigningKeys extends NamedCheck {
                 : Optional.empty();
     }
 
+    /** Read once for all hosts. */
+    private static Optional<Key> given(Fleet fleet) {
+        return FleetCache.get(fleet, Key.class, () -> given(fleet.cluster()));
+    }
+
     /** Whether the definition's key for Kubernetes' packages has expired. */
     static boolean hasExpired(Fleet fleet) {
-        return given(fleet.cluster())
-                .filter(key -> !key.end().isAfter(fleet.now()))
-                .isPresent();
+        return given(fleet).filter(key -> !key.end().isAfter(fleet.now())).isPresent();
     }
 
     private static List<AptSource> sources(String name, String text) {
@@ -138,7 +142,7 @@ public final class SigningKeys extends NamedCheck {
         var cluster = fleet.cluster();
         return ownEntry(seen, cluster, apt)
                 .map(entry -> ownKey(seen, entry, cluster, apt))
-                .orElseGet(() -> given(cluster))
+                .orElseGet(() -> given(fleet))
                 .filter(key ->
                         !key.end().isAfter(fleet.now()) && Distribution.of(seen).refusesExpiredKeys())
                 .map(key -> Decision.refused(

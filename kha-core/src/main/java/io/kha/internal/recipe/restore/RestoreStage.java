@@ -224,7 +224,7 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements Destructive
         }
         var ops = new ArrayList<>(SettingsStep.again(seen));
         if (!cluster.etcd().isStacked()) {
-            ops.add(EtcdServersListed.change(servers, false, seen, cluster));
+            ops.addAll(EtcdServersListed.change(servers, seen, cluster));
         }
         ops.add(Apiservers.awaitReady(seen.host(), cluster));
         if (Release.of(cluster).stacksEtcd() && ControlPlane.existing(fleet).equals(Optional.of(seen.host()))) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Rotation;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.components.Components.NewKeys;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.util.Lists;
 import io.kha.step.Cells;
@@ -33,7 +34,7 @@ record PodsListed(Rotation stage) implements Step {
 
     @Override
     public String id() {
-        return RotationRecipe.word(stage) + "/pods-listed";
+        return NewKeys.word(stage) + "/pods-listed";
     }
 
     @Override
@@ -48,7 +49,7 @@ record PodsListed(Rotation stage) implements Step {
 
     /** Where earlier releases kept the list until the stage's pods had ended: the time, then lines that begin with a UID. */
     static Read.File earlierList(Rotation stage) {
-        return Read.text(RotationStep.MARKERS + RotationRecipe.word(stage));
+        return Read.text(RotationStep.MARKERS + NewKeys.word(stage));
     }
 
     /** Most programs read the authority only when they start, and some also their token. */

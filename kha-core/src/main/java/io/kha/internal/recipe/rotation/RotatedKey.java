@@ -5,6 +5,7 @@ import io.kha.internal.pki.CertificateText;
 import io.kha.internal.pki.Leaf;
 import io.kha.internal.pki.ServiceAccountKeys;
 import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.components.Components.NewKeys;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.PkiFiles;
@@ -165,6 +166,6 @@ record RotatedKey(Rotation.Key key) {
 
     @Override
     public String toString() {
-        return RotationRecipe.word(key);
+        return NewKeys.word(key);
     }
 }

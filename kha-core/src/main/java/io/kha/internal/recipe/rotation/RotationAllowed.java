@@ -10,6 +10,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.certificates.KubeadmRenewed;
+import io.kha.internal.recipe.components.Components.NewKeys;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.pki.CaFiles;
@@ -44,7 +45,7 @@ record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements Mainte
 
     @Override
     public String id() {
-        return RotationRecipe.word(stage) + "/allowed";
+        return NewKeys.word(stage) + "/allowed";
     }
 
     @Override

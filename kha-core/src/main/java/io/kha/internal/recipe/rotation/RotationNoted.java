@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.rotation;
 
 import io.kha.Rotation;
+import io.kha.internal.recipe.components.Components.NewKeys;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -19,7 +20,7 @@ import java.util.Set;
 record RotationNoted(Rotation stage, boolean done, Set<Rotation.Key> keys) implements Step {
     @Override
     public String id() {
-        return RotationRecipe.word(stage) + (done ? "/done" : "/begun");
+        return NewKeys.word(stage) + (done ? "/done" : "/begun");
     }
 
     @Override

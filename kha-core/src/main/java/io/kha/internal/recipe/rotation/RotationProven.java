@@ -3,6 +3,7 @@ package io.kha.internal.recipe.rotation;
 import io.kha.Rotation;
 import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.recipe.certificates.CertificatesCheck;
+import io.kha.internal.recipe.components.Components.NewKeys;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 record RotationProven(Rotation stage) implements Step {
     @Override
     public String id() {
-        return RotationRecipe.word(stage) + "/proven";
+        return NewKeys.word(stage) + "/proven";
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Order;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.certificates.KubectlUsers;
+import io.kha.internal.recipe.components.Components.NewKeys;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
@@ -23,7 +24,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -37,10 +37,6 @@ public final class RotationRecipe {
 
     private RotationRecipe() {}
 
-    public static String word(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
     /** Each step ends on all hosts before the next begins. */
     public static Recipe of(Rotation stage, Rotation.Key... named) {
         var keys = Set.copyOf(List.of(named));
@@ -53,9 +49,9 @@ public final class RotationRecipe {
         all.addAll(work(stage));
         all.add(on(Cluster::masters, new RotationNoted(stage, true, keys)));
         if (stage == Rotation.DISTRUST_OLD) {
-            var files = new RotationCleared(word(stage) + "/cleared", "the rotation's files are gone", files());
-            var note =
-                    new RotationCleared(word(stage) + "/over", "the rotation's note is gone", List.of(Notes.ROTATION));
+            var files = new RotationCleared(NewKeys.word(stage) + "/cleared", "the rotation's files are gone", files());
+            var note = new RotationCleared(
+                    NewKeys.word(stage) + "/over", "the rotation's note is gone", List.of(Notes.ROTATION));
             all.addAll(List.of(on(Cluster::hosts, files), on(Cluster::masters, note)));
         }
         return Recipe.of(Order.inTurn(List.of(), all));
@@ -131,7 +127,7 @@ public final class RotationRecipe {
     /** The stage whose recipe or plan has such steps. */
     public static Optional<Rotation> stage(Collection<String> ids) {
         return Stream.of(Rotation.values())
-                .filter(stage -> ids.stream().anyMatch(id -> id.startsWith(word(stage) + "/")))
+                .filter(stage -> ids.stream().anyMatch(id -> id.startsWith(NewKeys.word(stage) + "/")))
                 .findFirst();
     }
 
@@ -142,7 +138,7 @@ public final class RotationRecipe {
                 .map(stage -> of(
                         stage,
                         ALL.stream()
-                                .filter(key -> ids.contains(word(stage) + "/" + key))
+                                .filter(key -> ids.contains(NewKeys.word(stage) + "/" + key))
                                 .map(RotatedKey::key)
                                 .toArray(Rotation.Key[]::new)));
     }

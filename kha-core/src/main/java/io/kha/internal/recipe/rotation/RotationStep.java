@@ -9,6 +9,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.binaries.UnitCertificates;
 import io.kha.internal.recipe.components.Components;
+import io.kha.internal.recipe.components.Components.NewKeys;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.state.RotationNote;
@@ -31,7 +32,7 @@ record RotationStep(Rotation stage, String name, String title, Function<Rotation
 
     @Override
     public String id() {
-        return RotationRecipe.word(stage) + "/" + name;
+        return NewKeys.word(stage) + "/" + name;
     }
 
     @Override

@@ -7,10 +7,7 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Unfinished;
-import io.kha.internal.recipe.binaries.UnitCertificates;
-import io.kha.internal.recipe.binaries.UnitHealth;
 import io.kha.internal.recipe.certificates.CertificatesCheck;
-import io.kha.internal.recipe.certificates.KubeletExpired;
 import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.etcd.EtcdCertificates;
 import io.kha.internal.recipe.etcdmember.EtcdContainer;
@@ -74,8 +71,7 @@ record RotationWork(Rotation stage, Set<Rotation.Key> keys, Seen seen, Fleet fle
 
     /** The certificates that kha issues, except those of etcd's members. */
     List<Op> certificates() {
-        var leaves = new ArrayList<>(
-                cluster().binaries().isPresent() ? UnitCertificates.own(seen.host(), cluster()) : List.<LeafFiles>of());
+        var leaves = new ArrayList<>(Components.of(cluster()).certificates(seen.host()));
         if (cluster().masters().contains(seen.host()) && !cluster().etcd().isStacked()) {
             leaves.add(EtcdClientCertificate.LEAF);
         }
@@ -108,7 +104,7 @@ record RotationWork(Rotation stage, Set<Rotation.Key> keys, Seen seen, Fleet fle
     /** The apiserver beside a stacked member restarts with it. */
     private List<Op> stackedEtcd(EtcdMember member, List<Op> ops) {
         var renew = List.of(Release.of(cluster()).renewCertificate().split(" "));
-        ops.add(run(script("rotate-etcd").defining("renew", renew), Duration.ofMinutes(10)));
+        ops.add(script("rotate-etcd").defining("renew", renew).detached(Duration.ofMinutes(10), makes()));
         ops.add(member.awaitHealthy());
         if (issues()) {
             return ops;
@@ -142,21 +138,9 @@ record RotationWork(Rotation stage, Set<Rotation.Key> keys, Seen seen, Fleet fle
         if (keys.contains(Rotation.Key.ETCD_CA) && Flanneld.isUsed(cluster())) {
             ops.addAll(restart(List.of(UnitProgram.FLANNELD)));
         }
-        if (!keys.contains(Rotation.Key.CLUSTER_CA) && !(issues() && keys.contains(Rotation.Key.SERVICE_ACCOUNTS))) {
-            return ops;
+        if (keys.contains(Rotation.Key.CLUSTER_CA) || (issues() && keys.contains(Rotation.Key.SERVICE_ACCOUNTS))) {
+            ops.addAll(Components.of(cluster()).rotateNode(newKeys(), seen, fleet));
         }
-        if (cluster().binaries().isPresent()) {
-            ops.addAll(restart(UnitProgram.NODE));
-            ops.add(new UnitHealth(UnitProgram.KUBELET, seen.host(), cluster()).awaitNode());
-            return ops;
-        }
-        if (issues() && keys.contains(Rotation.Key.CLUSTER_CA)) {
-            ops.add(KubeletExpired.client(seen.host(), fleet));
-            if (seen.file("/var/lib/kubelet/pki/kubelet-server-current.pem").exists()) {
-                ops.add(KubeletExpired.server(seen.host(), fleet));
-            }
-        }
-        ops.add(run(script("rotate-kubelet"), Duration.ofMinutes(10)));
         return ops;
     }
 
@@ -168,19 +152,15 @@ record RotationWork(Rotation stage, Set<Rotation.Key> keys, Seen seen, Fleet fle
     }
 
     private List<Op> restart(List<UnitProgram> programs) {
-        return Components.of(cluster()).rotate(programs, new Components.NewKeys(stage, keys, makes()), seen, fleet);
+        return Components.of(cluster()).rotate(programs, newKeys(), seen, fleet);
+    }
+
+    private Components.NewKeys newKeys() {
+        return new Components.NewKeys(stage, keys, makes());
     }
 
     private HostScript script(String name) {
-        return HostScript.of(
-                        name,
-                        RotationRecipe.word(stage),
-                        rotated().map(RotatedKey::toString).collect(Collectors.joining(",")))
-                .restarting(seen.host(), cluster());
-    }
-
-    private Op run(HostScript script, Duration limit) {
-        return script.detached(limit, makes());
+        return newKeys().script(name, seen.host(), cluster());
     }
 
     private Map<Read<?>, Object> makes() {

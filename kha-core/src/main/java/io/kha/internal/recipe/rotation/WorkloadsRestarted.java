@@ -9,6 +9,7 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.BatchedStep;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.Outage;
+import io.kha.internal.recipe.components.Components.NewKeys;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -59,7 +60,7 @@ record WorkloadsRestarted(Rotation stage, String title) implements Step, Disrupt
 
     @Override
     public String id() {
-        return RotationRecipe.word(stage) + "/pods";
+        return NewKeys.word(stage) + "/pods";
     }
 
     @Override

@@ -73,19 +73,16 @@ public final class EtcdServersListed extends NamedStep implements MaintenanceSte
         // An existing etcd that has moved altogether may have left no member at the former addresses.
         Predicate<Host> down =
                 master -> existing && Collections.disjoint(EtcdServersCheck.servers(fleet.seen(master)), wanted);
-        var change = change(String.join(",", wanted), !down.test(seen.host()), seen, cluster);
-        return Decision.change(reason.get(), Components.inTurn(UNFINISHED, List.of(change), seen, fleet, down));
+        var change = change(String.join(",", wanted), seen, cluster);
+        return Decision.change(reason.get(), Components.inTurn(UNFINISHED, change, seen, fleet, down));
     }
 
-    /**
-     * Gives a master's apiserver and kubeadm's ConfigMap a list of members.
-     *
-     * @param serves whether the API answers with the former list
-     */
-    public static Op change(String servers, boolean serves, Seen master, Cluster cluster) {
-        var script =
-                HostScript.of("etcd-servers", servers, serves ? "up" : "down").restarting(master.host(), cluster);
-        return StaticPods.withFlag(script, master, "kube-apiserver", "etcd-servers", servers)
-                .detached(Duration.ofMinutes(15), ApiLists.DISTURBED);
+    /** Gives a master's apiserver a list of members. {@link EtcdServersStored} then tells kubeadm. */
+    public static List<Op> change(String servers, Seen master, Cluster cluster) {
+        var script = HostScript.of("etcd-servers", servers).restarting(master.host(), cluster);
+        return List.of(
+                EtcdServersStored.DUE.begin(),
+                StaticPods.withFlag(script, master, "kube-apiserver", "etcd-servers", servers)
+                        .detached(Duration.ofMinutes(15), ApiLists.DISTURBED));
     }
 }

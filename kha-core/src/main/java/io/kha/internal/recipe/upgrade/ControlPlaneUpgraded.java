@@ -13,6 +13,7 @@ import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.certificates.KubeadmRenewed;
 import io.kha.internal.recipe.components.Components;
+import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.recipe.node.KubernetesPresent;
 import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.state.ControlPlane;
@@ -36,7 +37,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Upgrades the control plane, one master at a time, before any kubelet: a new kubelet must not meet an old apiserver behind the VIP. */
@@ -90,7 +90,7 @@ public final class ControlPlaneUpgraded extends NamedStep implements Maintenance
         if (first && dropsDriver(cluster)) {
             work.add(HostScript.of("forget-cgroup-driver").attached(Duration.ofMinutes(3), Map.of()));
         }
-        work.add(kubeadm(seen.host(), cluster, first, ApiLists.disturbedAnd(changed)));
+        work.add(StaticPods.upgrade(seen.host(), cluster, first, ApiLists.disturbedAnd(changed)));
         ops.addAll(Components.inTurn(Pending.UPGRADE, work, seen, fleet));
         return Decision.change(reason.get(), ops);
     }
@@ -100,7 +100,7 @@ public final class ControlPlaneUpgraded extends NamedStep implements Maintenance
         if (!ControlPlane.allAnswer(fleet)) {
             return Optional.of(ControlPlane.UPGRADE_NEEDS_ALL);
         }
-        if (KubeletUpgraded.install(seen, fleet).isEmpty()) {
+        if (StaticPods.newKubelet(seen, fleet).isEmpty()) {
             var programs = KubernetesPresent.version(seen.get(KubernetesPresent.KUBELET));
             if (!programs.equals(cluster.kubernetes().toString())) {
                 return Optional.of(Decision.refused(
@@ -151,32 +151,5 @@ public final class ControlPlaneUpgraded extends NamedStep implements Maintenance
     private static boolean dropsDriver(Cluster cluster) {
         return Release.of(cluster).runtimeTellsDriver()
                 && !cluster.kubeadm().kubelet().containsKey("cgroupDriver");
-    }
-
-    /** Runs {@code kubeadm upgrade}: {@code apply} on the first master, and {@code node} on all other nodes. */
-    static Op kubeadm(Host node, Cluster cluster, boolean first, Map<Read<?>, Object> makes) {
-        var version = "v" + cluster.kubernetes();
-        var argv = new ArrayList<>(first ? List.of("apply", version, "--yes") : List.of("node"));
-        argv.add("--certificate-renewal=true"); // not the default of 1.15 and 1.16
-        var ignored = new TreeSet<>(cluster.kubeadm().ignorePreflight());
-        var skipsAddons = Release.of(cluster).upgradeSkipsAddons();
-        if (skipsAddons) {
-            argv.add("--skip-phases=addon"); // see AddonsUpgraded
-        }
-        if (first && !ignored.contains("all")) {
-            if (skipsAddons) { // whether kubeadm could rewrite the Corefile
-                ignored.addAll(List.of("CoreDNSMigration", "CoreDNSUnsupportedPlugins"));
-            }
-            ignored.add("CreateJob"); // gives a pod 15 seconds, on a worker that may be busy or missing
-        }
-        if (first || Release.of(cluster).nodeUpgradeHasPreflight()) {
-            argv.addAll(Release.of(cluster).preflight(ignored));
-        }
-        var script = HostScript.of("upgrade", version, "kubeadm", "upgrade").with(argv);
-        if (cluster.etcd().isStacked() && cluster.masters().contains(node)) {
-            script = script.defining(
-                    "etcd_size", List.of("du", "-sb", cluster.etcd().dataDir() + "/member"));
-        }
-        return script.detached(Duration.ofMinutes(25), makes);
     }
 }

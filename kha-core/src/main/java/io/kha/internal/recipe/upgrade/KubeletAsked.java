@@ -9,6 +9,7 @@ import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
@@ -50,7 +51,7 @@ public final class KubeletAsked extends NamedStep implements MaintenanceStep {
     public Decision decide(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var flags = new TreeSet<String>();
-        if (!KubeletUpgraded.install(seen, fleet).isEmpty()) {
+        if (!StaticPods.newKubelet(seen, fleet).isEmpty()) {
             flags.addAll(cluster.node(seen.host()).kubeletArgs().keySet());
             flags.addAll(new NodeFiles(seen).kubeletFlagNames());
             var refusal = VersionSkew.otherHostName(seen, cluster).or(() -> removed(flags, seen, fleet));

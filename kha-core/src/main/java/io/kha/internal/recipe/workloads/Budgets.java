@@ -3,12 +3,12 @@ package io.kha.internal.recipe.workloads;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.transport.Read;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.StreamSupport;
 
 /** Finds PodDisruptionBudgets that allow no eviction even when all their pods are well. */
 public final class Budgets {
@@ -61,15 +61,14 @@ public final class Budgets {
         var labels = object.at("/metadata/labels");
         return selector.path("matchLabels").properties().stream()
                         .allMatch(label -> label.getValue().equals(labels.path(label.getKey())))
-                && StreamSupport.stream(selector.path("matchExpressions").spliterator(), false)
+                && Lists.stream(selector.path("matchExpressions"))
                         .allMatch(expression -> holds(
                                 expression, labels.path(expression.path("key").asText())));
     }
 
     /** Whether the value of a label meets a requirement of a selector. */
     static boolean holds(JsonNode expression, JsonNode label) {
-        var among = StreamSupport.stream(expression.path("values").spliterator(), false)
-                .anyMatch(label::equals);
+        var among = Lists.stream(expression.path("values")).anyMatch(label::equals);
         return switch (expression.path("operator").asText()) {
             case "In" -> among;
             case "NotIn" -> !among;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Host;
 import io.kha.Loss;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -17,7 +18,6 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /** Finds the claimed local and hostPath PersistentVolumes whose data is on some nodes. */
 final class LocalVolumes {
@@ -99,8 +99,7 @@ final class LocalVolumes {
         var candidates = requirements.stream()
                 .filter(requirement -> requirement.path("operator").asText().equals("In"))
                 .findFirst()
-                .map(requirement -> StreamSupport.stream(
-                                requirement.path("values").spliterator(), false)
+                .map(requirement -> Lists.stream(requirement.path("values"))
                         .flatMap(value -> byValue.getOrDefault(value.asText(), Set.of()).stream()))
                 .orElseGet(() -> requirements.isEmpty() ? Stream.empty() : nodes.keySet().stream());
         return candidates

@@ -5,13 +5,7 @@ shift 3
 new=/usr/bin/kubelet.next folder=/var/cache/kha-kubelet
 mkdir -p "$folder"
 trap 'rm -rf "$folder"' EXIT
-# shellcheck source=/dev/null
-if [ -f /etc/kha/proxy.env ]; then
-  set -a
-  . /etc/kha/proxy.env
-  . /etc/kha/no-proxy.env
-  set +a
-fi
+use_proxy
 case $source in
   apt)
     rm -f "$folder"/kubelet_*.deb

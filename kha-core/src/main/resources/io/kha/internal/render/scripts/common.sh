@@ -5,6 +5,14 @@ export HOME=/run/kha LC_ALL=C # kubectl keeps a cache in the home
 # Only packages come through a proxy: kubectl would ask it for the API, and kubeadm would copy it into manifests.
 [ "${1:-}" = update ] || unset {http,https,ftp,all,no}_proxy {HTTP,HTTPS,FTP,ALL,NO}_PROXY
 
+# use_proxy: exports the definition's proxy, if it has one.
+use_proxy() {
+  [ -f /etc/kha/proxy.env ] || return 0
+  set -a
+  . /etc/kha/proxy.env
+  . /etc/kha/no-proxy.env
+  set +a
+}
 fail() { echo "$*" >&2; exit 1; }
 
 # within SECONDS MESSAGE COMMAND..: runs the command until it succeeds. Leaves its output in $said.

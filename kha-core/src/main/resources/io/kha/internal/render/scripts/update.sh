@@ -1,11 +1,6 @@
 # plan: install all updates with $1..
 # After apt or yum come options for yum.
-if [ -f /etc/kha/proxy.env ]; then
-  set -a
-  . /etc/kha/proxy.env
-  . /etc/kha/no-proxy.env
-  set +a
-fi
+use_proxy
 if [ "$1" = yum ]; then
   yum -y "${@:2}" update
   # Cloud images of RHEL 10 lack br_netfilter, also for the new kernel that runs after the next reboot.
