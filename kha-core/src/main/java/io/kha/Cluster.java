@@ -2,6 +2,7 @@ package io.kha;
 
 import io.kha.internal.model.Draft;
 import io.kha.internal.model.Given;
+import io.kha.internal.model.MutableDraft;
 import io.kha.internal.model.Shown;
 import io.kha.internal.model.Validation;
 import java.time.Instant;
@@ -15,7 +16,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The definition of a cluster: its hosts, versions, addresses and networks. Always valid: building one throws an
@@ -262,59 +262,15 @@ public final class Cluster {
 
     /** Builds a {@link Cluster}. Every setter replaces the earlier value. Not thread-safe. */
     public static final class Builder {
-        private final String name;
-        private @Nullable String kubernetes;
-        private List<Host> masters;
-        private List<Host> workers;
-        private List<Pool> pools;
-        private boolean mastersRunPods;
-        private Etcd etcd;
-        private @Nullable Endpoint endpoint;
-        private @Nullable Cni network;
-        private ServiceProxy serviceProxy;
-        private @Nullable CloudProvider cloudProvider;
-        private String serviceSubnet;
-        private @Nullable DualStack dualStack;
-        private String dnsDomain;
-        private @Nullable ContainerRuntime runtime;
-        private Programs programs;
-        private Images images;
-        private Kubeadm kubeadm;
-        private Pki pki;
-        private OperatingSystem system;
-        private List<Host> leaving;
-        private Maintenance maintenance;
-        private @Nullable Binaries binaries;
+        private final MutableDraft values;
 
         private Builder(Draft draft) {
-            name = draft.name();
-            kubernetes = draft.kubernetes();
-            masters = draft.masters();
-            workers = draft.listedWorkers();
-            pools = draft.pools();
-            mastersRunPods = draft.mastersRunPods();
-            etcd = draft.etcd();
-            endpoint = draft.endpoint();
-            network = draft.network();
-            serviceProxy = draft.serviceProxy();
-            cloudProvider = draft.cloudProvider();
-            serviceSubnet = draft.serviceSubnet();
-            dualStack = draft.dualStack();
-            dnsDomain = draft.dnsDomain();
-            runtime = draft.runtime();
-            programs = draft.programs();
-            images = draft.images();
-            kubeadm = draft.kubeadm();
-            pki = draft.pki();
-            system = draft.system();
-            leaving = draft.leaving();
-            maintenance = draft.maintenance();
-            binaries = draft.binaries();
+            values = new MutableDraft(draft);
         }
 
         /** Sets the Kubernetes version, such as {@code 1.36.2}. Required. */
         public Builder kubernetes(String version) {
-            this.kubernetes = Objects.requireNonNull(version, "kubernetes");
+            values.kubernetes = Objects.requireNonNull(version, "kubernetes");
             return this;
         }
 
@@ -330,7 +286,7 @@ public final class Cluster {
 
         /** Sets the hosts of the control plane. At least one is required. */
         public Builder masters(Collection<Host> hosts) {
-            this.masters = Given.list("masters", hosts);
+            values.masters = Given.list("masters", hosts);
             return this;
         }
 
@@ -361,7 +317,7 @@ public final class Cluster {
 
         /** Sets the hosts that only run pods. */
         public Builder workers(Collection<Host> hosts) {
-            this.workers = Given.list("workers", hosts);
+            values.workers = Given.list("workers", hosts);
             return this;
         }
 
@@ -372,13 +328,13 @@ public final class Cluster {
 
         /** Sets the pools: nodes with labels, taints and kubelet settings of their own. */
         public Builder pools(Collection<Pool> pools) {
-            this.pools = Given.list("pools", pools);
+            values.pools = Given.list("pools", pools);
             return this;
         }
 
         /** Lets the masters take ordinary pods and the traffic of load balancers. If it is switched off again, their pods run on, and no new ones come. */
         public Builder mastersRunPods(boolean run) {
-            this.mastersRunPods = run;
+            values.mastersRunPods = run;
             return this;
         }
 
@@ -389,124 +345,124 @@ public final class Cluster {
 
         /** The same for hosts that have names. */
         public Builder leaving(Collection<Host> hosts) {
-            this.leaving = Given.list("leaving", hosts);
+            values.leaving = Given.list("leaving", hosts);
             return this;
         }
 
         /** Changes how nodes are taken out of service. The default is {@link Maintenance#defaults()}. */
         public Builder maintenance(UnaryOperator<Maintenance> change) {
-            this.maintenance = Objects.requireNonNull(change.apply(maintenance), "maintenance");
+            values.maintenance = Objects.requireNonNull(change.apply(values.maintenance), "maintenance");
             return this;
         }
 
         /** Builds the cluster from binaries as systemd units. By default, kubeadm makes the cluster. */
         public Builder binaries(Binaries binaries) {
-            this.binaries = Objects.requireNonNull(binaries, "binaries");
+            values.binaries = Objects.requireNonNull(binaries, "binaries");
             return this;
         }
 
         /** Sets how and where etcd runs. The default is {@link Etcd#external()}. */
         public Builder etcd(Etcd etcd) {
-            this.etcd = Objects.requireNonNull(etcd, "etcd");
+            values.etcd = Objects.requireNonNull(etcd, "etcd");
             return this;
         }
 
         /** Sets the address of the Kubernetes API. Required if there are several masters. The default is the only master's address. */
         public Builder endpoint(Endpoint endpoint) {
-            this.endpoint = Objects.requireNonNull(endpoint, "endpoint");
+            values.endpoint = Objects.requireNonNull(endpoint, "endpoint");
             return this;
         }
 
         /** Sets the pods' network. Required. */
         public Builder network(Cni network) {
-            this.network = Objects.requireNonNull(network, "network");
+            values.network = Objects.requireNonNull(network, "network");
             return this;
         }
 
         /** Sets the network of the services in CIDR form. The default is {@code 10.96.0.0/12}. */
         public Builder serviceSubnet(String cidr) {
-            this.serviceSubnet = Objects.requireNonNull(cidr, "serviceSubnet");
+            values.serviceSubnet = Objects.requireNonNull(cidr, "serviceSubnet");
             return this;
         }
 
         /** Sets what leads the addresses of Services to their pods. The default is {@link ServiceProxy#kubeProxy()}. */
         public Builder serviceProxy(ServiceProxy serviceProxy) {
-            this.serviceProxy = Objects.requireNonNull(serviceProxy, "serviceProxy");
+            values.serviceProxy = Objects.requireNonNull(serviceProxy, "serviceProxy");
             return this;
         }
 
         /** Sets the cloud whose controller initializes the nodes. The default is none. Nodes that have joined cannot change that. */
         public Builder cloudProvider(CloudProvider cloudProvider) {
-            this.cloudProvider = Objects.requireNonNull(cloudProvider, "cloudProvider");
+            values.cloudProvider = Objects.requireNonNull(cloudProvider, "cloudProvider");
             return this;
         }
 
         /** Gives the cluster a second family of addresses, so that it has both IPv4 and IPv6. A running cluster cannot get or lose it. */
         public Builder dualStack(DualStack dualStack) {
-            this.dualStack = Objects.requireNonNull(dualStack, "dualStack");
+            values.dualStack = Objects.requireNonNull(dualStack, "dualStack");
             return this;
         }
 
         /** Sets the DNS domain of the services. The default is {@code cluster.local}. */
         public Builder dnsDomain(String domain) {
-            this.dnsDomain = Objects.requireNonNull(domain, "dnsDomain");
+            values.dnsDomain = Objects.requireNonNull(domain, "dnsDomain");
             return this;
         }
 
         /** Sets the container runtime. The default is Docker before Kubernetes 1.24, and containerd from 1.24 on. */
         public Builder runtime(ContainerRuntime runtime) {
-            this.runtime = Objects.requireNonNull(runtime, "runtime");
+            values.runtime = Objects.requireNonNull(runtime, "runtime");
             return this;
         }
 
         /** Sets the source of the Kubernetes programs. The default is {@link Programs#apt()}. */
         public Builder programs(Programs programs) {
-            this.programs = Objects.requireNonNull(programs, "programs");
+            values.programs = Objects.requireNonNull(programs, "programs");
             return this;
         }
 
         /** Sets the source of the container images. The default is {@link Images#pulled()}. */
         public Builder images(Images images) {
-            this.images = Objects.requireNonNull(images, "images");
+            values.images = Objects.requireNonNull(images, "images");
             return this;
         }
 
         /** Changes the source of the container images. */
         public Builder images(UnaryOperator<Images> change) {
-            return images(change.apply(images));
+            return images(change.apply(values.images));
         }
 
         /** Sets the settings of Kubernetes' own programs. The default is {@link Kubeadm#defaults()}. */
         public Builder kubeadm(Kubeadm kubeadm) {
-            this.kubeadm = Objects.requireNonNull(kubeadm, "kubeadm");
+            values.kubeadm = Objects.requireNonNull(kubeadm, "kubeadm");
             return this;
         }
 
         /** Changes the settings of Kubernetes' own programs. */
         public Builder kubeadm(UnaryOperator<Kubeadm> change) {
-            return kubeadm(change.apply(kubeadm));
+            return kubeadm(change.apply(values.kubeadm));
         }
 
         /** Sets the certificate authorities and the validity of certificates. The default is {@link Pki#generated()}. */
         public Builder pki(Pki pki) {
-            this.pki = Objects.requireNonNull(pki, "pki");
+            values.pki = Objects.requireNonNull(pki, "pki");
             return this;
         }
 
         /** Changes the certificate authorities or the validity of certificates. */
         public Builder pki(UnaryOperator<Pki> change) {
-            return pki(change.apply(pki));
+            return pki(change.apply(values.pki));
         }
 
         /** Sets what is done with the hosts' operating system. The default is {@link OperatingSystem#asFound()}. */
         public Builder system(OperatingSystem system) {
-            this.system = Objects.requireNonNull(system, "system");
+            values.system = Objects.requireNonNull(system, "system");
             return this;
         }
 
         /** Changes what is done with the hosts' operating system. */
         public Builder system(UnaryOperator<OperatingSystem> change) {
-            return system(change.apply(system));
+            return system(change.apply(values.system));
         }
 
         /**
@@ -523,31 +479,7 @@ public final class Cluster {
 
         /** Returns the settings so far, which may be invalid. */
         Draft draft() {
-            return new Draft(
-                            name,
-                            kubernetes,
-                            masters,
-                            workers,
-                            pools,
-                            mastersRunPods,
-                            etcd,
-                            endpoint,
-                            network,
-                            serviceSubnet,
-                            dualStack,
-                            dnsDomain,
-                            runtime,
-                            serviceProxy,
-                            cloudProvider,
-                            programs,
-                            images,
-                            kubeadm,
-                            pki,
-                            system,
-                            leaving,
-                            maintenance,
-                            binaries)
-                    .normalised();
+            return values.draft();
         }
     }
 }

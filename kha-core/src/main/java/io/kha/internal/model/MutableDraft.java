@@ -1,0 +1,101 @@
+package io.kha.internal.model;
+
+import io.kha.Binaries;
+import io.kha.CloudProvider;
+import io.kha.Cni;
+import io.kha.ContainerRuntime;
+import io.kha.DualStack;
+import io.kha.Endpoint;
+import io.kha.Etcd;
+import io.kha.Host;
+import io.kha.Images;
+import io.kha.Kubeadm;
+import io.kha.Maintenance;
+import io.kha.OperatingSystem;
+import io.kha.Pki;
+import io.kha.Pool;
+import io.kha.Programs;
+import io.kha.ServiceProxy;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The values of a {@link Draft} while a builder changes them. */
+public final class MutableDraft {
+    private final String name;
+    public @Nullable String kubernetes;
+    public List<Host> masters;
+    public List<Host> workers;
+    public List<Pool> pools;
+    public boolean mastersRunPods;
+    public Etcd etcd;
+    public @Nullable Endpoint endpoint;
+    public @Nullable Cni network;
+    public ServiceProxy serviceProxy;
+    public @Nullable CloudProvider cloudProvider;
+    public String serviceSubnet;
+    public @Nullable DualStack dualStack;
+    public String dnsDomain;
+    public @Nullable ContainerRuntime runtime;
+    public Programs programs;
+    public Images images;
+    public Kubeadm kubeadm;
+    public Pki pki;
+    public OperatingSystem system;
+    public List<Host> leaving;
+    public Maintenance maintenance;
+    public @Nullable Binaries binaries;
+
+    public MutableDraft(Draft draft) {
+        name = draft.name();
+        kubernetes = draft.kubernetes();
+        masters = draft.masters();
+        workers = draft.listedWorkers();
+        pools = draft.pools();
+        mastersRunPods = draft.mastersRunPods();
+        etcd = draft.etcd();
+        endpoint = draft.endpoint();
+        network = draft.network();
+        serviceProxy = draft.serviceProxy();
+        cloudProvider = draft.cloudProvider();
+        serviceSubnet = draft.serviceSubnet();
+        dualStack = draft.dualStack();
+        dnsDomain = draft.dnsDomain();
+        runtime = draft.runtime();
+        programs = draft.programs();
+        images = draft.images();
+        kubeadm = draft.kubeadm();
+        pki = draft.pki();
+        system = draft.system();
+        leaving = draft.leaving();
+        maintenance = draft.maintenance();
+        binaries = draft.binaries();
+    }
+
+    public Draft draft() {
+        return new Draft(
+                        name,
+                        kubernetes,
+                        masters,
+                        workers,
+                        pools,
+                        mastersRunPods,
+                        etcd,
+                        endpoint,
+                        network,
+                        serviceSubnet,
+                        dualStack,
+                        dnsDomain,
+                        runtime,
+                        serviceProxy,
+                        cloudProvider,
+                        programs,
+                        images,
+                        kubeadm,
+                        pki,
+                        system,
+                        leaving,
+                        maintenance,
+                        binaries)
+                .normalised();
+    }
+}
