@@ -42,7 +42,10 @@ record ChangeScripts(SimulatedHost host) {
 
     private void setKubeProxy(String documents) {
         if (new KubeadmAddons(host).setImage("kube-proxy")) {
-            upload(document(documents, "KubeProxyConfiguration"), "kube-proxy", "config.conf");
+            new KubeadmAddons(host).rewriteKubeProxyBefore125();
+            if (documents.contains("KubeProxyConfiguration")) {
+                upload(document(documents, "KubeProxyConfiguration"), "kube-proxy", "config.conf");
+            }
         }
     }
 

@@ -47,6 +47,7 @@ final class Controllers {
             expire();
             new Admission(objects).publishEndpoints();
             new Replicas(objects, this::alive, pods).run();
+            CloudController.run(objects, pods.values());
             var gone = new TreeSet<String>();
             objects.list("pods", "").stream().filter(p -> !stays(p)).forEach(p -> gone.add(key(p)));
             gone.removeAll(pods.keySet());

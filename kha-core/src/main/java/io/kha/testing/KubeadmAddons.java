@@ -55,6 +55,14 @@ record KubeadmAddons(SimulatedHost host, ApiObjects objects) {
         }
     }
 
+    /** Before 1.25 kubeadm writes the DaemonSet with the ConfigMap. */
+    void rewriteKubeProxyBefore125() {
+        workloads().stream()
+                .filter(workload -> path(workload).name().equals("kube-proxy") && KubernetesPrograms.kubeadm(host) < 25)
+                .forEach(workload ->
+                        objects.put(path(workload), workload.deepCopy().without("path")));
+    }
+
     /** Gives an add-on kubeadm's image. Returns whether the cluster has that add-on. */
     boolean setImage(String addon) {
         for (var workload : workloads()) {

@@ -125,7 +125,11 @@ final class KubeadmConfig {
     }
 
     boolean skips(String phase) {
-        return list("--skip-phases").contains(phase);
+        // kubeadm adds up the values of a flag that is given twice
+        return argv.stream().anyMatch(word -> List.of(
+                                Flags.value(List.of(word), "--skip-phases").split(","))
+                        .contains(phase))
+                || list("--skip-phases").contains(phase);
     }
 
     static List<String> texts(JsonNode list) {

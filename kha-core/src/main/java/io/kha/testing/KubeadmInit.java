@@ -42,7 +42,7 @@ final class KubeadmInit implements Program {
         node.phase("mark-control-plane");
         node.markControlPlane(api, init.path("nodeRegistration"));
         node.phase("addon");
-        addons(api, cluster, node.endpoint(), config.skips("addon"));
+        addons(api, cluster, node.endpoint(), config);
         new Controllers(host.fleet(), api.etcd().objects).run(); // their pods are made while there is one node
         return Program.ok("Your Kubernetes control-plane has initialized successfully!\n");
     }
@@ -92,6 +92,9 @@ final class KubeadmInit implements Program {
         if (config.skips("addon") && KubernetesPrograms.kubeadm(host) >= 31) {
             List.of("/dns", "/proxy").forEach(part -> cluster.withObject(part).put("disabled", true));
         }
+        if (config.skips("addon/kube-proxy") && KubernetesPrograms.kubeadm(host) >= 31) {
+            cluster.withObject("/proxy").put("disabled", true);
+        }
         var kubeadm = Json.object();
         kubeadm.putObject("data").put("ClusterConfiguration", Json.yaml(cluster));
         var kubelet = Json.object();
@@ -126,11 +129,15 @@ final class KubeadmInit implements Program {
         return Json.template("cluster.yaml", values);
     }
 
-    private static void addons(ApiServer api, ObjectNode cluster, String endpoint, boolean skipped) {
+    private static void addons(ApiServer api, ObjectNode cluster, String endpoint, KubeadmConfig config) {
+        boolean skipped = config.skips("addon");
         int minor = KubernetesPrograms.minor(cluster.path("kubernetesVersion").asText());
         for (var object : objects(api.host(), cluster, endpoint)) {
             var path = object.remove("path").asText();
             if ((skipped && path.contains("/kube-system/")) || (minor < 11 && path.endsWith("/configmaps/coredns"))) {
+                continue;
+            }
+            if (path.endsWith("/kube-proxy") && config.skips("addon/kube-proxy")) {
                 continue;
             }
             if (path.endsWith("/coredns") && minor < 11) {

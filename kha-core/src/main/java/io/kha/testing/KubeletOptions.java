@@ -1,6 +1,7 @@
 package io.kha.testing;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.model.InitializedNodes;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -52,6 +53,14 @@ record KubeletOptions(List<String> words) {
                 added.put("value", taint[1]);
             }
         });
+        list("--provider-id").forEach(id -> node.withObject("/spec").put("providerID", id));
+        if (list("--cloud-provider").anyMatch("external"::equals)) {
+            node.withArray("/spec/taints")
+                    .addObject()
+                    .put("key", InitializedNodes.TAINT)
+                    .put("value", "true")
+                    .put("effect", "NoSchedule");
+        }
         return node;
     }
 

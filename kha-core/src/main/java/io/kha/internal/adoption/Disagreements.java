@@ -11,6 +11,7 @@ import io.kha.internal.model.Given;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.render.ApiNames;
 import io.kha.internal.render.PoolKubelet;
+import io.kha.internal.render.CloudFlags;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -35,11 +36,17 @@ public final class Disagreements {
         if (obstacles.isEmpty() && !named(found.hosts(true)).equals(named(defined.masters()))) {
             return List.of("the cluster's masters are " + named(found.hosts(true)));
         }
+        if (found.hasKubeProxy() && !defined.serviceProxy().isKubeProxy()) {
+            return List.of("the cluster runs kube-proxy");
+        }
         obstacles = obstacles.isEmpty() ? Obstacles.of(found, masters) : obstacles;
         try {
             return obstacles.isEmpty()
                     ? differences(
-                            FoundDefinition.of(defined.name(), found, defined.masters(), List.of(), masters), defined)
+                            FoundChoices.asIn(
+                                    defined,
+                                    FoundDefinition.of(defined.name(), found, defined.masters(), List.of(), masters)),
+                            defined)
                     : words(obstacles);
         } catch (InvalidClusterException e) {
             return words(e.problems());

@@ -14,7 +14,8 @@ import java.util.Map;
  *
  * @param settings the ClusterConfiguration
  */
-public record FoundCluster(JsonNode settings, JsonNode kubelet, JsonNode kubeProxy, List<JsonNode> nodes) {
+public record FoundCluster(
+        JsonNode settings, JsonNode kubelet, JsonNode kubeProxy, boolean hasKubeProxy, List<JsonNode> nodes) {
     public static final Read.Api KUBE_PROXY = configMap("kube-proxy");
 
     private static final Read.Api NODES = new Read.Api("/api/v1/nodes");
@@ -22,7 +23,13 @@ public record FoundCluster(JsonNode settings, JsonNode kubelet, JsonNode kubePro
     private static final Read.Api KUBELET = configMap("kubelet-config");
 
     public static final List<Read<?>> READS = List.of(
-            NODES, KUBEADM, KUBE_PROXY, KUBELET, configMap("kubelet-config-1.22"), configMap("kubelet-config-1.23"));
+            NODES,
+            KUBEADM,
+            KUBE_PROXY,
+            FoundChoices.KUBE_PROXY,
+            KUBELET,
+            configMap("kubelet-config-1.22"),
+            configMap("kubelet-config-1.23"));
 
     private static Read.Api configMap(String name) {
         return new Read.Api("/api/v1/namespaces/kube-system/configmaps/" + name);
@@ -37,6 +44,7 @@ public record FoundCluster(JsonNode settings, JsonNode kubelet, JsonNode kubePro
                 settings,
                 kubelet.isMissingNode() && READS.contains(versioned) ? document(api, versioned, "kubelet") : kubelet,
                 document(api, KUBE_PROXY, "config.conf"),
+                Documents.object(api, FoundChoices.KUBE_PROXY).isObject(),
                 Documents.items(Documents.object(api, NODES).path("items")).toList());
     }
 

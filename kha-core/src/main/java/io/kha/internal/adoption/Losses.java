@@ -10,6 +10,7 @@ import io.kha.internal.pki.BadPemException;
 import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.render.ApiNames;
 import io.kha.internal.render.PoolKubelet;
+import io.kha.internal.render.CloudFlags;
 import io.kha.step.Seen;
 import java.util.ArrayList;
 import java.util.Collections;

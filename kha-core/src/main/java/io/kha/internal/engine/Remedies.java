@@ -1,6 +1,7 @@
 package io.kha.internal.engine;
 
 import io.kha.Host;
+import io.kha.internal.model.InitializedNodes;
 import io.kha.internal.model.ReadyWorkloads;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
@@ -67,6 +68,9 @@ public final class Remedies {
         }
         if (op instanceof Op.AwaitCondition wait && wait.condition().equals(ReadyWorkloads.CONDITION)) {
             return ReadyWorkloads.REMEDY;
+        }
+        if (op instanceof Op.AwaitCondition wait && wait.condition().equals(InitializedNodes.CONDITION)) {
+            return InitializedNodes.REMEDY;
         }
         if (op instanceof Op.Unit u) {
             return "look at `journalctl -u " + u.name() + "` on the host";

@@ -100,7 +100,7 @@ public final class InventoryReader implements AutoCloseable {
     }
 
     private void folder(Map<String, Content.Local> programs, Path top, Cluster cluster) throws IOException {
-        var names = new ArrayList<>(ProgramFolder.needed(cluster.binaries()));
+        var names = new ArrayList<>(ProgramFolder.needed(cluster.binaries(), cluster.serviceProxy()));
         names.addAll(OPTIONAL);
         for (var name : names) {
             var file = ProgramFolder.find(top, name);

@@ -20,7 +20,10 @@ final class ProgramCheck implements Check {
     public void check(Draft draft, Findings findings) {
         Programs programs = draft.programs();
         if (programs instanceof Programs.Folder folder) {
-            folder(folder.path(), ProgramFolder.needed(Optional.ofNullable(draft.binaries())), findings);
+            folder(
+                    folder.path(),
+                    ProgramFolder.needed(Optional.ofNullable(draft.binaries()), draft.serviceProxy()),
+                    findings);
         } else if (programs instanceof Programs.Archive archive) {
             findings.text("programs", archive.path().toString());
             if (!Files.isRegularFile(archive.path())) {

@@ -1,6 +1,7 @@
 package io.kha.internal.model;
 
 import io.kha.Binaries;
+import io.kha.ServiceProxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,12 +16,15 @@ public final class ProgramFolder {
     private ProgramFolder() {}
 
     /** The programs that a cluster needs; without {@code binaries}, a cluster of kubeadm. */
-    public static List<String> needed(Optional<Binaries> binaries) {
+    public static List<String> needed(Optional<Binaries> binaries, ServiceProxy proxy) {
         if (binaries.isEmpty()) {
             return List.of("kubeadm", "kubelet", "kubectl");
         }
         var names = new ArrayList<>(List.of(
                 "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy", "kubectl"));
+        if (!proxy.isKubeProxy()) {
+            names.remove("kube-proxy");
+        }
         binaries.get().flanneld().ifPresent(version -> names.add("flanneld"));
         return names;
     }

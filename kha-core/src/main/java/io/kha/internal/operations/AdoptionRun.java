@@ -5,6 +5,7 @@ import io.kha.Host;
 import io.kha.InvalidClusterException;
 import io.kha.KhaException;
 import io.kha.Problem;
+import io.kha.internal.adoption.FoundChoices;
 import io.kha.internal.adoption.FoundCluster;
 import io.kha.internal.adoption.FoundDefinition;
 import io.kha.internal.adoption.FoundPools;

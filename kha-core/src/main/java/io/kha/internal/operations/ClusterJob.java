@@ -30,6 +30,7 @@ import io.kha.internal.recipe.removal.ResetRecipe;
 import io.kha.internal.recipe.restore.Restore;
 import io.kha.internal.recipe.restore.RestoreRecipe;
 import io.kha.internal.recipe.rotation.RotationRecipe;
+import io.kha.internal.recipe.settings.AddonsSet;
 import io.kha.internal.recipe.state.ResetScope;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.recipe.upgrade.AddonsSpared;
@@ -160,6 +161,7 @@ public record ClusterJob(
                 problems.addAll(StackedEtcdFollows.warnings(fleet));
             }
             problems.addAll(AddonsSpared.warnings(fleet));
+            problems.addAll(AddonsSet.warnings(fleet, steps));
             problems.addAll(WorkersBehind.warnings(fleet));
             problems.addAll(Outages.warnings(recipe, fleet, steps, ops));
             problems.addAll(Webhooks.warnings(fleet, drained(steps)));

@@ -140,6 +140,10 @@ public record Credentials(Engine engine, Cluster cluster) {
                     "the endpoint of " + cluster.name()
                             + " is a proxy on every node, and a host that joins by a command has none: add the host to the definition's workers");
         }
+        if (cluster.cloudProvider().isPresent()) {
+            throw new KhaException(
+                    "the cluster has a cloudProvider, and a host that joins by a command would lack the kubelet's flags for it: add the host to the definition's workers");
+        }
         var token = JoinToken.create(engine.source(), life);
         var recipe = Recipe.of(List.of(Placement.onApi(token)));
         var masters = cluster.masters().stream().map(Host::name).collect(Collectors.toSet());

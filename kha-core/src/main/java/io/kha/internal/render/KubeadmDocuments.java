@@ -37,12 +37,12 @@ public final class KubeadmDocuments {
                 .set("bootstrapTokens", List.of(spentToken().fields()))
                 .set("localAPIEndpoint", localEndpoint(cluster, master))
                 .set("nodeRegistration", node(cluster, master, api));
+        var settings = clusterConfiguration(cluster, master, api, running);
+        var kubelet = kubelet(cluster, cgroupDriver);
         return KubeadmDefaults.note(cluster, master)
-                + Yaml.write(
-                        init,
-                        clusterConfiguration(cluster, master, api, running),
-                        kubelet(cluster, cgroupDriver),
-                        kubeProxy(cluster));
+                + (cluster.serviceProxy().isKubeProxy()
+                        ? Yaml.write(init, settings, kubelet, kubeProxy(cluster))
+                        : Yaml.write(init, settings, kubelet));
     }
 
     /** A document of another program, with the least that kubeadm needs to read it. */

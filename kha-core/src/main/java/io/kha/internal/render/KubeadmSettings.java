@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.Kubeadm.Component;
 import io.kha.internal.model.Release;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -62,6 +63,11 @@ public final class KubeadmSettings {
         var now = init ? KubeadmDocuments.init(cluster, host, "") : KubeadmDocuments.join(cluster, host, "/discovery");
         var settings = new KubeadmSettings(then, now, cluster);
         settings.compare();
+        if (cluster.cloudProvider().isPresent()
+                || KubeadmDefaults.noted(was, cluster)
+                        .contains(KubeadmDefaults.name(Component.KUBELET, CloudFlags.PROVIDER))) {
+            settings.cloud(CloudFlags.of(cluster, host));
+        }
         if (!Release.of(cluster).isMaintained()) {
             settings.groups(
                     SettingLines.in(was, cluster).orElseThrow(),
@@ -132,6 +138,25 @@ public final class KubeadmSettings {
                 default -> {}
             }
         });
+    }
+
+    /** A node that has registered keeps both. An id may come later, from the controller, and may be left to it. */
+    private void cloud(Map<String, String> here) {
+        was.values().stream()
+                .filter(document -> document.has("nodeRegistration"))
+                .forEach(document -> {
+                    var then = arguments(document.at("/nodeRegistration/kubeletExtraArgs"));
+                    plain(
+                            "cloudProvider",
+                            new TextNode(then.getOrDefault(CloudFlags.PROVIDER, "none")),
+                            new TextNode(here.getOrDefault(CloudFlags.PROVIDER, "none")));
+                    if (then.containsKey(CloudFlags.ID) && here.containsKey(CloudFlags.ID)) {
+                        plain(
+                                "cloudProvider.providerId",
+                                new TextNode(then.get(CloudFlags.ID)),
+                                new TextNode(here.get(CloudFlags.ID)));
+                    }
+                });
     }
 
     private void plain(String name, JsonNode then, JsonNode here) {

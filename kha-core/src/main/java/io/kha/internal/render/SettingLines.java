@@ -19,6 +19,9 @@ import java.util.stream.Stream;
 
 /** What a definition said in kubeadm's documents, as lines {@code name=value}. The lines depend on no version of kubeadm, and leave kha's defaults out. */
 public final class SettingLines {
+    /** The line of documents that have no settings for kube-proxy. */
+    public static final String NO_KUBE_PROXY = "serviceProxy=none";
+
     private static final String CLUSTER = "ClusterConfiguration";
     private static final String REPOSITORY = "imageRepository";
 
@@ -84,6 +87,9 @@ public final class SettingLines {
                     case KUBE_PROXY ->
                         Stream.of(
                                         fields(KubeadmDefaults.KUBE_PROXY, at("KubeProxyConfiguration", "")),
+                                        Stream.of(NO_KUBE_PROXY)
+                                                .filter(line -> documents.containsKey(CLUSTER)
+                                                        && !documents.containsKey("KubeProxyConfiguration")),
                                         value(REPOSITORY),
                                         value("controlPlaneEndpoint"))
                                 .flatMap(each -> each);

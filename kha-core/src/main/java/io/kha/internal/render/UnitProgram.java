@@ -52,7 +52,9 @@ public enum UnitProgram {
 
     /** The hosts that run the program as a unit; none in a cluster of kubeadm. */
     public List<Host> hosts(Cluster cluster) {
-        if (cluster.binaries().isEmpty() || this == FLANNELD && !Flanneld.isUsed(cluster)) {
+        if (cluster.binaries().isEmpty()
+                || (this == FLANNELD && !Flanneld.isUsed(cluster))
+                || (this == PROXY && !cluster.serviceProxy().isKubeProxy())) {
             return List.of();
         }
         return CONTROL_PLANE.contains(this) ? cluster.masters() : Lists.concat(cluster.masters(), cluster.workers());

@@ -63,7 +63,10 @@ public final class ControllerManagerCheck extends NamedCheck {
                             server + "/metrics does not answer the administrator's certificate",
                             "read `journalctl -u " + MANAGER + "` on the host"));
                     all.add(new Question(
-                            metrics(UnitProgram.PROXY.kubeconfig(), server),
+                            metrics(
+                                    (cluster.serviceProxy().isKubeProxy() ? UnitProgram.PROXY : UnitProgram.KUBELET)
+                                            .kubeconfig(),
+                                    server),
                             "Error from server (Forbidden)",
                             server + "/metrics does not refuse a client without rights",
                             "remove authorization-always-allow-paths from the extraArgs, or " + BINDINGS));

@@ -34,8 +34,13 @@ public record HostUnit(UnitProgram program, Host host, Cluster cluster, Inventor
                 .toList();
     }
 
+    private static boolean runs(UnitProgram program, Cluster cluster) {
+        return program != UnitProgram.PROXY || cluster.serviceProxy().isKubeProxy();
+    }
+
     public static List<HostUnit> of(List<UnitProgram> programs, Host host, Fleet fleet) {
         return programs.stream()
+                .filter(program -> runs(program, fleet.cluster()))
                 .map(program -> new HostUnit(
                         program,
                         host,
@@ -48,6 +53,7 @@ public record HostUnit(UnitProgram program, Host host, Cluster cluster, Inventor
 
     public static List<Read<?>> reads(List<UnitProgram> programs, Scope scope) {
         return programs.stream()
+                .filter(program -> runs(program, scope.cluster()))
                 .flatMap(program ->
                         new HostUnit(program, scope.host(), scope.cluster(), scope.inventory()).reads().stream())
                 .toList();

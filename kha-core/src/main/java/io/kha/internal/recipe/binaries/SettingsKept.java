@@ -2,11 +2,14 @@ package io.kha.internal.recipe.binaries;
 
 import io.kha.Cluster;
 import io.kha.internal.model.IpFamily;
+import io.kha.Host;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.CloudFlags;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.Flanneld;
+import io.kha.internal.render.SettingLines;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.NamedStep;
@@ -19,13 +22,18 @@ import io.kha.transport.Read;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Notes in a node's marker file the settings that a running cluster cannot change, and refuses others. kubeadm's nodes have an empty marker. */
 public final class SettingsKept extends NamedStep {
     private static final Pattern NODE_NAME = Pattern.compile("--hostname-override=([\\w.-]+)");
+
+    /** Defaults that a marker file does not name, because earlier releases had no choice. */
+    private static final List<String> UNNOTED = List.of("serviceProxy=kube-proxy", "cloudProvider=none");
 
     public SettingsKept() {
         super("binaries/settings", "the host has noted its lasting settings");
@@ -40,9 +48,9 @@ public final class SettingsKept extends NamedStep {
                 Read.text(UnitFiles.flagFile(UnitProgram.KUBELET, scope.cluster())));
     }
 
-    private static Map<String, Object> settings(boolean master, Cluster cluster) {
+    private static Map<String, Object> settings(boolean master, Host host, Cluster cluster) {
         var network = cluster.network();
-        return new TreeMap<>(Map.of(
+        var settings = new TreeMap<String, Object>(Map.of(
                 "role",
                 master ? "master" : "worker",
                 "endpoint",
@@ -63,6 +71,12 @@ public final class SettingsKept extends NamedStep {
                 cluster.runtime(),
                 "plainHttp",
                 EtcdArguments.isPlain(cluster)));
+        settings.put("serviceProxy", cluster.serviceProxy().toString());
+        settings.put(
+                "cloudProvider", cluster.cloudProvider().map(Object::toString).orElse("none"));
+        Optional.ofNullable(CloudFlags.of(cluster, host).get(CloudFlags.ID))
+                .ifPresent(id -> settings.put("cloudProvider.providerId", id));
+        return settings;
     }
 
     /** Refuses a node that was made in the other way than the definition says. */
@@ -78,7 +92,7 @@ public final class SettingsKept extends NamedStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var master = fleet.cluster().masters().contains(seen.host());
-        var settings = settings(master, fleet.cluster());
+        var settings = settings(master, seen.host(), fleet.cluster());
         var noted = seen.text(Notes.MASTER) + seen.text(Notes.WORKER);
         if (noted.isEmpty()) {
             return Roles.isNode(seen)
@@ -89,10 +103,12 @@ public final class SettingsKept extends NamedStep {
                                     seen,
                                     master ? Notes.MASTER : Notes.WORKER,
                                     settings.entrySet().stream()
+                                            .filter(setting -> !UNNOTED.contains(setting.toString()))
                                             .map(setting -> setting + "\n")
                                             .collect(Collectors.joining())));
         }
-        var changed = noted.lines()
+        var changed = Stream.concat(
+                        noted.lines(), UNNOTED.stream().filter(line -> !noted.contains(SettingLines.name(line) + "=")))
                 .map(line -> line.split("=", 2))
                 .filter(was -> was.length == 2
                         && !was[1].equals(settings.getOrDefault(was[0], was[1]).toString()))

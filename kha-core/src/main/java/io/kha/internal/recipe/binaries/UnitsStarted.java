@@ -35,7 +35,7 @@ public record UnitsStarted(String id, String title, List<UnitProgram> programs) 
     private Decision decide(Seen seen, Fleet fleet, boolean known) {
         var all = HostUnit.of(programs, seen.host(), fleet);
         // A first start may have ended at a bad setting of a program that the missing ones need.
-        var first = !seen.unit(programs.get(programs.size() - 1).unit()).exists();
+        var first = !seen.unit(all.get(all.size() - 1).program().unit()).exists();
         var off = all.stream().filter(unit -> first || unit.isOff(seen)).toList();
         var older = off.stream()
                 .filter(unit -> !first

@@ -2,11 +2,11 @@ package io.kha.internal.recipe.kubeadm;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.kha.internal.adoption.Documents;
+import io.kha.internal.adoption.FoundChoices;
 import io.kha.internal.adoption.FoundCluster;
 import io.kha.internal.recipe.etcd.FullEtcd;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -25,8 +25,7 @@ import java.util.stream.Stream;
  */
 public final class KubeProxyAdopted extends NamedStep implements MaintenanceStep {
     private static final String NOTE = "io.kha/adopted-with";
-    private static final Read.Api DAEMON_SET =
-            new Read.Api("/apis/apps/v1/namespaces/kube-system/daemonsets/kube-proxy");
+    private static final Read.Api DAEMON_SET = FoundChoices.KUBE_PROXY;
 
     public KubeProxyAdopted() {
         super("adopt/kube-proxy", "kube-proxy's pods stay as they are");
@@ -35,7 +34,7 @@ public final class KubeProxyAdopted extends NamedStep implements MaintenanceStep
     /** Also what {@link NodeAdopted} needs, which as a host's step cannot announce reads of the API. */
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return Lists.with(FoundCluster.READS, DAEMON_SET);
+        return FoundCluster.READS;
     }
 
     @Override

@@ -72,8 +72,10 @@ public record KubeadmRun(String verb, String mark) {
                 "keep the cluster's settings; kha does not change them on nodes"
                         + (changed.stream().anyMatch(name -> name.matches(".*[eE]ndpoint.*"))
                                 ? ""
-                                : "; or change them by hand on all hosts, as in Kubernetes' documentation, and then in "
-                                        + said));
+                                : changed.stream().anyMatch(name -> name.startsWith("cloudProvider.providerId"))
+                                        ? "; or reset the host with resetHosts, so that it joins anew"
+                                        : "; or change them by hand on all hosts, as in Kubernetes' documentation, and then in "
+                                                + said));
     }
 
     String id() {
@@ -206,6 +208,10 @@ public record KubeadmRun(String verb, String mark) {
                 "--config",
                 OlderDocuments.needed(cluster) ? OlderDocuments.PATH : config()));
         argv.addAll(options);
+        if (verb.equals("init") && !cluster.serviceProxy().isKubeProxy()) {
+            argv.add("--skip-phases=addon/kube-proxy"); // from 1.31 on kubeadm notes that in kubeadm-config, as
+            // proxy.disabled
+        }
         var ignored = new TreeSet<>(cluster.kubeadm().ignorePreflight());
         if (again) {
             ignored.addAll(LEFTOVERS);

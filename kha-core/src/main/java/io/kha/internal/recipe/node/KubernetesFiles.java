@@ -127,7 +127,7 @@ public final class KubernetesFiles extends NamedStep {
     /** Refuses a folder or an archive without a program that the cluster needs. */
     public static Optional<Decision> lacking(Fleet fleet) {
         var source = fleet.cluster().programs();
-        return ProgramFolder.needed(fleet.cluster().binaries()).stream()
+        return ProgramFolder.needed(fleet.cluster().binaries(), fleet.cluster().serviceProxy()).stream()
                 .filter(name ->
                         sent(fleet.cluster()) && !fleet.inventory().programs().containsKey(name))
                 .findFirst()

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.node;
 
+import io.kha.CloudProvider;
 import io.kha.Cluster;
 import io.kha.Nginx;
 import io.kha.Problem;
@@ -11,6 +12,7 @@ import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -72,6 +74,9 @@ public final class PulledImages {
                 && PUBLIC.stream().noneMatch(mirrored::contains)) {
             if (cluster.binaries().isEmpty()) {
                 Stream.of("kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy")
+                        .filter(name -> !name.equals("kube-proxy")
+                                || cluster.serviceProxy().isKubeProxy()
+                                || !Release.of(cluster).notesSkippedAddons())
                         .forEach(name -> all.add(name + ":v" + cluster.kubernetes()));
                 all.addAll(Release.of(cluster).dnsImages());
             } else if (cluster.binaries()
@@ -81,11 +86,13 @@ public final class PulledImages {
             }
             all.add("pause");
         }
-        cluster.network().manifest().ifPresent(manifest -> IMAGE.matcher(manifest)
-                .results()
-                .map(found -> found.group(1).replaceFirst("^docker\\.io/", ""))
-                .distinct()
-                .forEach(all::add));
+        Stream.of(cluster.network().manifest(), cluster.cloudProvider().flatMap(CloudProvider::controller))
+                .flatMap(Optional::stream)
+                .forEach(manifest -> IMAGE.matcher(manifest)
+                        .results()
+                        .map(found -> found.group(1).replaceFirst("^docker\\.io/", ""))
+                        .distinct()
+                        .forEach(all::add));
         if (Flannel.inPods(cluster)) {
             if (cluster.network().image().isEmpty()) {
                 others.add(Flannel.image(cluster));

@@ -1,13 +1,20 @@
 package io.kha.internal.recipe.settings;
 
+import io.kha.PlannedStep;
+import io.kha.Problem;
+import io.kha.internal.adoption.AddonEdits;
+import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.AddonScripts;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.render.SettingGroup;
+import io.kha.internal.render.SettingLines;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import java.time.Duration;
 import java.util.List;
@@ -15,18 +22,41 @@ import java.util.Optional;
 
 /** Gives kube-proxy and the cluster's DNS their settings. The first master does the work, and all masters note it. */
 public final class AddonsSet extends SettingsStep {
+    private static final String ID = "settings/addons";
+
     public AddonsSet() {
-        super(
-                "settings/addons",
-                "kube-proxy and the DNS have their settings",
-                SettingGroup.KUBE_PROXY,
-                SettingGroup.DNS);
+        super(ID, "kube-proxy and the DNS have their settings", SettingGroup.KUBE_PROXY, SettingGroup.DNS);
     }
 
     @Override
     Optional<Decision> refusal(List<SettingGroup> due, Seen seen, Fleet fleet) {
+        return switched(seen, fleet).or(() -> silentNode(fleet));
+    }
+
+    /** Pods lose their connections when another program takes the Services over, so the definition only follows what the user has done. */
+    private static Optional<Decision> switched(Seen seen, Fleet fleet) {
+        var wanted = fleet.cluster().serviceProxy().isKubeProxy();
+        var had = SettingNotes.inForce(SettingGroup.KUBE_PROXY, seen, fleet)
+                .map(lines -> !lines.contains(SettingLines.NO_KUBE_PROXY))
+                .orElse(wanted);
+        if (had == wanted || ApiLists.object(fleet, AddonScripts.KUBE_PROXY).isPresent() == wanted) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                wanted
+                        ? Decision.refused(
+                                "serviceProxy",
+                                "the cluster runs without kube-proxy, and kha does not install it in a running cluster",
+                                "keep serviceProxy none; or install the DaemonSet kube-proxy yourself, then plan again")
+                        : Decision.refused(
+                                "serviceProxy",
+                                "the cluster runs kube-proxy, and kha does not take it from a running cluster, which breaks connections",
+                                "remove serviceProxy; or let the network take over as its manual says, run `kubectl -n kube-system delete daemonset kube-proxy`, then plan again"));
+    }
+
+    private static Optional<Decision> silentNode(Fleet fleet) {
         return Where.nodes(fleet.cluster()).stream()
-                .filter(node -> !fleet.answers(node))
+                .filter(node -> fleet.cluster().serviceProxy().isKubeProxy() && !fleet.answers(node))
                 .findFirst()
                 .map(node -> Decision.refused(
                         node.name(),
@@ -48,9 +78,37 @@ public final class AddonsSet extends SettingsStep {
         var minutes = 5L + Where.nodes(cluster).size();
         return due.stream()
                 .filter(group -> ControlPlane.existing(fleet).equals(Optional.of(seen.host())))
+                .filter(group -> group != SettingGroup.KUBE_PROXY
+                        || cluster.serviceProxy().isKubeProxy())
                 .<Op>map(group -> AddonScripts.of(script("set-" + group, seen, cluster))
                         .with(List.of(String.valueOf(minutes)))
                         .detached(Duration.ofMinutes(minutes + 10), ApiLists.disturbedAnd(AddonScripts.CHANGED)))
                 .toList();
+    }
+
+    /** Names what the user has changed in kube-proxy's DaemonSet, if kubeadm is about to write it anew. Reads nothing itself. */
+    public static List<Problem> warnings(Fleet fleet, List<PlannedStep> steps) {
+        var cluster = fleet.cluster();
+        if (Release.of(cluster).printsAddons()
+                || !cluster.serviceProxy().isKubeProxy()
+                || steps.stream()
+                        .noneMatch(step ->
+                                step.id().equals(ID) && step.reason().contains(SettingGroup.KUBE_PROXY + " ("))) {
+            return List.of();
+        }
+        var rewrites = "kubeadm " + cluster.kubernetes()
+                + " writes the DaemonSet anew with the settings, and takes back your changes of ";
+        var remedy =
+                "save them with `kubectl -n kube-system get DaemonSet kube-proxy -o yaml`, and make them again after the apply";
+        try {
+            return ApiLists.object(fleet, AddonScripts.KUBE_PROXY)
+                    .map(daemonSet -> AddonEdits.of(daemonSet, Optional.empty(), Release.of(cluster)))
+                    .filter(lost -> !lost.isEmpty())
+                    .stream()
+                    .map(lost -> Problem.warning("kube-proxy", rewrites + String.join(", ", lost), remedy))
+                    .toList();
+        } catch (UnknownRead u) {
+            return List.of(Problem.warning("kube-proxy", rewrites + "it, if there are any", remedy));
+        }
     }
 }

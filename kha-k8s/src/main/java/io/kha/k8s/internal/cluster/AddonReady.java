@@ -64,7 +64,9 @@ final class AddonReady extends ApiStep {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return Stream.concat(workload.stream(), Stream.of(pods))
+        var nodes = scope.cluster().cloudProvider().filter(cloud -> !everywhere).map(cloud -> NodesReady.NODES);
+        return Stream.of(workload.stream(), Stream.of(pods), nodes.stream())
+                .flatMap(paths -> paths)
                 .<Read<?>>map(Read.Api::new)
                 .toList();
     }
@@ -73,7 +75,8 @@ final class AddonReady extends ApiStep {
     Decision decideOnAnswers(Seen seen, Fleet fleet) {
         var hosts = fleet.cluster().hosts();
         if (workload.filter(path -> isLeftOut(seen, path)).isPresent()
-                || fleet.answering(hosts).size() < hosts.size()) {
+                || fleet.answering(hosts).size() < hosts.size()
+                || (!everywhere && CloudInitialized.isAwaited(seen, fleet))) {
             return Decision.satisfied();
         }
         var all = Doc.list(seen, pods);

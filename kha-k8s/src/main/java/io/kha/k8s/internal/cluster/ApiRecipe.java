@@ -2,6 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import static io.kha.step.Placement.on;
 
+import io.kha.CloudProvider;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Host;
@@ -26,18 +27,23 @@ public final class ApiRecipe {
                 on(kubeadm(ClusterInfoEndpoint::where), new ClusterInfoEndpoint())
                         .after("kubeadm/join-control-plane"),
                 on(kubeadm(KubeProxySettings::where), new KubeProxySettings()),
-                on(kubeadm(api), new KubeProxyEndpoint()),
+                on(kubeadm(ApiRecipe::withKubeProxy), new KubeProxyEndpoint()),
+                on(kubeadm(ApiRecipe::withoutKubeProxy), new KubeProxyAbsent()),
+                on(
+                        ApiRecipe::withCloudController,
+                        new Manifest("cloud/controller", "the cloud's controller", ClusterApi::cloudManifest)),
                 on(ApiRecipe::withFlannel, new Manifest("network/flannel", "flannel", ClusterApi::networkManifest)),
                 on(
                         ApiRecipe::withManifest,
                         new Manifest("network/manifest", "the pods' network", ClusterApi::networkManifest)),
                 on(ApiRecipe::withNetwork, new NodesReady()).after("kubeadm/join-control-plane", "kubeadm/join"),
                 on(ApiRecipe::fromBinaries, new MastersLabelled()),
+                on(ApiRecipe::withCloudAndNetwork, new CloudInitialized()),
                 on(
                         ApiRecipe::fromBinaries,
                         new Manifest("binaries/addons", "rights on kubelets, and the cluster's DNS", Addons::manifest)),
                 on(kubeadm(api), new ControlPlaneReady()),
-                on(kubeadm(api), AddonReady.kubeProxy()),
+                on(kubeadm(ApiRecipe::withKubeProxy), AddonReady.kubeProxy()),
                 on(ApiRecipe::withFlannel, AddonReady.flannel()),
                 on(ApiRecipe::withDns, AddonReady.dns()),
                 on(kubeadm(ApiRecipe::withOneDnsPod), new DnsReplicas()),
@@ -56,6 +62,23 @@ public final class ApiRecipe {
 
     private static List<Host> fromBinaries(Cluster cluster) {
         return cluster.binaries().isPresent() ? List.of(Fleet.API) : List.of();
+    }
+
+    private static List<Host> withKubeProxy(Cluster cluster) {
+        return cluster.serviceProxy().isKubeProxy() ? List.of(Fleet.API) : List.of();
+    }
+
+    private static List<Host> withoutKubeProxy(Cluster cluster) {
+        return cluster.serviceProxy().isKubeProxy() ? List.of() : List.of(Fleet.API);
+    }
+
+    private static List<Host> withCloudController(Cluster cluster) {
+        return cluster.cloudProvider().flatMap(CloudProvider::controller).isPresent() ? List.of(Fleet.API) : List.of();
+    }
+
+    /** A controller need not run on nodes that are not Ready. */
+    private static List<Host> withCloudAndNetwork(Cluster cluster) {
+        return withNetwork(cluster).isEmpty() ? List.of() : withCloudController(cluster);
     }
 
     private static List<Host> withDns(Cluster cluster) {
@@ -85,6 +108,7 @@ public final class ApiRecipe {
                 new EndpointAnswers(),
                 new NodesHealthy(),
                 new NodesAsDefined(),
+                new CloudNodes(),
                 new KubeletsReached(),
                 new ControlPlanePods(),
                 new Leaders(),

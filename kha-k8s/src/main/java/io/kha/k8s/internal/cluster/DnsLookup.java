@@ -97,7 +97,11 @@ final class DnsLookup extends ApiCheck {
                         .ifPresent(what -> findings.error(
                                 node.name(),
                                 what,
-                                "check that kube-proxy runs on the node, and that the pods' network connects the node"
+                                "check that "
+                                        + (cluster.serviceProxy().isKubeProxy()
+                                                ? "kube-proxy runs"
+                                                : "the network replaces kube-proxy")
+                                        + " on the node, and that the pods' network connects the node"
                                         + " with the DNS pods: kubectl -n kube-system get pod -o wide")));
             }
         }

@@ -56,7 +56,9 @@ final class DnsSpread extends ApiStep {
     Decision decideOnAnswers(Seen seen, Fleet fleet) {
         var deployment = Doc.object(seen, DEPLOYMENT);
         var hosts = fleet.cluster().hosts();
-        if (deployment.isEmpty() || fleet.answering(hosts).size() < hosts.size()) {
+        if (deployment.isEmpty()
+                || fleet.answering(hosts).size() < hosts.size()
+                || CloudInitialized.isAwaited(seen, fleet)) {
             return Decision.satisfied();
         }
         var pods = new Pods(Doc.list(seen, PODS)).staying();

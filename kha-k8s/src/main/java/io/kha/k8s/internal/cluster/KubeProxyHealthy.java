@@ -31,11 +31,19 @@ final class KubeProxyHealthy extends ApiCheck {
         var configMap = Doc.object(api, KubeProxyEndpoint.CONFIG_MAP);
         var config = configMap.map(KubeProxyConfig::new);
         var daemonSet = Doc.object(api, KubeProxyEndpoint.DAEMON_SET);
+        if (!cluster.serviceProxy().isKubeProxy()) { // dns/lookup tries a Service
+            daemonSet.ifPresent(found -> findings.error(
+                    "",
+                    "the cluster runs kube-proxy, but the definition has none",
+                    "apply the cluster, which deletes a kube-proxy that has come back"));
+            return;
+        }
         if (config.isEmpty() || daemonSet.isEmpty()) {
             findings.warning(
                     "",
                     "the cluster has no kube-proxy",
-                    "unless another program replaces it, " + installing("kube-proxy"));
+                    "if the network replaces it, set serviceProxy none in the definition; otherwise "
+                            + installing("kube-proxy"));
             return;
         }
         var server = KubeProxyEndpoint.server(cluster);

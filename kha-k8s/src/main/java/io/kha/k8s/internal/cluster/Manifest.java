@@ -1,5 +1,6 @@
 package io.kha.k8s.internal.cluster;
 
+import io.kha.CloudProvider;
 import io.kha.Cluster;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.Doc;
@@ -118,10 +119,11 @@ final class Manifest extends ApiStep {
 
     /** Where a given manifest came from, and its digest; empty for kha's own. */
     private String origin(Cluster cluster) {
-        var source = cluster.network().manifestSource();
-        return cluster.network()
-                .manifest()
-                .filter(given -> id().startsWith("network/"))
+        var cloud = cluster.cloudProvider().filter(provider -> id().startsWith("cloud/"));
+        var source = cloud.map(CloudProvider::controllerSource)
+                .orElse(cluster.network().manifestSource());
+        return cloud.flatMap(CloudProvider::controller)
+                .or(() -> cluster.network().manifest().filter(given -> id().startsWith("network/")))
                 .map(given -> (source.isEmpty() ? "the given manifest" : source) + " (sha256 "
                         + Digests.sha256(given.getBytes(StandardCharsets.UTF_8)) + "): ")
                 .orElse("");

@@ -93,7 +93,8 @@ final class NodesAsDefined extends ApiCheck {
     /** Whether a taint other than Kubernetes' passing ones keeps pods away. */
     private static boolean isTainted(Doc node) {
         return node.at("spec", "taints").items().stream()
-                .anyMatch(taint -> !taint.text("key").startsWith("node.kubernetes.io/"));
+                .anyMatch(taint -> !taint.text("key").startsWith("node.kubernetes.io/")
+                        && !taint.text("key").equals(CloudInitialized.TAINT));
     }
 
     /** The nodes that the definition's hosts have. */
@@ -120,6 +121,7 @@ final class NodesAsDefined extends ApiCheck {
         var addresses = addresses(node);
         return !flags.containsKey("node-ip")
                 && !flags.containsKey("cloud-provider")
+                && cluster.cloudProvider().isEmpty()
                 && !addresses.isEmpty()
                 && !addresses.contains(host.address());
     }

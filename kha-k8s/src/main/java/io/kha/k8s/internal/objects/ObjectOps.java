@@ -37,6 +37,11 @@ public final class ObjectOps {
         return op(what, "POST", list, path, "application/json", body);
     }
 
+    /** Deletes an object. */
+    public static Op.Api delete(String what, String path) {
+        return op(what, "DELETE", path, path, "application/json", Content.of(""));
+    }
+
     private static Op.Api op(String what, String method, String to, String path, String type, Content body) {
         return new Op.Api(what, method, to, type, body, Map.of(new Read.Api(path), Op.Unsettled.UNSETTLED));
     }

@@ -198,7 +198,7 @@ class ChecksTest {
         var given = healthy().absent(KubeProxyEndpoint.CONFIG_MAP);
         assertEquals(
                 List.of(
-                        "WARNING kube-proxy/healthy: the cluster has no kube-proxy: unless another program replaces it, run on a master:"
+                        "WARNING kube-proxy/healthy: the cluster has no kube-proxy: if the network replaces it, set serviceProxy none in the definition; otherwise run on a master:"
                                 + " kubectl -n kube-system get configmap kubeadm-config -o jsonpath='{.data.ClusterConfiguration}' >stored.yaml"
                                 + " && kubeadm init phase addon kube-proxy --config stored.yaml"),
                 found(new KubeProxyHealthy(), given));

@@ -1,0 +1,35 @@
+package io.kha.internal.model;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.internal.util.Lists;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The wait for a cloud's controller, which takes a taint from each node whose machine it has found. */
+public final class InitializedNodes {
+    public static final String CONDITION = "io.kha/Initialized";
+    public static final String TAINT = "node.cloudprovider.kubernetes.io/uninitialized";
+    public static final String REMEDY =
+            "check that the cloud-controller-manager runs (`kubectl get pods -A -o wide`), and read its log. Its pods need"
+                    + " hostNetwork and must tolerate that taint, and it must find each machine by the node's name or provider id";
+
+    private InitializedNodes() {}
+
+    /** A line for each of the named nodes that still waits for the controller. */
+    static List<String> lacking(List<String> names, JsonNode list) {
+        var waiting = Lists.stream(list.path("items"))
+                .collect(Collectors.toMap(
+                        node -> node.at("/metadata/name").asText(),
+                        node -> node.at("/spec/taints").findValuesAsText("key").contains(TAINT),
+                        (a, b) -> a));
+        return names.stream()
+                .filter(name -> waiting.getOrDefault(name, true))
+                .map(
+                        name -> name
+                                + (waiting.containsKey(name)
+                                        ? ": no cloud-controller-manager has initialized the node, so it has the taint "
+                                                + TAINT
+                                        : ": does not exist; the cloud-controller-manager deletes a node whose machine it does not find"))
+                .toList();
+    }
+}

@@ -1,0 +1,65 @@
+package io.kha.k8s.internal.cluster;
+
+import io.kha.Host;
+import io.kha.k8s.internal.json.Doc;
+import io.kha.step.ClusterApi;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.List;
+
+/** {@code cloud/initialized}: waits until the controller that kha has installed has initialized the nodes, for three minutes. */
+final class CloudInitialized extends ApiStep {
+    static final String TAINT = "node.cloudprovider.kubernetes.io/uninitialized";
+
+    CloudInitialized() {
+        super("cloud/initialized", "the cloud's controller has initialized the nodes");
+    }
+
+    static boolean isAwaitedBy(Doc node) {
+        return node.at("spec", "taints").items().stream()
+                .anyMatch(taint -> taint.text("key").equals(TAINT));
+    }
+
+    /** Whether ordinary pods may have no node until the controller comes. Reads nothing in a cluster without a cloud provider. */
+    static boolean isAwaited(Seen api, Fleet fleet) {
+        return fleet.cluster().cloudProvider().isPresent()
+                && NodesAsDefined.nodes(api, fleet.cluster()).values().stream().anyMatch(CloudInitialized::isAwaitedBy);
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of(new Read.Api(NodesReady.NODES));
+    }
+
+    @Override
+    Decision decideOnAnswers(Seen seen, Fleet fleet) {
+        var await = await(fleet);
+        var lacking =
+                ClusterApi.lacking(await, seen.api(NodesReady.NODES).body()).orElseThrow();
+        return lacking.isEmpty() ? Decision.satisfied() : Decision.change(String.join("; ", lacking), await);
+    }
+
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        return Decision.change(OPEN, await(fleet));
+    }
+
+    private static Op.AwaitCondition await(Fleet fleet) {
+        return new Op.AwaitCondition(
+                "the cloud's controller has initialized the nodes",
+                NodesReady.NODES,
+                fleet.answering(NodesReady.nodes(fleet.cluster())).stream()
+                        .map(Host::name)
+                        .toList(),
+                0,
+                "io.kha/Initialized",
+                Duration.ofMinutes(3),
+                Duration.ofSeconds(1));
+    }
+}

@@ -1,0 +1,49 @@
+package io.kha.k8s.internal.cluster;
+
+import io.kha.Cluster;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import java.util.List;
+
+/** {@code cloud/nodes}: the cloud's controller has initialized each node, and each has the provider id of the definition. */
+final class CloudNodes extends ApiCheck {
+    @Override
+    public String id() {
+        return "cloud/nodes";
+    }
+
+    @Override
+    boolean applies(Cluster cluster) {
+        return cluster.cloudProvider().isPresent();
+    }
+
+    @Override
+    List<String> paths(Cluster cluster) {
+        return List.of(NodesReady.NODES);
+    }
+
+    @Override
+    void find(Seen api, Fleet fleet, Findings findings) {
+        var cloud = fleet.cluster().cloudProvider().orElseThrow();
+        NodesAsDefined.nodes(api, fleet.cluster()).forEach((host, node) -> {
+            var has = node.text("spec", "providerID");
+            var wanted = cloud.providerIds().getOrDefault(host.name(), has);
+            if (CloudInitialized.isAwaitedBy(node)) {
+                findings.error(
+                        host.name(),
+                        "no cloud-controller-manager has initialized the node, so it has the taint "
+                                + CloudInitialized.TAINT + " and takes no ordinary pods",
+                        (cloud.controller().isPresent()
+                                        ? "apply the cluster; if the controller runs,"
+                                        : "install the cloud's controller, or give its manifest to the definition's cloudProvider; if it runs,")
+                                + " its log says why it does not find the machine");
+            } else if (!has.equals(wanted)) {
+                findings.error(
+                        host.name(),
+                        "the node has " + (has.isEmpty() ? "no provider id" : "the provider id " + has)
+                                + ", but the definition has " + wanted,
+                        "correct the definition; or if it is right, reset the host with resetHosts and apply, because a node keeps its id");
+            }
+        });
+    }
+}
