@@ -5,7 +5,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** The source of kubeadm, kubelet, kubectl and the CNI plugins. Immutable. Values are checked when a {@link Cluster} is built. */
+/**
+ * The source of kubeadm, kubelet, kubectl and the CNI plugins. Immutable. Values are checked when a {@link Cluster} is built.
+ *
+ * <p>For hosts of several architectures, write <code>{arch}</code> in a path where the releases have {@code amd64} or {@code arm64}. Each host
+ * gets the files for its processor. The same holds for {@link Etcd#programs(Path)} and {@link Images#archives(Path...)}.
+ */
 public sealed interface Programs permits Programs.Folder, Programs.Archive, AptPrograms, Programs.Present {
 
     /**

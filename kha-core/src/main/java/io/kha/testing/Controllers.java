@@ -3,6 +3,7 @@ package io.kha.testing;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.model.Architecture;
 import io.kha.transport.Digests;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The work of kubelets and controllers, done at once whenever the API is asked: nodes are Ready or not, pods are there,
@@ -171,7 +173,13 @@ final class Controllers {
         var version = "v" + KubernetesPrograms.version(host, "kubelet");
         return JsonNodeFactory.instance
                 .objectNode()
-                .put("architecture", "amd64")
+                .put(
+                        "architecture",
+                        Stream.of(Architecture.values())
+                                .filter(each -> each.machine().equals(host.parts().machine))
+                                .map(Architecture::toString)
+                                .findFirst()
+                                .orElse(host.parts().machine))
                 .put("bootID", host.name())
                 .put("containerRuntimeVersion", Kubelet.runtimeVersion(host))
                 .put("kernelVersion", "6.1.0-28-amd64")

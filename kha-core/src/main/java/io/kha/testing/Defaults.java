@@ -16,7 +16,9 @@ final class Defaults {
         fleet.program(
                 "uname",
                 (host, argv, input) -> Program.ok(
-                        argv.contains("-m") ? "x86_64\n" : argv.contains("-r") ? "6.1.0-28-amd64\n" : "Linux\n"));
+                        argv.contains("-m")
+                                ? host.parts().machine + "\n"
+                                : argv.contains("-r") ? "6.1.0-28-amd64\n" : "Linux\n"));
         fleet.program("modprobe", (host, argv, input) -> Program.ok("")); // every module is there
         fleet.program("yum", (host, argv, input) -> Program.ok("Complete!\n"));
         fleet.program("grep", Defaults::grep);

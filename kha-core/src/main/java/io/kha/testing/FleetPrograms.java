@@ -31,6 +31,9 @@ final class FleetPrograms {
         if (!host.hasProgram(argv.get(0))) {
             return new CommandAnswer(127, "", argv.get(0) + ": not found");
         }
+        if (host.parts().isForeign(argv.get(0))) {
+            return new CommandAnswer(126, "", argv.get(0) + ": cannot execute binary file: Exec format error");
+        }
         host.fleet().observer().runs(host, argv);
         try {
             return program.run(host, argv, input);

@@ -1,11 +1,14 @@
 package io.kha.testing;
 
+import io.kha.internal.inventory.Elf;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The parts of a simulated host. Guarded by the fleet's lock. */
 final class HostParts {
@@ -42,6 +45,8 @@ final class HostParts {
     /** The cgroup driver of a Docker that is not told which: cgroupfs where the kernel has cgroups of version 1. */
     String dockerDriver = "systemd";
 
+    String machine = "x86_64";
+
     Duration skew = Duration.ZERO;
 
     /** Whether the kubelet has started since the API was last looked at: only then does it register its node. */
@@ -69,6 +74,17 @@ final class HostParts {
         return program.startsWith("/")
                 ? files.isFile(program)
                 : PATH.stream().anyMatch(folder -> files.isFile(folder + program));
+    }
+
+    /** Whether a program's file is for another processor. */
+    boolean isForeign(String program) {
+        return (program.startsWith("/") ? Stream.of(program) : PATH.stream().map(folder -> folder + program))
+                .map(files::node)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .flatMap(node -> Elf.machine(node.bytes()))
+                .filter(its -> !its.equals(machine))
+                .isPresent();
     }
 
     /** The content of a program's file; empty when it is not there. */

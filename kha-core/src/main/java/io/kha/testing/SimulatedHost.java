@@ -265,6 +265,11 @@ public final class SimulatedHost {
         fleet.changing(() -> parts.skew = by);
     }
 
+    /** Gives it another processor than x86_64, named as {@code uname -m} prints it. Programs with the ELF header of another one do not start. */
+    public void machine(String machine) {
+        fleet.changing(() -> parts.machine = machine);
+    }
+
     HostParts parts() {
         return parts;
     }

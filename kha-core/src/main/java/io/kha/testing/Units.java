@@ -203,7 +203,10 @@ final class Units {
         var environment = unit.environment(files::text);
         var argv = unit.argv(environment);
         var complete = unit.all("EnvironmentFile").stream().allMatch(f -> f.startsWith("-") || files.isFile(f));
-        if (!complete || argv.isEmpty() || !host.hasProgram(argv.get(0))) {
+        if (!complete
+                || argv.isEmpty()
+                || !host.hasProgram(argv.get(0))
+                || host.parts().isForeign(argv.get(0))) {
             failed.add(name); // systemd's status 203/EXEC, or what it calls resources
             return;
         }

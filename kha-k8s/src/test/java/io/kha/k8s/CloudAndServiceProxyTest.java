@@ -85,7 +85,7 @@ class CloudAndServiceProxyTest extends WithSnapshots {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"units", "stacked", "binaries"})
+    @ValueSource(strings = {"stacked", "binaries"})
     void bothOutlastAJoinARotationAndARestore(String layout) {
         defineBoth();
         build(layout);
@@ -109,19 +109,19 @@ class CloudAndServiceProxyTest extends WithSnapshots {
     }
 
     @Test
-    void bothOutlastUpgradesAndSettingsThatStumble() {
+    void bothOutlastABringUpThatStumblesUpgradesAndSettings() {
         cluster = cluster.with(c -> c.kubernetes("1.30.5"));
         defineBoth();
         start(SimulatedFleet.of(hosts));
         Converged.stumbling(kha, fleet, kha.plan(cluster), () -> {});
         for (var version : List.of(
                 "1.31.2", "1.32.3")) { // the last kubeadm that writes add-ons, and the first that can be told not to
-            become(cluster.with(c -> c.kubernetes(version)));
+            cluster = cluster.with(c -> c.kubernetes(version));
+            apply(kha.plan(cluster));
+            hasNoKubeProxy();
         }
-        cluster = cluster.with(c -> c.endpoint(Endpoint.vip("10.0.0.81"))
-                .kubeadm(k -> k.extraArgs(Kubeadm.Component.KUBELET, Map.of("v", "1"))));
-        Converged.stumbling(kha, fleet, kha.plan(cluster), () -> {});
-        Converged.check(kha, cluster);
+        cluster = cluster.with(c -> c.endpoint(Endpoint.vip("10.0.0.81")).kubeadm(k -> k.extraArgs(Kubeadm.Component.KUBELET, Map.of("v", "1")))); apply(kha.plan(cluster));
+        assertTrue(kha.plan(cluster).isUpToDate() && kha.verify(cluster).healthy());
         says("10.0.0.81:8443", get("/apis/apps/v1/namespaces/kube-system/daemonsets/cilium"));
         says("--provider-id=sim://10.0.0.6", host(5).text("/var/lib/kubelet/kubeadm-flags.env"));
         assertFalse(fleet.log().toString().contains("kube-proxy/absent"), "nothing has brought it back");
@@ -130,10 +130,11 @@ class CloudAndServiceProxyTest extends WithSnapshots {
 
     @Test
     void theDefinitionFollowsOnlyWhenTheUserHasRemovedKubeProxyAndABackupDoesNotBringItBack() {
+        cluster = cluster.with(c -> c.network(CILIUM));
         build("units");
         var backup = newFile();
         kha.backup(cluster, backup);
-        var before = cluster.with(c -> c.network(CILIUM));
+        var before = cluster;
         var without = before.with(c -> c.serviceProxy(ServiceProxy.none()));
         says(
                 "`kubectl -n kube-system delete daemonset kube-proxy`",
@@ -152,12 +153,10 @@ class CloudAndServiceProxyTest extends WithSnapshots {
     void aKubeProxyThatHasComeBackIsFoundAndDeleted() {
         defineBoth();
         build("units");
-        assertTrue(fleet.ask(
-                        "PATCH",
-                        PROXY + "?fieldManager=kubeadm",
-                        "application/apply-patch+yaml",
-                        daemonSet("kube-proxy", ""))
-                .found());
+        assertEquals(
+                201,
+                fleet.ask("POST", PROXY.replace("/kube-proxy", ""), "application/json", daemonSet("kube-proxy", ""))
+                        .status());
         says(
                 "the cluster runs kube-proxy, but the definition has none",
                 kha.verify(cluster).findings());

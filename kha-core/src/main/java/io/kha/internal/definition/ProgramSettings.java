@@ -46,7 +46,7 @@ final class ProgramSettings {
             Path.of(""),
             "folder",
             "kubernetes",
-            "A folder on the machine that runs kha, with kubeadm, kubelet, kubectl, and the CNI plugins in cni.",
+            "A folder on the machine that runs kha, with kubeadm, kubelet, kubectl, and the CNI plugins in cni. {arch} in a path stands for amd64 or arm64, as each host needs it.",
             PATH,
             Programs.Folder::path,
             Programs.Folder::new);
@@ -55,7 +55,7 @@ final class ProgramSettings {
                     Path.of(""),
                     "archive",
                     "kubernetes-server-linux-amd64.tar.gz",
-                    "The official kubernetes-server or kubernetes-node archive on the machine that runs kha.",
+                    "The official kubernetes-server or kubernetes-node archive on the machine that runs kha. {arch} in a path stands for amd64 or arm64, as each host needs it.",
                     PATH,
                     Programs.Archive::path,
                     Programs::archive)

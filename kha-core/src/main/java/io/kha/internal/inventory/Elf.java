@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** Reads from a program's ELF header which machine the program is for. */
-final class Elf {
+public final class Elf {
     private final Path program;
     private final byte[] head;
 
@@ -25,6 +25,11 @@ final class Elf {
 
     /** The machine as {@code uname -m} prints it; empty if the file is not in ELF format, such as a script. */
     Optional<String> machine() {
+        return machine(head);
+    }
+
+    /** The same for the bytes of a file. */
+    public static Optional<String> machine(byte[] head) {
         if (head.length < 20 || head[0] != 0x7f || head[1] != 'E' || head[2] != 'L' || head[3] != 'F') {
             return Optional.empty();
         }

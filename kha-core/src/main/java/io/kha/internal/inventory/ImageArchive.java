@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.KhaException;
+import io.kha.internal.model.Architecture;
 import io.kha.internal.model.Shown;
 import java.io.EOFException;
 import java.io.IOException;
@@ -16,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /**
@@ -30,8 +33,8 @@ record ImageArchive(List<String> names, Map<String, String> machines) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Go's names of machines, as images have them. */
-    private static final Map<String, String> MACHINES =
-            Map.of("amd64", "x86_64", "arm64", "aarch64", "ppc64le", "ppc64le", "s390x", "s390x", "riscv64", "riscv64");
+    private static final Map<String, String> MACHINES = Stream.of(Architecture.values())
+            .collect(Collectors.toUnmodifiableMap(Architecture::toString, Architecture::machine));
 
     /** Whether a file could be an image archive: a tar archive, compressed or not. */
     static boolean is(Path path) throws IOException {

@@ -3,6 +3,7 @@ package io.kha.internal.inventory;
 import io.kha.Cluster;
 import io.kha.KhaException;
 import io.kha.Programs;
+import io.kha.internal.model.Architecture;
 import io.kha.internal.model.ProgramFolder;
 import io.kha.step.Inventory;
 import io.kha.transport.Content;
@@ -11,6 +12,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -40,44 +43,16 @@ public final class InventoryReader implements AutoCloseable {
     public Inventory read(Cluster cluster) {
         cache.requireOpen();
         try {
-            var programs = new TreeMap<String, Content.Local>();
-            var source = cluster.programs();
-            if (source instanceof Programs.Folder folder) {
-                folder(programs, folder.path(), cluster);
-            } else if (source instanceof Programs.Archive archive) {
-                folder(programs, cache.unpacked(archive.path(), this), cluster);
-                if (archive.cni().isPresent()) {
-                    var cni = archive.cni().get();
-                    plugins(programs, Files.isDirectory(cni) ? cni : cache.unpacked(cni, this));
-                }
-            }
-            if (cluster.etcd().programs().isPresent()) {
-                var folder = cluster.etcd().programs().get();
-                programs.remove("etcdutl");
-                for (var name : Files.isRegularFile(folder.resolve("etcdutl"))
-                        ? List.of("etcd", "etcdctl", "etcdutl")
-                        : List.of("etcd", "etcdctl")) {
-                    programs.put(name, cache.content(folder.resolve(name)));
-                }
-            }
-            var machines = new TreeMap<String, String>();
-            for (var program : programs.entrySet()) {
-                var elf = Elf.of(program.getValue().path());
-                if (!program.getKey().startsWith("cni/")) {
-                    elf.requireProgram();
-                }
-                elf.machine().ifPresent(machine -> machines.put(program.getKey(), machine));
-            }
-            var etcd = programs.get("etcd");
-            var etcdMachine = machines.get("etcd");
-            if (etcd != null && etcdMachine != null) {
-                cache.etcdRelease(etcd.path()).ifPresent(release -> machines.put("etcd " + release, etcdMachine));
-            }
+            var all = programs(cluster);
+            var machines = new TreeMap<>(all.machines());
+            var archivesFor = new TreeMap<String, String>();
             var archives = new ArrayList<Inventory.Archive>();
             var imagesFor = new TreeMap<String, String>();
             for (var path : archives(cluster)) {
                 var archive = cache.images(path).orElseThrow(() -> new KhaException(path + NO_IMAGES));
                 archives.add(new Inventory.Archive(cache.content(path), archive.names()));
+                var file = cache.content(path).path();
+                MixedInventory.machine(archive).ifPresent(machine -> archivesFor.put("@archive " + file, machine));
                 archive.names()
                         .forEach(name -> imagesFor.merge(
                                 "image " + name,
@@ -86,12 +61,72 @@ public final class InventoryReader implements AutoCloseable {
             }
             imagesFor.values().removeIf(String::isEmpty);
             machines.putAll(imagesFor);
-            return new Inventory(programs, machines, archives);
+            if (new HashSet<>(archivesFor.values()).size() > 1) {
+                machines.putAll(archivesFor);
+            }
+            return new Inventory(all.programs(), machines, archives);
         } catch (IOException e) {
             throw unreadable(e);
         } catch (UncheckedIOException e) {
             throw unreadable(e);
         }
+    }
+
+    private Inventory programs(Cluster cluster) throws IOException {
+        var paths = new ArrayList<Path>();
+        cluster.etcd().programs().ifPresent(paths::add);
+        if (cluster.programs() instanceof Programs.Folder folder) {
+            paths.add(folder.path());
+        } else if (cluster.programs() instanceof Programs.Archive archive) {
+            paths.add(archive.path());
+            archive.cni().ifPresent(paths::add);
+        }
+        var each = new EnumMap<Architecture, Inventory>(Architecture.class);
+        for (var architecture : Architecture.values()) {
+            if (paths.stream().anyMatch(architecture::has)) {
+                each.put(architecture, programs(cluster, architecture));
+            }
+        }
+        return each.size() > 1
+                ? MixedInventory.of(each)
+                : programs(cluster, Architecture.AMD64); // which resolves to the only one
+    }
+
+    private Inventory programs(Cluster cluster, Architecture architecture) throws IOException {
+        var programs = new TreeMap<String, Content.Local>();
+        var source = cluster.programs();
+        if (source instanceof Programs.Folder folder) {
+            folder(programs, architecture.resolve(folder.path()), cluster);
+        } else if (source instanceof Programs.Archive archive) {
+            folder(programs, cache.unpacked(architecture.resolve(archive.path()), this), cluster);
+            if (archive.cni().isPresent()) {
+                var cni = architecture.resolve(archive.cni().get());
+                plugins(programs, Files.isDirectory(cni) ? cni : cache.unpacked(cni, this));
+            }
+        }
+        if (cluster.etcd().programs().isPresent()) {
+            var folder = architecture.resolve(cluster.etcd().programs().get());
+            programs.remove("etcdutl");
+            for (var name : Files.isRegularFile(folder.resolve("etcdutl"))
+                    ? List.of("etcd", "etcdctl", "etcdutl")
+                    : List.of("etcd", "etcdctl")) {
+                programs.put(name, cache.content(folder.resolve(name)));
+            }
+        }
+        var machines = new TreeMap<String, String>();
+        for (var program : programs.entrySet()) {
+            var elf = Elf.of(program.getValue().path());
+            if (!program.getKey().startsWith("cni/")) {
+                elf.requireProgram();
+            }
+            elf.machine().ifPresent(machine -> machines.put(program.getKey(), machine));
+        }
+        var etcd = programs.get("etcd");
+        var etcdMachine = machines.get("etcd");
+        if (etcd != null && etcdMachine != null) {
+            cache.etcdRelease(etcd.path()).ifPresent(release -> machines.put("etcd " + release, etcdMachine));
+        }
+        return new Inventory(programs, machines, List.of());
     }
 
     private static KhaException unreadable(Exception e) {
@@ -128,7 +163,9 @@ public final class InventoryReader implements AutoCloseable {
      */
     private List<Path> archives(Cluster cluster) throws IOException {
         var all = new ArrayList<Path>();
-        for (var path : cluster.images().archives()) {
+        for (var path : cluster.images().archives().stream()
+                .flatMap(given -> Architecture.all(given).stream())
+                .toList()) {
             if (Files.isDirectory(path)) {
                 var found = all.size();
                 try (var files = Files.list(path)) {

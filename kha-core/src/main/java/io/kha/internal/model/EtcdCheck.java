@@ -78,7 +78,7 @@ final class EtcdCheck implements Check {
             return;
         }
         etcd.image().ifPresent(i -> findings.image("etcd.image", i));
-        etcd.programs().ifPresent(folder -> programs(folder, findings));
+        etcd.programs().ifPresent(given -> Architecture.all(given).forEach(folder -> programs(folder, findings)));
         draft.effectiveRuntime().ifPresent(runtime -> withoutEffect(etcd, runtime, findings));
         if (etcd.mode() == Etcd.Mode.CONTAINER
                 && draft.effectiveRuntime()

@@ -36,9 +36,9 @@ final class ImageCheck implements Check {
         for (Path path : draft.images().archives()) {
             var where = "images.archives[" + i++ + "]";
             Paths.exists(where, path, findings);
-            if (Files.isDirectory(path) && Files.isReadable(path)) {
-                leftOut(where, path, findings);
-            }
+            Architecture.all(path).stream()
+                    .filter(each -> Files.isDirectory(each) && Files.isReadable(each))
+                    .forEach(folder -> leftOut(where, folder, findings));
         }
         draft.images().mirrors().forEach((registry, addresses) -> mirrors(registry, addresses, draft, findings));
     }

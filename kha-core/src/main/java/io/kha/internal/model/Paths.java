@@ -9,7 +9,7 @@ final class Paths {
 
     static void exists(String where, Path path, Findings findings) {
         findings.text(where, path.toString());
-        if (!Files.isReadable(path)) {
+        if (!Architecture.all(path).stream().allMatch(Files::isReadable)) {
             findings.error(
                     where,
                     Shown.quoted(path.toString()) + " does not exist or cannot be read",

@@ -20,13 +20,21 @@ final class ProgramCheck implements Check {
     public void check(Draft draft, Findings findings) {
         Programs programs = draft.programs();
         if (programs instanceof Programs.Folder folder) {
+            var needed = ProgramFolder.needed(Optional.ofNullable(draft.binaries()), draft.serviceProxy());
+            // One whole folder will do: an architecture that only workers have needs no control plane. The plan knows
+            // the hosts.
+            var all = Architecture.all(folder.path());
             folder(
-                    folder.path(),
-                    ProgramFolder.needed(Optional.ofNullable(draft.binaries()), draft.serviceProxy()),
+                    all.stream()
+                            .filter(each -> needed.stream().allMatch(name -> ProgramFolder.find(each, name)
+                                    .isPresent()))
+                            .findFirst()
+                            .orElse(all.get(0)),
+                    needed,
                     findings);
         } else if (programs instanceof Programs.Archive archive) {
             findings.text("programs", archive.path().toString());
-            if (!Files.isRegularFile(archive.path())) {
+            if (!Architecture.all(archive.path()).stream().allMatch(Files::isRegularFile)) {
                 findings.error(
                         "programs",
                         Shown.quoted(archive.path().toString()) + " is not a file",

@@ -92,6 +92,11 @@ public record Release(Version version) {
         return since(12);
     }
 
+    /** Whether the images that kubeadm names serve all architectures. Before, their names end in that of the first master. */
+    public boolean mixesArchitectures() {
+        return since(12);
+    }
+
     /** Whether {@code kubeadm join} can skip phases. */
     public boolean joinSkipsPhases() {
         return since(15);

@@ -121,6 +121,26 @@ class GivenArchivesTest {
     }
 
     @Test
+    void eachMachineGetsTheArchivesOfItsArchitecture() throws Exception {
+        var proxy = "[\"registry.k8s.io/kube-proxy:v1.36.2\"]";
+        image("amd64/proxy.tar", proxy, "amd64");
+        image("amd64/apiserver.tar", "[\"registry.k8s.io/kube-apiserver:v1.36.2\"]", "amd64");
+        image("arm64/proxy.tar", proxy, "arm64");
+        var all = read(Programs.present(), folder.resolve("{arch}"));
+        assertEquals(2, all.on("x86_64").archives().size());
+        assertEquals(
+                List.of(folder.resolve("arm64/proxy.tar").toRealPath()),
+                all.on("aarch64").archives().stream()
+                        .map(archive -> archive.file().path())
+                        .toList());
+        assertEquals(
+                Map.of("image registry.k8s.io/kube-apiserver:v1.36.2", "x86_64"),
+                all.on("aarch64").machines());
+        assertEquals(List.of(), all.on("s390x").archives());
+        assertEquals(2, all.on("s390x").machines().size());
+    }
+
+    @Test
     void anArchiveThatWasPackedAgainIsTheSame_andOneWithoutALayerIsRefused() throws Exception {
         var manifest = "[{\"Config\":\"c.json\",\"RepoTags\":[\"r.example.org/a:1\"],\"Layers\":[\"l.tar\"]}]";
         var again = tar(

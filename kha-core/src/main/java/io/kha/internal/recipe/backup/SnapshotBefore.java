@@ -18,6 +18,7 @@ import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.pki.EncryptionFile;
+import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.PkiFiles;
@@ -258,7 +259,7 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements Safeguard {
                     new EtcdContainer(cluster, source, fleet.inventory()).imageInUse(fleet.seen(source)));
         }
         if (!cluster.etcd().isStacked()) {
-            var sent = fleet.inventory().programs().get("etcdctl");
+            var sent = Machine.files(seen, fleet.inventory()).programs().get("etcdctl");
             if (sent != null) {
                 ops.addAll(NeededOps.file(seen, EtcdProgram.path("etcdctl", true), "0755", sent));
             } else if (!Distribution.of(seen).has(seen, "etcd-client")) {

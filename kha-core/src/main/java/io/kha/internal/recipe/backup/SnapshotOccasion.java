@@ -5,6 +5,7 @@ import io.kha.internal.recipe.etcdmember.EtcdContainer;
 import io.kha.internal.recipe.etcdmember.EtcdProgram;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
@@ -90,7 +91,8 @@ public interface SnapshotOccasion {
                 return Optional.of(container.image(member))
                         .filter(image -> !image.equals(container.imageInUse(member)));
             }
-            return Optional.ofNullable(fleet.inventory().programs().get("etcd"))
+            return Optional.ofNullable(
+                            Machine.files(member, fleet.inventory()).programs().get("etcd"))
                     .map(Content::sha256)
                     .filter(sent -> !sent.equals(member.get(ETCD).sha256()));
         }

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.binaries;
 import io.kha.Programs;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.render.FeatureGates;
 import io.kha.internal.render.NodeFlags;
@@ -59,7 +60,7 @@ public record FlagsKnown(UnitProgram program) implements Step {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        var path = ProgramsPlaced.path(program, cluster, fleet.inventory());
+        var path = ProgramsPlaced.path(program, cluster, Machine.files(seen, fleet.inventory()));
         var flags = program.flags(cluster, seen.host(), NodeFlags.Found.NOTHING).entrySet().stream()
                 .filter(flag ->
                         !Set.of("cgroup-driver", "resolv-conf").contains(flag.getKey())) // these come from the host

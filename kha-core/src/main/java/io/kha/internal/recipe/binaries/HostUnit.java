@@ -5,6 +5,7 @@ import io.kha.Host;
 import io.kha.internal.recipe.base.Service;
 import io.kha.internal.recipe.base.Settled;
 import io.kha.internal.recipe.runtime.RuntimeReady;
+import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.DigestDropIn;
 import io.kha.internal.render.Flanneld;
@@ -67,20 +68,19 @@ public record HostUnit(UnitProgram program, Host host, Cluster cluster, Inventor
                 .toList();
     }
 
-    private String path() {
-        return ProgramsPlaced.path(program, cluster, inventory);
-    }
-
     private Stream<Read.File> certificates() {
         return UnitCertificates.of(program, host, cluster).stream().map(leaf -> Read.file(leaf.certificate()));
     }
 
-    private Service service(NodeFlags.Found found, List<String> uses) {
-        return new Service(program.unit(), UnitFiles.of(program, path(), cluster, host, found), List.of(), uses);
+    private Service service(String path, NodeFlags.Found found, List<String> uses) {
+        return new Service(program.unit(), UnitFiles.of(program, path, cluster, host, found), List.of(), uses);
     }
 
     private List<Read<?>> reads() {
-        var reads = new ArrayList<>(service(NodeFlags.Found.NOTHING, List.of()).reads());
+        var reads = new ArrayList<>(
+                service(ProgramsPlaced.path(program, cluster, inventory), NodeFlags.Found.NOTHING, List.of())
+                        .reads());
+        reads.addAll(Machine.reads(inventory));
         certificates().forEach(reads::add);
         reads.add(health().read());
         if (program == UnitProgram.KUBELET) {
@@ -114,7 +114,8 @@ public record HostUnit(UnitProgram program, Host host, Cluster cluster, Inventor
                     seen.get(RESOLVED).isActive());
             uses.add(known ? found.cgroupDriver() : "");
         }
-        var service = service(found, uses);
+        var path = ProgramsPlaced.path(program, cluster, Machine.files(seen, inventory));
+        var service = service(path, found, uses);
         var ops = new ArrayList<>(service.ops(seen));
         ops.replaceAll(op -> known ? op : withoutDriver(op));
         var restart = new Op.Unit(program.unit(), Op.Unit.Action.RESTART);
@@ -125,7 +126,7 @@ public record HostUnit(UnitProgram program, Host host, Cluster cluster, Inventor
             SENT.matcher(seen.text(program.unitPath()))
                     .results()
                     .map(old -> old.group(1))
-                    .filter(old -> !old.equals(path()))
+                    .filter(old -> !old.equals(path))
                     .forEach(old -> ops.add(new Op.Remove(old)));
             ops.add(health().await());
         }

@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.node.KubernetesFiles;
 import io.kha.internal.recipe.node.VersionSkew;
+import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.NamedStep;
@@ -67,7 +68,11 @@ public final class ProgramsPlaced extends NamedStep {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<Read<?>>(OsRelease.READS);
-        places(scope.host(), scope.cluster(), scope.inventory()).values().forEach(path -> reads.add(Read.file(path)));
+        reads.addAll(Machine.reads(scope.inventory()));
+        Machine.choices(scope.inventory())
+                .flatMap(files -> places(scope.host(), scope.cluster(), files).values().stream())
+                .distinct()
+                .forEach(path -> reads.add(Read.file(path)));
         present(scope.host(), scope.cluster()).forEach(path -> reads.add(Read.file(path)));
         Distribution.reads(packages(scope.cluster()).stream()).forEach(reads::add);
         return reads;
@@ -103,12 +108,14 @@ public final class ProgramsPlaced extends NamedStep {
                     "install these programs, name their packages in the definition's binaries, or let kha send them: .programs(Programs.folder(..))");
         }
         var ops = new ArrayList<Op>();
-        places(seen.host(), cluster, fleet.inventory())
+        places(seen.host(), cluster, Machine.files(seen, fleet.inventory()))
                 .forEach((name, path) -> ops.addAll(NeededOps.file(
                         seen,
                         path,
                         "0755",
-                        Objects.requireNonNull(fleet.inventory().programs().get(name)))));
+                        Objects.requireNonNull(Machine.files(seen, fleet.inventory())
+                                .programs()
+                                .get(name)))));
         return Decision.of("programs are missing or have another version", ops);
     }
 }

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.etcdmember;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.recipe.state.Machine;
 import io.kha.step.Decision;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
@@ -17,7 +18,7 @@ import org.semver4j.Semver;
  * clusters"), and some upgrades need a minimum patch release. The version comes from the image's tag.
  */
 public final class EtcdImage {
-    private static final Read.Command MACHINE = Read.command("uname", "-m");
+
     private static final String EXAMPLE = ".etcd(Etcd.external(e -> e.image(\"quay.io/coreos/etcd:v3.5.36\")))";
 
     /** Images that do not start on arm64. Kubernetes' own etcd images of these versions do. */
@@ -39,7 +40,7 @@ public final class EtcdImage {
 
     /** The reads for {@link #arm64Refusal}. */
     public static List<Read<?>> reads(Cluster cluster) {
-        return old(cluster) ? List.of(MACHINE) : List.of();
+        return old(cluster) ? List.of(Machine.READ) : List.of();
     }
 
     private static boolean old(Cluster cluster) {
@@ -49,7 +50,7 @@ public final class EtcdImage {
 
     /** Refuses an etcd before 3.5 on arm64, where it exits at once unless a variable allows the experiment. */
     public static Optional<Decision> arm64Refusal(Seen seen, Cluster cluster) {
-        return old(cluster) && seen.get(MACHINE).out().strip().equals("aarch64")
+        return old(cluster) && seen.get(Machine.READ).out().strip().equals("aarch64")
                 ? Optional.of(Decision.refused(
                         seen.host().name(),
                         "etcd up to 3.4 (" + cluster.etcd().image(cluster.kubernetes())

@@ -7,6 +7,7 @@ import io.kha.internal.recipe.base.ModeChange;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.util.Lists;
@@ -72,7 +73,8 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
 
     /** The digest of the arguments and of the image, or of the program if kha sends it. */
     private String digest(Seen seen, EtcdArguments arguments) {
-        var sent = container() ? null : inventory.programs().get("etcd");
+        var sent =
+                container() ? null : Machine.files(seen, inventory).programs().get("etcd");
         return Digests.sha256((String.join("\n", arguments.lasting())
                                 + (container() ? "\n" + asContainer().image(seen) : "")
                                 + (sent == null ? "" : "\n" + sent.sha256()))
@@ -98,6 +100,7 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
         }
         if (!container()) {
             EtcdUnit.paths(cluster).forEach(path -> reads.add(Read.text(path)));
+            reads.addAll(Machine.reads(inventory));
         }
         return reads;
     }

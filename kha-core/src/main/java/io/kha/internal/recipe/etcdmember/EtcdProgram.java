@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.OsRelease;
+import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
@@ -106,7 +107,7 @@ public final class EtcdProgram extends NamedStep {
 
     /** Whether etcd itself will be installed, not only etcdctl. */
     public static boolean installsEtcd(Seen seen, Fleet fleet) {
-        var ours = fleet.inventory().programs().get("etcd");
+        var ours = Machine.files(seen, fleet.inventory()).programs().get("etcd");
         return ours == null
                 ? !Distribution.of(seen).has(seen, packaged("etcd"))
                 : !seen.file(path("etcd", true)).sha256().equals(ours.sha256());
@@ -125,7 +126,7 @@ public final class EtcdProgram extends NamedStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var decision = unchecked(seen, fleet);
-        var next = fleet.inventory().programs().get("etcd");
+        var next = Machine.files(seen, fleet.inventory()).programs().get("etcd");
         if (next == null || !(decision instanceof Decision.Change) || !replacesEtcd(seen, fleet)) {
             return decision;
         }
@@ -151,7 +152,7 @@ public final class EtcdProgram extends NamedStep {
         var distribution = Distribution.of(seen);
         var packages = new ArrayList<String>();
         for (var program : PROGRAMS) {
-            var ours = fleet.inventory().programs().get(program);
+            var ours = Machine.files(seen, fleet.inventory()).programs().get(program);
             if (ours != null) {
                 ops.addAll(NeededOps.file(seen, path(program, true), "0755", ours));
             } else if (!distribution.has(seen, packaged(program))) {

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.etcdmember;
 
 import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -24,7 +25,7 @@ public final class NextEtcdSent extends NamedStep {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        var next = fleet.inventory().programs().get("etcd");
+        var next = Machine.files(seen, fleet.inventory()).programs().get("etcd");
         return next == null || !EtcdProgram.replacesEtcd(seen, fleet)
                 ? Decision.satisfied()
                 : Decision.of("the member has another etcd", NeededOps.file(seen, PATH, "0755", next));

@@ -6,7 +6,7 @@ import io.kha.Vip;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.HostFiles;
-import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
@@ -18,12 +18,11 @@ import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Refuses hosts that are unfit for a cluster, before any host is changed. */
 public final class HostFacts extends NamedStep {
-    private static final Read.Command MACHINE = Read.command("uname", "-m");
+
     private static final Read.Command USER = Read.command("id", "-u");
     static final Read.Command CLOCK = Read.passing("date", "+%s");
     static final Read.Command SPACE = Read.passing("df", "-Pk", "/etc", "/usr", "/var/lib");
@@ -42,8 +41,8 @@ public final class HostFacts extends NamedStep {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var reads =
-                new ArrayList<Read<?>>(List.of(MACHINE, USER, CLOCK, SPACE, IDENTITY, HostFiles.READ, Roles.KUBELET));
+        var reads = new ArrayList<Read<?>>(
+                List.of(Machine.READ, USER, CLOCK, SPACE, IDENTITY, HostFiles.READ, Roles.KUBELET));
         vip(scope.host(), scope.cluster()).map(HostFacts::link).ifPresent(reads::add);
         if (Release.of(scope.cluster()).needsLinux419()) {
             reads.add(KernelModules.RELEASE);
@@ -73,22 +72,11 @@ public final class HostFacts extends NamedStep {
             return Decision.refused(
                     name, "commands do not run as root", "connect as root or with sudo: Ssh.as(user).sudo()");
         }
-        var machine = CommandOutput.of(seen, MACHINE).strip();
-        var others = new TreeMap<>(fleet.inventory().machines());
-        fleet.inventory().release("etcd").ifPresent(release -> others.remove("etcd " + release));
-        others.entrySet()
-                .removeIf(p -> p.getValue().equals(machine) || !sent(p.getKey(), seen.host(), fleet.cluster()));
-        if (!others.isEmpty()) {
-            var first = others.firstEntry();
-            return Decision.refused(
-                    name,
-                    "the host is " + machine + ", but " + first.getKey() + " is for " + first.getValue()
-                            + (others.size() > 1 ? " (and " + (others.size() - 1) + " more)" : ""),
-                    "give " + (first.getKey().startsWith("image ") ? "images" : "programs") + " for " + machine);
-        }
-        var clock = clock(seen);
-        if (clock.isPresent()) {
-            return clock.get();
+        var unfit = HostMachine.refusal(seen, fleet)
+                .or(() -> HostMachine.mixedTooEarly(seen, fleet))
+                .or(() -> clock(seen));
+        if (unfit.isPresent()) {
+            return unfit.get();
         }
         var identity = seen.text(IDENTITY.path()).strip();
         for (var other : fleet.answering(fleet.cluster().hosts())) {
@@ -120,11 +108,6 @@ public final class HostFacts extends NamedStep {
             throw CommandOutput.unknown(seen, link(vip));
         }
         return exit == 0 || exit == CommandAnswer.NO_PROGRAM;
-    }
-
-    /** Whether a program is sent to a host: etcd's programs to members, all others to nodes. */
-    private static boolean sent(String program, Host host, Cluster cluster) {
-        return (program.startsWith("etcd") ? cluster.etcdMembers() : Where.nodes(cluster)).contains(host);
     }
 
     /** Refuses a host whose clock differs too much from the controller's. */

@@ -11,9 +11,10 @@ import io.kha.step.Scope;
 import io.kha.transport.Read;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reports a wrong clock, a full disk, and a missing file that a flag names. All arise on running hosts, and every plan refuses them. */
+/** Reports a wrong clock, a full disk, a missing file that a flag names, and files for another processor. Every plan refuses them. */
 public final class HostFitCheck extends NamedCheck {
     public HostFitCheck() {
         super("host/fit");
@@ -26,7 +27,10 @@ public final class HostFitCheck extends NamedCheck {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return Lists.concat(List.of(HostFacts.CLOCK, HostFacts.SPACE), FlagFiles.reads(scope.host(), scope.cluster()));
+        return Lists.concat(
+                List.of(HostFacts.CLOCK, HostFacts.SPACE),
+                HostMachine.reads(scope.inventory()),
+                FlagFiles.reads(scope.host(), scope.cluster()));
     }
 
     @Override
@@ -37,7 +41,9 @@ public final class HostFitCheck extends NamedCheck {
                 .map(problem -> error(problem.where(), problem.what(), problem.remedy()));
         var unfit = hosts.stream()
                 .map(fleet::seen)
-                .flatMap(seen -> Stream.concat(HostFacts.clock(seen).stream(), HostFacts.space(seen).stream()))
+                .flatMap(seen ->
+                        Stream.of(HostFacts.clock(seen), HostFacts.space(seen), HostMachine.finding(seen, fleet)))
+                .flatMap(Optional::stream)
                 .map(Decision.Refused.class::cast)
                 .map(refusal ->
                         error(refusal.where(), refusal.what() + ", so plans refuse the host", refusal.remedy()));

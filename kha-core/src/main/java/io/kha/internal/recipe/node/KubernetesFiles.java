@@ -5,6 +5,7 @@ import io.kha.Programs;
 import io.kha.internal.model.ProgramFolder;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.KubeletUnit;
@@ -52,13 +53,16 @@ public final class KubernetesFiles extends NamedStep {
     /** The path of each program on the host; the etcd steps send etcd's programs. */
     public static Map<String, String> places(Inventory inventory) {
         var places = new LinkedHashMap<String, String>();
-        inventory.programs().keySet().stream().sorted().forEach(name -> {
-            if (name.startsWith("cni/")) {
-                places.put(name, "/opt/cni/bin/" + name.substring(4));
-            } else if (!name.startsWith("etcd")) {
-                places.put(name, "/usr/bin/" + name);
-            }
-        });
+        inventory.programs().keySet().stream()
+                .filter(name -> !name.startsWith("@"))
+                .sorted()
+                .forEach(name -> {
+                    if (name.startsWith("cni/")) {
+                        places.put(name, "/opt/cni/bin/" + name.substring(4));
+                    } else if (!name.startsWith("etcd")) {
+                        places.put(name, "/usr/bin/" + name);
+                    }
+                });
         return places;
     }
 
@@ -70,6 +74,7 @@ public final class KubernetesFiles extends NamedStep {
         var reads = new ArrayList<Read<?>>(
                 List.of(Read.text(UNIT), Read.text(UnitFiles.KUBEADM_DROP_IN), new Read.Unit("kubelet.service")));
         reads.addAll(Roles.reads());
+        reads.addAll(Machine.reads(scope.inventory()));
         if (wantsCrictl(scope.cluster(), scope.inventory())) {
             reads.add(CRICTL);
         }
@@ -82,7 +87,7 @@ public final class KubernetesFiles extends NamedStep {
         if (!sent(fleet.cluster())) {
             return Decision.satisfied();
         }
-        var programs = fleet.inventory().programs();
+        var programs = Machine.files(seen, fleet.inventory()).programs();
         var lacking = lacking(fleet);
         if (lacking.isPresent()) {
             return lacking.get();
@@ -139,7 +144,7 @@ public final class KubernetesFiles extends NamedStep {
 
     /** Replaces the host's kubelet if kha sends another. */
     public static List<Op> kubelet(Seen seen, Fleet fleet) {
-        var ours = fleet.inventory().programs().get("kubelet");
+        var ours = Machine.files(seen, fleet.inventory()).programs().get("kubelet");
         var path = "/usr/bin/kubelet";
         return ours == null
                         || !seen.file(path).isFile()

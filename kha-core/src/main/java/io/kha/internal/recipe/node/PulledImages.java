@@ -6,6 +6,7 @@ import io.kha.Nginx;
 import io.kha.Problem;
 import io.kha.internal.model.Balancer;
 import io.kha.internal.model.Release;
+import io.kha.internal.recipe.host.ImageNames;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.render.Flannel;
 import io.kha.step.Fleet;
@@ -110,7 +111,7 @@ public final class PulledImages {
                 .map(Balancer::nginx)
                 .filter(nginx -> nginx.image().equals(Nginx.IMAGE))
                 .ifPresent(nginx -> others.add(nginx.image()));
-        others.removeIf(image -> mirrored.contains(ImagesLoaded.registry(image)));
+        others.removeIf(image -> mirrored.contains(ImageNames.registry(image)));
         all.addAll(others);
         return all.stream();
     }

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.node;
 import io.kha.Host;
 import io.kha.Problem;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.host.ImageNames;
 import io.kha.internal.recipe.runtime.RuntimeCheck;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.Pending;
@@ -61,14 +62,14 @@ public final class SandboxImage {
                 return Optional.empty(); // kha's configuration names the archives' image
             }
             return RuntimeCheck.sandboxImage(seen)
-                    .filter(image -> !cluster.images().mirrors().containsKey(ImagesLoaded.registry(image)))
+                    .filter(image -> !cluster.images().mirrors().containsKey(ImageNames.registry(image)))
                     .filter(image -> cluster.images()
                             .repository()
                             .filter(own -> image.startsWith(own + "/"))
                             .isEmpty())
                     .filter(image -> Stream.concat(archived.stream(), loaded(node, fleet))
-                            .map(ImagesLoaded::full)
-                            .noneMatch(ImagesLoaded.full(image)::equals));
+                            .map(ImageNames::full)
+                            .noneMatch(ImageNames.full(image)::equals));
         } catch (UnknownRead u) {
             return Optional.empty(); // the steps that need these answers say that they are missing
         }

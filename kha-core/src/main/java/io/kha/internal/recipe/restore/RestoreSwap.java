@@ -11,6 +11,7 @@ import io.kha.internal.recipe.etcdmember.EtcdMembership;
 import io.kha.internal.recipe.etcdmember.EtcdProgram;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
+import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.step.Fleet;
@@ -49,7 +50,7 @@ record RestoreSwap(Restore restore, Seen seen, Fleet fleet) {
         var backup = restore.backup().orElseThrow();
         // The data that another restore has prepared is about to go.
         ops.addAll(NeededOps.text(seen, Restore.NOTE.path(), Restore.Stage.BEGUN.note(restore.id())));
-        var etcdutl = fleet.inventory().programs().get("etcdutl");
+        var etcdutl = Machine.files(seen, fleet.inventory()).programs().get("etcdutl");
         if (etcdutl != null && !cluster.etcd().containers(cluster.runtime())) {
             ops.addAll(NeededOps.file(seen, ETCDUTL, "0755", etcdutl));
         }

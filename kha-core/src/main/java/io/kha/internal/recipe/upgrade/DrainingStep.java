@@ -15,6 +15,7 @@ import io.kha.internal.recipe.binaries.ProgramsPlaced;
 import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.node.KubeletRuns;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.workloads.Workloads;
 import io.kha.internal.render.UnitProgram;
@@ -99,7 +100,7 @@ public abstract class DrainingStep extends NamedStep implements BatchedStep, Des
             var endpoint = cluster.endpoint().hostPort();
             var kubelet = cluster.binaries().isEmpty()
                     ? "kubelet"
-                    : ProgramsPlaced.path(UnitProgram.KUBELET, cluster, fleet.inventory());
+                    : ProgramsPlaced.path(UnitProgram.KUBELET, cluster, Machine.files(seen, fleet.inventory()));
             ops.add(HostScript.of(
                             "await-node",
                             host.name(),

@@ -11,6 +11,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.recipe.node.VersionSkew;
+import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
@@ -95,7 +96,8 @@ public final class KubeletAsked extends NamedStep implements MaintenanceStep {
         if (fleet.cluster().programs() instanceof AptPrograms apt) {
             script = script.with(List.of(Distribution.of(seen).isRedHat() ? "dnf" : "apt", apt.version(version)));
         } else {
-            var kubelet = Objects.requireNonNull(fleet.inventory().programs().get("kubelet"));
+            var kubelet = Objects.requireNonNull(
+                    Machine.files(seen, fleet.inventory()).programs().get("kubelet"));
             ops.addAll(NeededOps.file(seen, Names.NEXT_KUBELET, "0755", kubelet));
             script = script.with(List.of("sent", ""));
         }

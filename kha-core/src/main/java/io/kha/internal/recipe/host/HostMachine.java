@@ -1,0 +1,93 @@
+package io.kha.internal.recipe.host;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.model.Architecture;
+import io.kha.internal.model.Release;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.state.Machine;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Inventory;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Whether the definition has programs and images for a host's processor. */
+final class HostMachine {
+    private static final String IMAGE = "image ";
+
+    private HostMachine() {}
+
+    /** The reads for {@link #finding}. */
+    static List<Read<?>> reads(Inventory files) {
+        return files.machines().isEmpty() ? List.of() : List.of(Machine.READ);
+    }
+
+    /** The refusal, without a question to hosts that are sent nothing for a certain processor. */
+    static Optional<Decision> finding(Seen seen, Fleet fleet) {
+        return reads(fleet.inventory()).isEmpty() ? Optional.empty() : refusal(seen, fleet);
+    }
+
+    static Optional<Decision> refusal(Seen seen, Fleet fleet) {
+        var machine = Machine.of(seen);
+        var files = Machine.files(seen, fleet.inventory());
+        var others = new TreeMap<>(files.machines());
+        files.release("etcd").ifPresent(release -> others.remove("etcd " + release));
+        others.entrySet()
+                .removeIf(p -> p.getValue().equals(machine) || !sent(p.getKey(), seen.host(), fleet.cluster()));
+        if (others.isEmpty()) {
+            return Optional.empty();
+        }
+        var first = others.firstEntry();
+        return Optional.of(Decision.refused(
+                seen.host().name(),
+                "the host is " + machine + ", but " + first.getKey() + " is for " + first.getValue()
+                        + (others.size() > 1 ? " (and " + (others.size() - 1) + " more)" : ""),
+                first.getKey().startsWith(IMAGE)
+                        ? "give images for " + machine
+                        : "give programs for " + machine + placeholder(machine)));
+    }
+
+    private static String placeholder(String machine) {
+        return Stream.of(Architecture.values())
+                .filter(each -> each.machine().equals(machine))
+                .map(each -> "; for hosts of several architectures, write " + Architecture.PLACEHOLDER
+                        + " in the path where this one has " + each)
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Refuses a node whose processor differs from the first master's, if the release has an image name for each architecture. */
+    static Optional<Decision> mixedTooEarly(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        if (Release.of(cluster).mixesArchitectures()
+                || cluster.binaries().isPresent()
+                || !Where.nodes(cluster).contains(seen.host())) {
+            return Optional.empty();
+        }
+        return fleet.answering(cluster.masters()).stream()
+                .findFirst()
+                .filter(master -> !Machine.of(fleet.seen(master)).equals(Machine.of(seen)))
+                .map(master -> Decision.refused(
+                        seen.host().name(),
+                        "the host is " + Machine.of(seen) + ", unlike " + master
+                                + ", and kubeadm before 1.12 has images for one architecture only",
+                        "use hosts of one architecture, or Kubernetes 1.12 or later"));
+    }
+
+    /** Whether a file is sent to a host: etcd's programs to members, the control plane to masters, all others to nodes. */
+    private static boolean sent(String name, Host host, Cluster cluster) {
+        if (name.startsWith("etcd")) {
+            return cluster.etcdMembers().contains(host);
+        }
+        if (name.startsWith(IMAGE)) {
+            return Where.nodes(cluster).contains(host)
+                    && ImageNames.isNeeded(name.substring(IMAGE.length()), host, cluster);
+        }
+        return (ImageNames.CONTROL_PLANE.contains(name) ? cluster.masters() : Where.nodes(cluster)).contains(host);
+    }
+}
