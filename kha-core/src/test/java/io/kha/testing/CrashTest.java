@@ -204,6 +204,20 @@ class CrashTest {
         }
     }
 
+    @Test
+    void aKubeadmThatIsCutOffBringsNoKubeProxyWhenItRunsAgain() {
+        var lab = Trial.prepared(Trial.Kind.IN_A_CLOUD);
+        lab.fleet.failAt(p -> p.phase().equals("init/mark-control-plane"), Failure.of(Failure.Kind.CRASH_BEFORE));
+        assertInstanceOf(Outcome.Failed.class, lab.apply());
+        lab.fleet.hosts().forEach(lab.fleet::boot);
+        converges(lab);
+        assertEquals(
+                404,
+                lab.fleet
+                        .ask("GET", "/apis/apps/v1/namespaces/kube-system/daemonsets/kube-proxy", "", "")
+                        .status());
+    }
+
     private static void dies(int before, int after, AtomicInteger died) {
         var lab = new Lab();
         var killer = new Killer(lab.fleet, before, after);

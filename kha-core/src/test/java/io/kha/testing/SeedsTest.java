@@ -55,6 +55,13 @@ class SeedsTest {
     }
 
     @Test
+    void theSameInACloudWithoutKubeProxy() {
+        for (long seed = InACloud.FIRST_SEED; seed < InACloud.FIRST_SEED + 2; seed++) {
+            assertEquals("", new Trial(seed).run(Trial.undisturbed(Trial.Kind.IN_A_CLOUD)));
+        }
+    }
+
+    @Test
     void oneSeedOneTrace() {
         var wanted = undisturbed();
         for (long seed : List.of(0L, 1L, 2L, 5L, 8L, 33L)) {

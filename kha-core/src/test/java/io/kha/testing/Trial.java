@@ -41,6 +41,7 @@ final class Trial {
         MASTER_REPLACED,
         MASTER_INSTALLED_ANEW,
         MASTER_LEAVES,
+        IN_A_CLOUD,
         DUAL_STACK,
         POOLS,
         PROXIES_BROUGHT_UP,
@@ -49,6 +50,9 @@ final class Trial {
         static Kind of(long seed) {
             if (seed < 0) {
                 return seed % 2 == 0 ? PROXIES_BROUGHT_UP : REPLACED_UNDER_PROXIES;
+            }
+            if (InACloud.isFor(seed)) {
+                return IN_A_CLOUD;
             }
             if (TwoFamilies.areFor(seed)) {
                 return DUAL_STACK;
@@ -70,6 +74,7 @@ final class Trial {
                         c.etcd(Etcd.external().extraArgs(Map.of("quota-backend-bytes", "4294967296")));
                     case WORKER_ADDED -> c.workers("10.0.0.11", "10.0.0.12", "10.0.0.13");
                     case UPGRADE -> c.kubernetes("1.37.0");
+                    case IN_A_CLOUD -> InACloud.define(c);
                     case DUAL_STACK -> c.dualStack(TwoFamilies.SECOND);
                     case POOLS ->
                         c.mastersRunPods(true)
@@ -146,6 +151,9 @@ final class Trial {
 
     /** A fleet as it is before things go wrong. */
     static Lab prepared(Kind kind) {
+        if (kind == Kind.IN_A_CLOUD) {
+            return new Lab(kind.cluster(), InACloud.give(SimulatedFleet.of(kind.cluster())));
+        }
         if (kind == Kind.BRING_UP || kind == Kind.PROXIES_BROUGHT_UP) {
             return new Lab(kind.cluster(), bareHosts());
         }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.kha.Backup;
+import io.kha.CloudProvider;
 import io.kha.Cluster;
 import io.kha.Endpoint;
 import io.kha.Etcd;
@@ -68,6 +69,9 @@ final class Walk {
         if (TwoFamilies.areFor(seed)) {
             TwoFamilies.give(site.fleet);
         }
+        if (InACloud.isFor(seed)) {
+            InACloud.mixArchitectures(site.fleet);
+        }
         operator = new Operator(site, log, (plan, loses) -> carryOut(plan, loses, false));
         // Companies give one authority to all their clusters, which then tells none apart.
         var issuer = new Issuer(Lab.seeded(1), () -> Lab.KEYS.get(0));
@@ -96,6 +100,9 @@ final class Walk {
                                     .taints("quiet:PreferNoSchedule")
                                     .kubelet(Map.of("maxPods", 30)))
                             .mastersRunPods(seed % 4 < 2);
+                }
+                if (InACloud.isFor(seed)) {
+                    c.cloudProvider(CloudProvider.external());
                 }
                 if (seed % 2 == 0) {
                     c.pki(p -> p.clusterCa(authority.certificate(), authority.key())

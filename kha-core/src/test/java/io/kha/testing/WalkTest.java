@@ -44,6 +44,11 @@ class WalkTest {
         assertEquals("", walk(TwoFamilies.FIRST_SEED, ""));
     }
 
+    @Test
+    void theSameInACloud() {
+        assertEquals("", walk(InACloud.FIRST_SEED, ""));
+    }
+
     /** The search begins at a seed that has found the gap, and goes on if a change has moved it. */
     @ParameterizedTest
     @CsvSource({

@@ -38,7 +38,7 @@ final class CloudStandIns implements AutoCloseable {
             done; true
             """;
     private static final String CONNECT = """
-            mkdir -p /etc/cni/net.d && echo '{"cniVersion": "0.4.0", "name": "pods", "plugins": [{"type": "bridge", "bridge": "cni0", "isGateway": true,
+            mkdir -p /etc/cni/net.d && echo '{"cniVersion": "0.4.0", "name": "pods", "plugins": [{"type": "bridge", "bridge": "cni0", "isGateway": true, "hairpinMode": true,
               "ipam": {"type": "host-local", "subnet": "10.244.%d.0/24", "routes": [{"dst": "0.0.0.0/0"}]}}]}' >/run/pods.conflist &&
               { cmp -s /run/pods.conflist /etc/cni/net.d/10-pods.conflist || cp /run/pods.conflist /etc/cni/net.d/10-pods.conflist; } &&
               ip route replace 10.244.%d.0/24 via %s && nft -f - <<END
@@ -50,6 +50,7 @@ final class CloudStandIns implements AutoCloseable {
               }
               chain pods { type nat hook prerouting priority -100; jump services; }
               chain host { type nat hook output priority -100; jump services; }
+              chain back { type nat hook postrouting priority 100; ct status dnat ip saddr 10.244.0.0/16 masquerade; }
             }
             END
             """;

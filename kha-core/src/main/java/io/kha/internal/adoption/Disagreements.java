@@ -10,8 +10,8 @@ import io.kha.Problem;
 import io.kha.internal.model.Given;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.render.ApiNames;
-import io.kha.internal.render.PoolKubelet;
 import io.kha.internal.render.CloudFlags;
+import io.kha.internal.render.PoolKubelet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -61,6 +61,9 @@ public final class Disagreements {
             all.add("the host has another CA than " + master.seen().host());
         }
         var has = node.kubeletFlags();
+        if (defined.cloudProvider().isPresent() && !CloudFlags.EXTERNAL.equals(has.get(CloudFlags.PROVIDER))) {
+            all.add("the kubelet's flag " + CloudFlags.PROVIDER + " differs");
+        }
         var settings = defined.node(seen.host());
         var fields = Given.tree("kubelet", node.kubeletFields());
         var ofPool = settings.pool().map(Pool::kubelet).orElse(Map.of());

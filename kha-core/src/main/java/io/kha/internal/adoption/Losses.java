@@ -9,8 +9,8 @@ import io.kha.internal.model.IpFamily;
 import io.kha.internal.pki.BadPemException;
 import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.render.ApiNames;
-import io.kha.internal.render.PoolKubelet;
 import io.kha.internal.render.CloudFlags;
+import io.kha.internal.render.PoolKubelet;
 import io.kha.step.Seen;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -95,6 +95,7 @@ public final class Losses {
         var settings = cluster.node(node.seen().host());
         var own = node.kubeletFlags();
         own.remove("node-ip", IpFamily.nodeIp(cluster, node.seen().host()));
+        own.entrySet().removeAll(CloudFlags.of(cluster, node.seen().host()).entrySet());
         var flags = Documents.differences(own, settings.kubeletArgs());
         warn(
                 name,

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 /** Checks that a cloud's controller can find the machine of each node. */
 final class CloudCheck implements Check {
     private static final String WHERE = "cloudProvider";
+    private static final List<String> FLAGS = List.of("cloud-provider", "provider-id");
 
     /** Without blanks, quotes and variables: kubeadm writes the id into a file of systemd's as it is. */
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._:/@=+()-]{0,1023}");
@@ -33,12 +34,22 @@ final class CloudCheck implements Check {
                     Shown.plain(cloud.trouble()),
                     "give the file, the URL or the text of the cloud-controller-manager's manifest");
         }
-        for (var flag : List.of("cloud-provider", "provider-id")) {
+        for (var flag : FLAGS) {
             if (draft.kubeadm().extraArgs(Kubeadm.Component.KUBELET).containsKey(flag)) {
                 findings.error(
                         "kubeadm.extraArgs.kubelet",
                         "cloudProvider sets the flag " + flag + " already",
                         "remove the flag");
+            }
+        }
+        for (int i = 0; i < draft.pools().size(); i++) {
+            var pool = draft.pools().get(i);
+            if (FLAGS.stream().anyMatch(pool.kubeletArgs()::containsKey)
+                    || pool.kubelet().containsKey("providerID")) {
+                findings.error(
+                        "pools[" + i + "]",
+                        "cloudProvider gives the kubelets their provider and their ids already",
+                        "remove these settings from the pool");
             }
         }
         var nodes = Lists.concat(draft.masters(), draft.workers());

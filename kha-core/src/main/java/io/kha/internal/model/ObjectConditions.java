@@ -37,7 +37,8 @@ public final class ObjectConditions {
     /** A line for each object that lacks the condition; empty for other conditions. Shows no content: the list may have Secrets. */
     public static Optional<List<String>> lacking(Op.AwaitCondition wait, String answer) {
         var condition = wait.condition();
-        if (!Set.of(ROLLED_OUT, GONE, LISTED, ReadyWorkloads.CONDITION).contains(condition)
+        if (!Set.of(ROLLED_OUT, GONE, LISTED, ReadyWorkloads.CONDITION, InitializedNodes.CONDITION)
+                        .contains(condition)
                 && !condition.startsWith(AUTHORITY)) {
             return Optional.empty();
         }
@@ -56,6 +57,9 @@ public final class ObjectConditions {
                     .filter(name -> !listed.contains(name))
                     .map(name -> name + ": does not exist")
                     .toList());
+        }
+        if (condition.equals(InitializedNodes.CONDITION)) {
+            return Optional.of(InitializedNodes.lacking(wait.names(), list));
         }
         var uids = Set.copyOf(wait.names());
         Function<JsonNode, String> lack = condition.equals(ROLLED_OUT)

@@ -94,6 +94,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         var cluster = FoundDefinition.of(
                 claim.isEmpty() ? FoundDefinition.name(found) : claim, found, masters, workers, nodes);
         cluster = FoundPools.added(cluster, found, nodes, losses::add);
+        cluster = FoundChoices.added(cluster, found);
         losses.addAll(Losses.of(found, cluster, nodes));
         losses.addAll(0, cluster.warnings());
         return new Result(cluster, losses);

@@ -4,6 +4,7 @@ import static io.kha.internal.logs.Suspects.CONTROL_PLANE;
 
 import io.kha.Cluster;
 import io.kha.internal.logs.Suspects;
+import io.kha.internal.model.InitializedNodes;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.components.StaticPods;
@@ -26,6 +27,9 @@ public final class WaitedFor {
         var node = Suspects.ofNode(cluster);
         if (op instanceof Op.Await wait) {
             return new Suspects(named(wait.what(), node, cluster), false);
+        }
+        if (op instanceof Op.AwaitCondition wait && wait.condition().equals(InitializedNodes.CONDITION)) {
+            return Suspects.NONE; // the kubelets have done their part
         }
         if (op instanceof Op.AwaitCondition wait) { // a node is not Ready without its network
             var network = Flannel.inPods(cluster) && wait.path().startsWith("/api/v1/nodes");

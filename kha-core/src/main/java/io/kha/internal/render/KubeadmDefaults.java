@@ -40,6 +40,9 @@ final class KubeadmDefaults {
             case KUBELET -> flags.put("node-ip", IpFamily.nodeIp(cluster, host));
             default -> {}
         }
+        if (component == Component.KUBELET) {
+            flags.putAll(CloudFlags.of(cluster, host));
+        }
         var given = component == Component.KUBELET
                 ? cluster.node(host).kubeletArgs()
                 : cluster.kubeadm().extraArgs(component);

@@ -38,6 +38,7 @@ public final class NodeFlags {
                 .set("kubeconfig", UnitProgram.KUBELET.kubeconfig())
                 .set("hostname-override", host.name())
                 .set("node-ip", IpFamily.nodeIp(cluster, host))
+                .set(CloudFlags.of(cluster, host))
                 .before(8, "require-kubeconfig", true)
                 .before(12, "cadvisor-port", 0)
                 .before(15, "allow-privileged", true);

@@ -1,8 +1,8 @@
 package io.kha.internal.recipe.binaries;
 
 import io.kha.Cluster;
-import io.kha.internal.model.IpFamily;
 import io.kha.Host;
+import io.kha.internal.model.IpFamily;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.state.Roles;
