@@ -59,34 +59,39 @@ class InjectionTest {
                     + " Builder.controlPlane address, Builder.controlPlane name, Builder.dnsDomain, Builder.kubernetes, Builder.leaving, Builder.leaving address, Builder.leaving name,"
                     + " Builder.masters, Builder.masters address, Builder.masters name, Builder.serviceSubnet, Builder.workers,"
                     + " Builder.workers address, Builder.workers name, Cluster.name, Cni.backend, Cni.bridge, Cni.flannel,"
-                    + " Cni.image, Cni.manifest, Cni.none, Cni.pluginImage, Cni.podSubnet, Endpoint.existing, Endpoint.vip, Etcd.dataDir, Etcd.external, Etcd.extraArgs key,"
+                    + " Cni.image, Cni.manifest, Cni.none, Cni.pluginImage, Cni.podSubnet,"
+                    + " DualStack.address, DualStack.of, DualStack.podSubnet, DualStack.serviceSubnet, Endpoint.existing, Endpoint.vip, Etcd.dataDir, Etcd.external, Etcd.extraArgs key,"
                     + " Etcd.extraArgs value, Etcd.image, Etcd.members, Etcd.members address, Etcd.members name,"
                     + " Images.login, Images.mirror, Images.repository, Kubeadm.auditPolicy, Kubeadm.certSans, Kubeadm.extraArgs key, Kubeadm.extraArgs value,"
                     + " Kubeadm.ignorePreflight, Kubeadm.kubeProxy key, Kubeadm.kubeProxy value, Kubeadm.kubectlUsers, Kubeadm.kubelet key,"
                     + " Kubeadm.kubelet value, Nginx.image, OperatingSystem.repository, Pki.clusterCa, Pki.etcdCa, Pki.frontProxyCa, Vip.on]";
 
     /** Settings that take no text of these, hostile or harmless, or whose text goes into no file and no command, and why. */
-    private static final Map<String, String> NOWHERE = Map.of(
-            "Builder.leaving name",
-            "only commands on a running cluster have it, and it is an RFC 1123 label: HostileTextTest",
-            "Binaries.dnsImage",
-            "only a manifest of kha-k8s has it, and it is checked as the name of an image",
-            "Binaries.flanneld",
-            "three numbers, for a cluster with Docker and flannel: BinariesTest",
-            "Images.mirror",
-            "a registry and an address, which one text is not: InvalidClusterTest",
-            "Kubeadm.auditPolicy",
-            "a whole document, which is a file of its own: ChangedClusterTest",
-            "Kubeadm.kubectlUsers",
-            "the name of a user whom the host is asked for: KubectlUsersTest",
-            "OperatingSystem.repository",
-            "a file's name is refused unless package managers read it, and its text is nobody else's: SystemCheck",
-            "Pki.clusterCa",
-            "a certificate and its key, which are taken together and as they are: PkiCheckTest",
-            "Pki.etcdCa",
-            "the same",
-            "Pki.frontProxyCa",
-            "the same");
+    private static final Map<String, String> NOWHERE = Map.ofEntries(
+            Map.entry(
+                    "Builder.leaving name",
+                    "only commands on a running cluster have it, and it is an RFC 1123 label: HostileTextTest"),
+            Map.entry(
+                    "Binaries.dnsImage",
+                    "only a manifest of kha-k8s has it, and it is checked as the name of an image"),
+            Map.entry("Binaries.flanneld", "three numbers, for a cluster with Docker and flannel: BinariesTest"),
+            Map.entry("Images.mirror", "a registry and an address, which one text is not: InvalidClusterTest"),
+            Map.entry("Kubeadm.auditPolicy", "a whole document, which is a file of its own: ChangedClusterTest"),
+            Map.entry("Kubeadm.kubectlUsers", "the name of a user whom the host is asked for: KubectlUsersTest"),
+            Map.entry(
+                    "OperatingSystem.repository",
+                    "a file's name is refused unless package managers read it, and its text is nobody else's: SystemCheck"),
+            Map.entry(
+                    "Pki.clusterCa",
+                    "a certificate and its key, which are taken together and as they are: PkiCheckTest"),
+            Map.entry("Pki.etcdCa", "the same"),
+            Map.entry("Pki.frontProxyCa", "the same"),
+            Map.entry("DualStack.address", "an address of the other family, which is checked as one: TwoFamiliesTest"),
+            Map.entry("DualStack.of", "a network of the other family, which is checked as one: TwoFamiliesTest"),
+            Map.entry("DualStack.podSubnet", "a network of the other family, which is checked as one: TwoFamiliesTest"),
+            Map.entry(
+                    "DualStack.serviceSubnet",
+                    "a network of the other family, which is checked as one: TwoFamiliesTest"));
 
     /** What Linux takes as one argument, and some less (MAX_ARG_STRLEN). */
     private static final int MOST = 100_000;

@@ -4,6 +4,7 @@ import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.ContainerRuntime;
+import io.kha.DualStack;
 import io.kha.Endpoint;
 import io.kha.Etcd;
 import io.kha.Host;
@@ -81,6 +82,11 @@ record Place(String name, Part part, Method method, UnaryOperator<Object> argume
 
     static List<Part> parts() {
         var vip = Endpoint.vip("10.0.0.10").on("eth0");
+        var dual = DualStack.of("fd00:10:244::/56", "fd00:10:96::/112")
+                .address("m1", "fd00::11")
+                .address("m2", "fd00::12")
+                .address("m3", "fd00::13")
+                .address("w1", "fd00::21");
         var apt = Programs.apt(a -> a.uri("https://packages.example.org/k8s"));
         return List.of(
                 new Part("", Cluster.Builder.class, Cluster.builder("prod"), (c, v) -> {}),
@@ -89,6 +95,7 @@ record Place(String name, Part part, Method method, UnaryOperator<Object> argume
                 new Part("endpoint", vip.getClass(), vip, (c, v) -> c.endpoint((Endpoint) v)),
                 new Part("nginx", Nginx.class, vip.loadBalancer(), (c, v) -> c.endpoint(vip.nginx(n -> (Nginx) v))),
                 new Part("network", Cni.class, Cni.flannel("10.244.0.0/16"), (c, v) -> c.network((Cni) v)),
+                new Part("dualstack", DualStack.class, dual, (c, v) -> c.dualStack((DualStack) v)),
                 new Part("programs", Programs.class, apt, (c, v) -> c.programs((Programs) v)),
                 new Part("programs", apt.getClass(), apt, (c, v) -> c.programs((Programs) v)),
                 new Part("images", Images.class, Images.pulled(), (c, v) -> c.images((Images) v)),
