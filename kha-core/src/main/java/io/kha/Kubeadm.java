@@ -1,5 +1,7 @@
 package io.kha;
 
+import io.kha.internal.render.PkiFiles;
+import java.util.Optional;
 import io.kha.internal.model.Given;
 import io.kha.internal.model.GivenText;
 import java.util.Arrays;
@@ -79,6 +81,20 @@ public final class Kubeadm {
     /** Sets the port on which the apiserver listens on every master. */
     public Kubeadm bindPort(int port) {
         return with(v -> v.bindPort = port);
+    }
+
+    /**
+     * Sets another folder for kubeadm's certificates, such as kubespray's {@code /etc/kubernetes/ssl}. {@code /etc/kubernetes/pki} is a link to
+     * it then. A running cluster can only give the folder up, by setting {@code /etc/kubernetes/pki}.
+     */
+    public Kubeadm certificatesDir(String folder) {
+        var path = Given.path("certificatesDir", folder);
+        return with(v -> v.certificatesDir = path.equals(PkiFiles.USUAL) ? "" : path);
+    }
+
+    /** kubeadm's folder for certificates; empty for {@code /etc/kubernetes/pki}. */
+    public Optional<String> certificatesDir() {
+        return Optional.of(values.certificatesDir).filter(path -> !path.isEmpty());
     }
 
     /** Sets further flags of a program, with names without dashes. Replaces all flags that were set for this program before. */

@@ -8,6 +8,7 @@ final class KubeadmValues {
     List<String> ignorePreflight = List.of();
     List<String> certSans = List.of();
     int bindPort = 6443;
+String certificatesDir = "";
     Map<Kubeadm.Component, Map<String, String>> extraArgs = Map.of();
     Map<Kubeadm.Component, List<Kubeadm.Volume>> extraVolumes = Map.of();
     Map<String, Object> kubelet = Map.of();
@@ -20,7 +21,7 @@ final class KubeadmValues {
         var copy = new KubeadmValues();
         copy.ignorePreflight = ignorePreflight;
         copy.certSans = certSans;
-        copy.bindPort = bindPort;
+        copy.bindPort = bindPort; copy.certificatesDir = certificatesDir;
         copy.extraArgs = extraArgs;
         copy.extraVolumes = extraVolumes;
         copy.kubelet = kubelet;
@@ -35,7 +36,7 @@ final class KubeadmValues {
         return List.of(
                 ignorePreflight,
                 certSans,
-                bindPort,
+                bindPort, certificatesDir,
                 extraArgs,
                 extraVolumes,
                 kubelet,

@@ -79,6 +79,9 @@ final class Files {
     private final Map<String, Optional<Node>> before = new TreeMap<>();
     private boolean buffered;
     private boolean full;
+/** Whether a link to a folder was ever made. Without one, no path has to be taken apart. */
+private boolean linksFolders;
+
     private long unitChanges;
 
     Files(Changes changes) {
@@ -107,18 +110,27 @@ final class Files {
     }
 
     @Nullable
-    Node node(String path) {
-        return nodes.get(path);
-    }
+    Node node(String path) { return nodes.get(real(path)); }
+
+ /** A path without the links to folders that lie on its way. */
+ private String real(String path) {
+   for (int slash = path.indexOf('/', 1); linksFolders && slash > 0; slash = path.indexOf('/', slash + 1)) {
+     var node = nodes.get(path.substring(0, slash));
+     if (node != null && node.kind() == Kind.LINK) {
+       return Path.of(path.substring(0, slash)).resolveSibling(node.text()).normalize() + path.substring(slash);
+     }
+   }
+   return path;
+ }
 
     boolean isFile(String path) {
-        var node = nodes.get(path);
+        var node = node(path);
         return node != null && node.kind() == Kind.FILE;
     }
 
     /** The text of a regular file; empty when there is none. */
     String text(String path) {
-        var node = nodes.get(path);
+        var node = node(path);
         return node != null && node.kind() == Kind.FILE ? node.text() : "";
     }
 
@@ -126,7 +138,7 @@ final class Files {
     String followed(String path) {
         var at = path;
         for (int i = 0; i < 40; i++) {
-            var node = nodes.get(at);
+            var node = node(at);
             if (node == null || node.kind() != Kind.LINK) {
                 return text(at);
             }
@@ -136,7 +148,7 @@ final class Files {
     }
 
     FileState state(Read.File read) {
-        var node = nodes.get(read.path());
+        var node = node(read.path());
         if (node == null) {
             return FileState.ABSENT;
         }
@@ -158,7 +170,7 @@ final class Files {
     void write(String path, String mode, String owner, byte[] bytes) {
         requireSpace(path);
         requireOwner(owner);
-        var old = nodes.get(path);
+        var old = node(path);
         if (old != null && old.kind() == Kind.DIRECTORY) {
             throw new OpFailure(1, path + ": Is a directory");
         }
@@ -170,10 +182,12 @@ final class Files {
     /** Writes a file that says less than the one it stands for, and has the digest of that one. */
     void write(String path, String mode, String owner, byte[] bytes, String digest) {
         write(path, mode, owner, bytes);
-        Objects.requireNonNull(nodes.get(path)).digest = digest;
+        Objects.requireNonNull(node(path)).digest = digest;
     }
 
     void link(String path, String target) {
+ var there = node(Path.of(path).resolveSibling(target).normalize().toString());
+ linksFolders |= there != null && there.kind() == Kind.DIRECTORY;
         requireSpace(path);
         parents(path);
         changes.mark();
@@ -182,7 +196,7 @@ final class Files {
 
     void mkdir(String path, String mode, String owner) {
         requireOwner(owner);
-        var old = nodes.get(path);
+        var old = node(path);
         if (old != null && old.kind() != Kind.DIRECTORY) {
             throw new OpFailure(1, "mkdir: cannot create directory '" + path + "': File exists");
         }
@@ -196,7 +210,7 @@ final class Files {
 
     /** Removes a file or a link; a folder is refused. */
     void remove(String path) {
-        var old = nodes.get(path);
+        var old = node(path);
         if (old != null && old.kind() == Kind.DIRECTORY) {
             throw new OpFailure(1, "rm: cannot remove '" + path + "': Is a directory");
         }
@@ -243,12 +257,12 @@ final class Files {
         before.clear();
     }
 
-    private void put(String path, @Nullable Node node) {
+    private void put(String given, @Nullable Node node) { var path = real(given);
         if (path.contains("/systemd/")) {
             unitChanges++;
         }
         if (buffered) {
-            before.putIfAbsent(path, Optional.ofNullable(nodes.get(path)));
+            before.putIfAbsent(path, Optional.ofNullable(node(path)));
         } else {
             before.remove(path);
         }
@@ -271,7 +285,7 @@ final class Files {
         nodes.keySet().removeIf(p -> VOLATILE.stream().anyMatch(p::startsWith));
     }
 
-    private void parents(String path) {
+    private void parents(String given) { var path = real(given);
         int slash = path.lastIndexOf('/');
         if (slash <= 0) {
             return;

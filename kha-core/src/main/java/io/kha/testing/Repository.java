@@ -65,7 +65,7 @@ final class Repository {
         add("conntrack-tools", "1.4.7-2.el9", "/usr/sbin/conntrack", "", "");
         add("kubeadm", "", "/usr/bin/kubeadm", "", "");
         add("kubectl", "", "/usr/bin/kubectl", "", "");
-        add("kubelet", "", "/usr/bin/kubelet", "kubelet.service", "/usr/bin/kubelet $KUBELET_ARGS");
+        add("kubelet", "", "/usr/bin/kubelet", "kubelet.service", "/usr/bin/kubelet");
         for (var plain : List.of(
                 "conntrack",
                 "openssl",

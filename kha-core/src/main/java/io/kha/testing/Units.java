@@ -311,7 +311,7 @@ final class Units {
     }
 
     /** The unit file and its drop-ins; null when there is no unit file. */
-    private @Nullable String definition(String name) {
+    @Nullable String definition(String name) {
         refresh();
         return definitions
                 .computeIfAbsent(name, n -> Optional.ofNullable(look(n)))

@@ -161,8 +161,8 @@ class AdoptedClusterTest {
         says(refusal(4), "name a master");
         patch(
                 MAPS + "kubeadm-config",
-                "{data: {ClusterConfiguration: '{etcd: {external: {}}, certificatesDir: /ssl}'}}");
-        says(refusal(0), "podSubnet is not set", "/ssl");
+                "{data: {ClusterConfiguration: '{etcd: {}}'}}");
+        says(refusal(0), "podSubnet is not set");
     }
 
     @Test

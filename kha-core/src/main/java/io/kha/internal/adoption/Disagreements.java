@@ -146,7 +146,7 @@ public final class Disagreements {
         var all = new TreeMap<String, Object>(Map.of(
                 "etcd.extraArgs",
                 cluster.etcd().extraArgs(),
-                "kubeadm.kubelet",
+                "kubeadm.certificatesDir", kubeadm.certificatesDir(), "kubeadm.kubelet",
                 kubeadm.kubelet(),
                 "kubeadm.kubeProxy",
                 kubeadm.kubeProxy(),

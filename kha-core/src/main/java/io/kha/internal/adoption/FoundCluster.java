@@ -1,5 +1,7 @@
 package io.kha.internal.adoption;
 
+import java.util.Map;
+import io.kha.internal.render.PkiFiles;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Host;
 import io.kha.internal.model.Ip;
@@ -13,9 +15,11 @@ import java.util.Map;
  * What the API of a cluster of kubeadm says of its settings and nodes.
  *
  * @param settings the ClusterConfiguration
+ * @param kubeProxyLogin kube-proxy's kubeconfig; empty without kube-proxy
+ * @param machines the names of the workers that a machine-controller makes and replaces, as in kubeone's clusters. They are not among the nodes
  */
 public record FoundCluster(
-        JsonNode settings, JsonNode kubelet, JsonNode kubeProxy, boolean hasKubeProxy, List<JsonNode> nodes) {
+        JsonNode settings, JsonNode kubelet, JsonNode kubeProxy, boolean hasKubeProxy, String kubeProxyLogin, List<JsonNode> nodes, List<String> machines) {
     public static final Read.Api KUBE_PROXY = configMap("kube-proxy");
 
     private static final Read.Api NODES = new Read.Api("/api/v1/nodes");
@@ -40,12 +44,14 @@ public record FoundCluster(
         var kubelet = document(api, KUBELET, "kubelet");
         var versioned = configMap(
                 "kubelet-config-" + settings.path("kubernetesVersion").asText().replaceAll("^v|\\.\\d+$", ""));
-        return new FoundCluster(
+        var nodes = Documents.items(Documents.object(api, NODES).path("items")).toList();
+ return new FoundCluster(
                 settings,
                 kubelet.isMissingNode() && READS.contains(versioned) ? document(api, versioned, "kubelet") : kubelet,
                 document(api, KUBE_PROXY, "config.conf"),
-                Documents.object(api, FoundChoices.KUBE_PROXY).isObject(),
-                Documents.items(Documents.object(api, NODES).path("items")).toList());
+                Documents.object(api, FoundChoices.KUBE_PROXY).isObject(), Documents.object(api, KUBE_PROXY).at("/data/kubeconfig.conf").asText(),
+ nodes.stream().filter(node -> !isMachine(node)).toList(),
+ nodes.stream().filter(FoundCluster::isMachine).map(node -> node.at("/metadata/name").asText()).toList());
     }
 
     private static JsonNode document(Seen api, Read.Api configMap, String key) {
@@ -61,7 +67,9 @@ public record FoundCluster(
                 .toList();
     }
 
-    static boolean isMaster(JsonNode node) {
+    private static boolean isMachine(JsonNode node) { return !isMaster(node) && node.at("/metadata/labels").has("machine-controller/owned-by"); }
+
+ static boolean isMaster(JsonNode node) {
         return node.at("/metadata/labels").has(NodeRoles.CONTROL_PLANE);
     }
 
@@ -103,7 +111,14 @@ public record FoundCluster(
         return settings.path("kubernetesVersion").asText().replaceFirst("^v", "");
     }
 
-    String repository() {
+    String certificatesDir() { return settings.path("certificatesDir").asText(PkiFiles.USUAL).replaceFirst("/$", ""); }
+
+ /** A flag or a path as it would be with the usual folder of certificates. */
+ String inUsualFolder(String text) { return text.replace(certificatesDir() + "/", PkiFiles.FOLDER); }
+
+ 
+
+ String repository() {
         return settings.path("imageRepository").asText("registry.k8s.io");
     }
 

@@ -30,13 +30,6 @@ public final class Obstacles {
                     "set it to the pods' network, and give controllerManager the flag allocate-node-cidrs=false"));
         }
         all.addAll(FoundFamilies.of(found).obstacles());
-        var folder = found.settings().path("certificatesDir").asText(PkiFiles.FOLDER);
-        if (!PkiFiles.FOLDER.equals(folder.replaceFirst("/?$", "/"))) {
-            all.add(Problem.error(
-                    CONFIG,
-                    "the certificates are in " + folder,
-                    "move them to " + PkiFiles.FOLDER + ", where kha expects them"));
-        }
         if (found.runtimes().size() > 1 || !List.of("containerd", "docker").containsAll(found.runtimes())) {
             all.add(Problem.error(
                     "nodes",
@@ -72,7 +65,11 @@ public final class Obstacles {
                         "repair the master, or remove it from the cluster"));
                 continue;
             }
-            var servers = List.of(master.apiserver("etcd-servers").split(","));
+            var folder = found.certificatesDir();
+ if (!folder.equals(PkiFiles.USUAL) && !PkiFiles.leadsTo(master.seen().get(NodeFiles.USUAL_FOLDER), folder)) {
+   all.add(Problem.error(host.name(), "the certificates are in " + folder + ", and " + PkiFiles.USUAL + " is no link to that folder", "on every node, move away what is in its place, and run `ln -s " + folder + " " + PkiFiles.USUAL + "`"));
+ }
+ var servers = List.of(master.apiserver("etcd-servers").split(","));
             if (!found.etcdEndpoints().isEmpty() && !Set.copyOf(servers).equals(Set.copyOf(found.etcdEndpoints()))) {
                 all.add(Problem.error(
                         host.name(),

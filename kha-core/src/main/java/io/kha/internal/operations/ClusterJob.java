@@ -1,5 +1,6 @@
 package io.kha.internal.operations;
 
+import io.kha.internal.recipe.foreign.OtherInstallers;
 import io.kha.Cluster;
 import io.kha.Failure;
 import io.kha.Host;
@@ -149,7 +150,8 @@ public record ClusterJob(
         if (has(recipe, "host/facts") && has(recipe, "settings/files")) { // the first reads the files
             problems.addAll(MissingFiles.problems(fleet, steps, ops));
         }
-        // An error may say the same in other words.
+        problems.addAll(OtherInstallers.problems(fleet, steps));
+// An error may say the same in other words.
         if (!refused && problems.stream().allMatch(p -> p.severity() == Problem.Severity.WARNING)) {
             problems.addAll(RemovedHosts.warnings(fleet, steps));
             problems.addAll(PulledImages.warnings(fleet));

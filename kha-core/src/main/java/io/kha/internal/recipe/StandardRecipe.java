@@ -4,6 +4,7 @@ import static io.kha.internal.recipe.base.Order.inTurn;
 import static io.kha.internal.recipe.base.Order.oneAtATime;
 import static io.kha.step.Placement.on;
 
+import io.kha.internal.recipe.foreign.CertificatesLinked;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Balancer;
@@ -246,6 +247,7 @@ public final class StandardRecipe {
                 oneAtATime(Where::runtimes, new RuntimeAccessSet(true))),
             // Keys and certificates. The keys of service accounts come before the authorities, for which etcd waits: if etcd exists, every master has them.
             List.of(
+                on(CertificatesLinked::nodes, new CertificatesLinked()),
                 on(MASTERS, new ServiceAccountKeysPlaced()),
                 on(Where.when(cluster -> !OutsideAuthority.outside(cluster), MASTERS), new AuthoritiesPlaced()),
                 on(Where.when(cluster -> cluster.binaries().isPresent(), HOSTS), new TrustPlaced()).after("pki/service-accounts", "pki/authorities"),

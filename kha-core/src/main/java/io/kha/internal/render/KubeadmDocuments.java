@@ -114,7 +114,7 @@ public final class KubeadmDocuments {
                 .set("clusterName", cluster.name())
                 .set("kubernetesVersion", "v" + cluster.kubernetes())
                 .set("controlPlaneEndpoint", cluster.endpoint().hostPort())
-                .set("imageRepository", cluster.images().repository())
+                .set("imageRepository", cluster.images().repository()) .set("certificatesDir", cluster.kubeadm().certificatesDir())
                 .set(
                         "networking",
                         new Tree()

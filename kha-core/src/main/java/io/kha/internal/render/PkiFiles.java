@@ -1,5 +1,8 @@
 package io.kha.internal.render;
 
+import io.kha.transport.FileState;
+import java.util.List;
+
 /**
  * The paths of certificates and keys on the hosts, where kubeadm and etcd expect them. Add {@link #CERTIFICATE} or {@link #KEY} to the
  * path of a pair.
@@ -12,7 +15,9 @@ public final class PkiFiles {
     public static final String KEY = ".key";
 
     /** The folder of all certificates and keys, except etcd's. */
-    public static final String FOLDER = "/etc/kubernetes/pki/";
+    public static final String FOLDER = PkiFiles.USUAL + "/";
+    /** The same as kubeadm's {@code certificatesDir}. */
+    public static final String USUAL = "/etc/kubernetes/pki";
 
     /** The cluster's CA. */
     public static final String CLUSTER_CA = FOLDER + "ca";
@@ -48,4 +53,9 @@ public final class PkiFiles {
     public static final String ETCD_PEER = ETCD_FOLDER + "/peer";
 
     private PkiFiles() {}
+
+ /** Whether {@link #USUAL}, in this state, is a link to a folder beside it. */
+ public static boolean leadsTo(FileState usual, String folder) {
+   return usual.kind() == FileState.Kind.LINK && List.of(folder, folder.replace("/etc/kubernetes/", "")).contains(usual.sha256().replaceFirst("/$", ""));
+ }
 }

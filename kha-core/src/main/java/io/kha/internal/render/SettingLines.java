@@ -24,6 +24,7 @@ public final class SettingLines {
 
     private static final String CLUSTER = "ClusterConfiguration";
     private static final String REPOSITORY = "imageRepository";
+private static final String CERTIFICATES = "certificatesDir";
 
     private final Map<String, JsonNode> documents;
     private final Set<String> defaults;
@@ -78,7 +79,7 @@ public final class SettingLines {
                     case CONTROLLER_MANAGER -> program(Component.CONTROLLER_MANAGER, "/controllerManager");
                     case SCHEDULER -> program(Component.SCHEDULER, "/scheduler");
                     case CERTIFICATE_NAMES -> Stream.concat(names(), value("controlPlaneEndpoint"));
-                    case KUBELET -> fields(KubeadmDefaults.KUBELET, at("KubeletConfiguration", ""));
+                    case KUBELET -> Stream.concat(fields(KubeadmDefaults.KUBELET, at("KubeletConfiguration", "")), value(CERTIFICATES));
                     case KUBELET_FLAGS ->
                         Stream.of("InitConfiguration", "JoinConfiguration")
                                 .flatMap(kind ->
@@ -115,7 +116,7 @@ public final class SettingLines {
                 .map(volume -> "volume " + volume.path("mountPath").asText() + "="
                         + volume.path("hostPath").asText()
                         + (volume.path("readOnly").asBoolean() ? " read-only" : ""));
-        return Stream.of(flags(component, at(CLUSTER, path + "/extraArgs")), volumes, value(REPOSITORY))
+        return Stream.of(flags(component, at(CLUSTER, path + "/extraArgs")), volumes, value(REPOSITORY), value(CERTIFICATES))
                 .flatMap(each -> each);
     }
 

@@ -75,13 +75,13 @@ ClusterConfiguration:
   - (apiServer|controllerManager|scheduler|etcd.local).extra(Args|Volumes)=.*|etcd.(local.dataDir|external)=.*
   - apiServer.timeoutForControlPlane=.*
   - caCertificateValidityPeriod=87600h0m0s|certificateValidityPeriod=8760h0m0s
-  - certificatesDir=/etc/kubernetes/pki
+  - certificatesDir=.*
   - encryptionAlgorithm=RSA-2048
   - (dns|proxy).disabled=true # kha keeps these
 KubeletConfiguration:
   - (apiVersion|kind|cgroupDriver|containerRuntimeEndpoint)=.*
   - (authentication.webhook.|authorization.webhook.)?\w+=0s
-  - authentication.(anonymous.enabled=false|webhook.enabled=true|x509.clientCAFile=/etc/kubernetes/pki/ca.crt)
+  - authentication.(anonymous.enabled=false|webhook.enabled=true|x509.clientCAFile=/etc/kubernetes/(pki|ssl)/ca.crt)
   - authorization.mode=Webhook
   - healthzBindAddress=127.0.0.1|healthzPort=10248
   - logging\.[\w.]+=0

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.kubeadm;
 
+import io.kha.internal.recipe.endpoint.EndpointReached;
 import io.kha.Host;
 import io.kha.PlannedStep;
 import io.kha.Problem;
@@ -44,7 +45,8 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return Lists.concat(NodeFiles.reads(scope.cluster().masters().contains(scope.host())), Ownership.READS);
+        var cluster = scope.cluster();
+ return Lists.concat(NodeFiles.reads(cluster.masters().contains(scope.host())), Ownership.READS, EndpointReached.isForeignProxy(cluster) ? List.of(EndpointReached.connecting(cluster)) : List.of());
     }
 
     /** Whether a host is a node that no cluster of kha's has claimed. */

@@ -42,7 +42,12 @@ final class DnsLookup extends ApiCheck {
         return "dns/lookup";
     }
 
-    private static String name(Cluster cluster) {
+    /** The first name server that the kubelets give to pods. Other installers have their own, such as a cache on each node. */
+ private static String server(Cluster cluster) {
+   return cluster.kubeadm().kubelet().get("clusterDNS") instanceof List<?> own && !own.isEmpty() ? String.valueOf(own.get(0)) : cluster.clusterDns();
+ }
+
+ private static String name(Cluster cluster) {
         return "kubernetes.default.svc." + cluster.dnsDomain();
     }
 
@@ -64,7 +69,7 @@ final class DnsLookup extends ApiCheck {
 
     static Read.Command read(Cluster cluster) {
         return new Read.Command(
-                List.of("bash", "-c", SCRIPT, ASK, cluster.clusterDns(), question(cluster)),
+                List.of("bash", "-c", SCRIPT, ASK, server(cluster), question(cluster)),
                 Duration.ofSeconds(25),
                 true);
     }
@@ -114,7 +119,7 @@ final class DnsLookup extends ApiCheck {
             return Optional.empty();
         }
         var who = answer.group(1).equals("host") ? "the node" : "a pod on the node";
-        var dns = "the cluster's DNS at " + cluster.clusterDns();
+        var dns = "the cluster's DNS at " + server(cluster);
         if (answer.group(2) == null) {
             return Optional.of(dns + " does not answer " + who);
         }

@@ -1,0 +1,79 @@
+package io.kha.internal.recipe.foreign;
+
+import io.kha.Host;
+import io.kha.PlannedStep;
+import io.kha.Problem;
+import io.kha.internal.adoption.NodeFiles;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.endpoint.EndpointReached;
+import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.step.Fleet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Refuses work that would not reach the kubelets, or not fit the proxies, that another installer has set up. adopt/node reads for it. */
+public final class OtherInstallers {
+    private static final String PROGRAMS = "kubernetes/(files|packages)|upgrade/kubelet";
+    private static final String JOIN = "kubeadm/join(-control-plane|-stacked)?";
+    private static final String SETTINGS = "settings/(kubelet|address)|kubelet/pool|kubeadm/init|" + JOIN;
+
+    private OtherInstallers() {}
+
+    public static List<Problem> problems(Fleet fleet, List<PlannedStep> steps) {
+        var problems = new ArrayList<Problem>();
+        var moved = hosts(fleet, steps, PROGRAMS, host -> !new NodeFiles(fleet.seen(host)).takesKhasPrograms());
+        if (!moved.isEmpty()) {
+            problems.add(Problem.error(
+                    "programs",
+                    "kha would install Kubernetes' programs in /usr/bin, but another installer's unit starts the kubelet on " + moved,
+                    "keep Programs.present(); or first " + NodeFiles.HAND_OVER));
+        }
+        var deaf = hosts(fleet, steps, SETTINGS, host -> new NodeFiles(fleet.seen(host)).ignoresKubeadm());
+        if (!deaf.isEmpty()) {
+            problems.add(Problem.error(
+                    "kubeadm",
+                    "the plan gives kubelets new settings, but these are started without kubeadm's: " + deaf,
+                    "first " + NodeFiles.HAND_OVER));
+        }
+        if (EndpointReached.isForeignProxy(fleet.cluster())) {
+            proxies(fleet, steps, problems);
+        }
+        return problems;
+    }
+
+    private static void proxies(Fleet fleet, List<PlannedStep> steps, List<Problem> problems) {
+        var cluster = fleet.cluster();
+        var endpoint = "the endpoint " + cluster.endpoint().hostPort() + " is a proxy on each node that kha does not run";
+        var without = hosts(fleet, steps, JOIN, host -> ControlPlane.existing(fleet).isPresent()
+                && !fleet.seen(host).get(EndpointReached.connecting(cluster)).ok());
+        if (!without.isEmpty()) {
+            problems.add(Problem.error(
+                    "endpoint",
+                    endpoint + ", and these hosts cannot join without one: " + without,
+                    "first apply the definition with .endpoint(Endpoint.nodeProxy()) and without these hosts"));
+        }
+        if (steps.stream().anyMatch(step -> step.id().matches("leaving/nodes|reset/nodes|upgrade/dead-nodes"))) {
+            problems.add(Problem.warning(
+                    "endpoint",
+                    endpoint + ", so a master that goes stays in the proxies' lists",
+                    "take such a master out of their configuration"));
+        }
+    }
+
+    /** The nodes with one of these steps for which a test holds. A recipe without adopt/node has not read what the tests need. */
+    private static List<Host> hosts(Fleet fleet, List<PlannedStep> steps, String ids, Predicate<Host> test) {
+        Set<String> names = steps.stream()
+                .filter(step -> step.id().matches(ids))
+                .map(PlannedStep::host)
+                .collect(Collectors.toSet());
+        return Where.adoptable(Where::nodes).apply(fleet.cluster()).stream()
+                .filter(host -> names.contains(host.name()))
+                .filter(host -> Ownership.ifKnown(() -> Optional.of(test.test(host))).orElse(false))
+                .toList();
+    }
+}
