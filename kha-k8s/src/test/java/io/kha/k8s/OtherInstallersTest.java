@@ -139,7 +139,8 @@ class OtherInstallersTest {
         kept = kept.with(c -> c.programs(MADE.programs()).endpoint(Endpoint.nodeProxy()));
         Converged.to(kha, kept);
         kept = kept.with(c -> c.workers(HOSTS.subList(2, 4)));
-        try { Converged.to(kha, kept); } finally { System.out.println("DBG " + host(3).unit("kubelet.service") + host(3).text("/var/lib/kubelet/config.yaml") + host(3).text("/etc/containerd/config.toml")+ host(3).text("/etc/kubernetes/kubelet.conf").lines().filter(l -> l.contains("server")).toList() + fleet.ask("GET", "/api/v1/nodes/node4.example.org", "", "").body()); } assertTrue(host(3).file(SSL + "/ca.crt").isFile());
+        Converged.to(kha, kept);
+assertTrue(host(3).file(SSL + "/ca.crt").isFile());
         kept = kept.with(c -> c.kubeadm(k -> k.certificatesDir("/etc/kubernetes/pki")));
         says(ids(Converged.to(kha, kept)), "settings/control-plane", "settings/kubelet");
         assertFalse(fleet.ask("GET", "/api/v1/namespaces/kube-system/configmaps/kubeadm-config", "", "").body().contains(SSL));
@@ -175,7 +176,7 @@ class OtherInstallersTest {
                         .extraArgs(Component.KUBELET, Map.of("volume-plugin-dir", "/var/lib/kubelet/volumeplugins", "pod-max-pids", "-1")))
                 .kubernetes("1.33.4"));
         fleet = SimulatedFleet.of(made);
-        byHand(fleet, made);
+        byHand(fleet, made); fleet.hosts().forEach(host -> host.write("/etc/hosts", "127.0.0.1 localhost\n"));
         kha = Built.kha(fleet);
         patch(fleet, "/api/v1/nodes/" + HOSTS.get(2).name(), "{metadata: {labels: {machine-controller/owned-by: x}}}");
         var found = kha.adopt(HOSTS.get(0));

@@ -122,14 +122,14 @@ public final class Losses {
                 "move them to KUBELET_EXTRA_ARGS in /etc/default/kubelet or /etc/sysconfig/kubelet");
         var kept = found.kubeletFields();
  var file = node.ignoresKubeadm() && node.seen().get(NodeFiles.OWN_KUBELET).isFile() ? NodeFiles.OWN_KUBELET : NodeFiles.KUBELET;
- var own = NodeFiles.chosenFields(Documents.first(node.seen().text(file.path())));
+ var fields = NodeFiles.chosenFields(Documents.first(node.seen().text(file.path())));
         settings.pool().ifPresent(pool -> pool.kubelet()
                 .keySet()
                 .forEach(field -> kept.put(field, settings.kubelet().get(field))));
         warn(
                 name,
                 file.path() + " differs from the ConfigMap kubelet-config, and the next upgrade or change of settings takes this back",
-                Documents.differences(Given.tree(name, own), Given.tree(name, kept)),
+                Documents.differences(Given.tree(name, fields), Given.tree(name, kept)),
                 "put what all nodes should have into the ConfigMap, then adopt again");
     }
 

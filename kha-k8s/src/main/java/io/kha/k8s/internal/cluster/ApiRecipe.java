@@ -42,8 +42,8 @@ public final class ApiRecipe {
                 on(
                         ApiRecipe::fromBinaries,
                         new Manifest("binaries/addons", "rights on kubelets, and the cluster's DNS", Addons::manifest)),
-                on(kubeadm(api), new ControlPlaneReady()),
-                on(kubeadm(ApiRecipe::withKubeProxy), AddonReady.kubeProxy()),
+                on(kubeadm(api), new ControlPlaneReady()).after("kubeadm/join-control-plane"),
+                on(kubeadm(ApiRecipe::withKubeProxy), AddonReady.kubeProxy()).after("kubeadm/join"),
                 on(ApiRecipe::withFlannel, AddonReady.flannel()),
                 on(ApiRecipe::withDns, AddonReady.dns()),
                 on(kubeadm(ApiRecipe::withOneDnsPod), new DnsReplicas()),
