@@ -1,15 +1,15 @@
 package io.kha;
 
-import io.kha.internal.render.PkiFiles;
-import java.util.Optional;
 import io.kha.internal.model.Given;
 import io.kha.internal.model.GivenText;
+import io.kha.internal.render.PkiFiles;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;

@@ -8,7 +8,7 @@ final class KubeadmValues {
     List<String> ignorePreflight = List.of();
     List<String> certSans = List.of();
     int bindPort = 6443;
-String certificatesDir = "";
+    String certificatesDir = "";
     Map<Kubeadm.Component, Map<String, String>> extraArgs = Map.of();
     Map<Kubeadm.Component, List<Kubeadm.Volume>> extraVolumes = Map.of();
     Map<String, Object> kubelet = Map.of();
@@ -21,7 +21,8 @@ String certificatesDir = "";
         var copy = new KubeadmValues();
         copy.ignorePreflight = ignorePreflight;
         copy.certSans = certSans;
-        copy.bindPort = bindPort; copy.certificatesDir = certificatesDir;
+        copy.bindPort = bindPort;
+        copy.certificatesDir = certificatesDir;
         copy.extraArgs = extraArgs;
         copy.extraVolumes = extraVolumes;
         copy.kubelet = kubelet;
@@ -36,7 +37,8 @@ String certificatesDir = "";
         return List.of(
                 ignorePreflight,
                 certSans,
-                bindPort, certificatesDir,
+                bindPort,
+                certificatesDir,
                 extraArgs,
                 extraVolumes,
                 kubelet,

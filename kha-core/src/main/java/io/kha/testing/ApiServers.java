@@ -65,10 +65,13 @@ final class ApiServers {
 
     /** The apiserver that answers a host at an address, which may be that of the host's own proxy. */
     Optional<ApiServer> at(SimulatedHost from, String address, int port) {
- if (address.equals(NodeProxies.ADDRESS) && !NodeProxies.exist(fleet, port)) { // somebody else's proxy is a static pod of that name
-   var proxy = from.below(StaticPods.FOLDER).stream().anyMatch(path -> path.contains("proxy"));
-   return of(from).stream().filter(server -> proxy || (server.host() == from && server.port() == port)).findFirst();
- }
+        if (address.equals(NodeProxies.ADDRESS)
+                && !NodeProxies.exist(fleet, port)) { // somebody else's proxy is a static pod of that name
+            var proxy = from.below(StaticPods.FOLDER).stream().anyMatch(path -> path.contains("proxy"));
+            return of(from).stream()
+                    .filter(server -> proxy || (server.host() == from && server.port() == port))
+                    .findFirst();
+        }
         return address.equals(NodeProxies.ADDRESS) && NodeProxies.exist(fleet, port)
                 ? all().stream()
                         .filter(server -> NodeProxies.leads(from, port, server))

@@ -27,7 +27,13 @@ final class Defaults {
         fleet.program("cat", Defaults::cat);
         fleet.program("ls", Defaults::ls);
         fleet.program("test", Defaults::test);
- fleet.program("ln", (host, argv, input) -> { if (!argv.get(1).equals("-sfn")) { return unknown(argv); } host.link(argv.get(3), argv.get(2)); return Program.ok(""); });
+        fleet.program("ln", (host, argv, input) -> {
+            if (!argv.get(1).equals("-sfn")) {
+                return unknown(argv);
+            }
+            host.link(argv.get(3), argv.get(2));
+            return Program.ok("");
+        });
         fleet.program("systemctl", Defaults::systemctl);
         fleet.program("swapoff", (host, argv, input) -> {
             host.write(
@@ -105,10 +111,10 @@ final class Defaults {
             return Program.ok("");
         }
         if (argv.get(1).equals("cat")) {
- var text = host.parts().units.definition(argv.get(2));
- return text == null ? Program.failed(1, "No files found for " + argv.get(2) + ".\n") : Program.ok(text);
- }
- if (argv.get(1).equals("restart")) {
+            var text = host.parts().units.definition(argv.get(2));
+            return text == null ? Program.failed(1, "No files found for " + argv.get(2) + ".\n") : Program.ok(text);
+        }
+        if (argv.get(1).equals("restart")) {
             host.parts().units.restart(argv.get(2), false);
             return Program.ok("");
         }

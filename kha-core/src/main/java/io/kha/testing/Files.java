@@ -79,8 +79,8 @@ final class Files {
     private final Map<String, Optional<Node>> before = new TreeMap<>();
     private boolean buffered;
     private boolean full;
-/** Whether a link to a folder was ever made. Without one, no path has to be taken apart. */
-private boolean linksFolders;
+    /** Whether a link to a folder was ever made. Without one, no path has to be taken apart. */
+    private boolean linksFolders;
 
     private long unitChanges;
 
@@ -110,18 +110,23 @@ private boolean linksFolders;
     }
 
     @Nullable
-    Node node(String path) { return nodes.get(real(path)); }
+    Node node(String path) {
+        return nodes.get(real(path));
+    }
 
- /** A path without the links to folders that lie on its way. */
- private String real(String path) {
-   for (int slash = path.indexOf('/', 1); linksFolders && slash > 0; slash = path.indexOf('/', slash + 1)) {
-     var node = nodes.get(path.substring(0, slash));
-     if (node != null && node.kind() == Kind.LINK) {
-       return Path.of(path.substring(0, slash)).resolveSibling(node.text()).normalize() + path.substring(slash);
-     }
-   }
-   return path;
- }
+    /** A path without the links to folders that lie on its way. */
+    private String real(String path) {
+        for (int slash = path.indexOf('/', 1); linksFolders && slash > 0; slash = path.indexOf('/', slash + 1)) {
+            var node = nodes.get(path.substring(0, slash));
+            if (node != null && node.kind() == Kind.LINK) {
+                return Path.of(path.substring(0, slash))
+                                .resolveSibling(node.text())
+                                .normalize()
+                        + path.substring(slash);
+            }
+        }
+        return path;
+    }
 
     boolean isFile(String path) {
         var node = node(path);
@@ -186,8 +191,8 @@ private boolean linksFolders;
     }
 
     void link(String path, String target) {
- var there = node(Path.of(path).resolveSibling(target).normalize().toString());
- linksFolders |= there != null && there.kind() == Kind.DIRECTORY;
+        var there = node(Path.of(path).resolveSibling(target).normalize().toString());
+        linksFolders |= there != null && there.kind() == Kind.DIRECTORY;
         requireSpace(path);
         parents(path);
         changes.mark();
@@ -257,7 +262,8 @@ private boolean linksFolders;
         before.clear();
     }
 
-    private void put(String given, @Nullable Node node) { var path = real(given);
+    private void put(String given, @Nullable Node node) {
+        var path = real(given);
         if (path.contains("/systemd/")) {
             unitChanges++;
         }
@@ -285,7 +291,8 @@ private boolean linksFolders;
         nodes.keySet().removeIf(p -> VOLATILE.stream().anyMatch(p::startsWith));
     }
 
-    private void parents(String given) { var path = real(given);
+    private void parents(String given) {
+        var path = real(given);
         int slash = path.lastIndexOf('/');
         if (slash <= 0) {
             return;

@@ -1,10 +1,10 @@
 package io.kha.testing;
 
-import io.kha.internal.render.PkiFiles;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.render.KubeadmSettings;
+import io.kha.internal.render.PkiFiles;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -82,8 +82,10 @@ final class KubeadmNode {
 
     /** Configures the kubelet and starts it anew. */
     void startKubelet(ObjectNode registration, String configuration) {
- var folder = cluster.path("certificatesDir").asText(PkiFiles.USUAL);
- if (!folder.equals(PkiFiles.USUAL) && !host.file(folder + "/ca.crt").isFile()) { throw timedOut("the kubelet is not healthy, because " + folder + "/ca.crt is missing"); }
+        var folder = cluster.path("certificatesDir").asText(PkiFiles.USUAL);
+        if (!folder.equals(PkiFiles.USUAL) && !host.file(folder + "/ca.crt").isFile()) {
+            throw timedOut("the kubelet is not healthy, because " + folder + "/ca.crt is missing");
+        }
         write(Kubelet.CONFIG, "0644", configuration);
         var socket = registration.path("criSocket").asText();
         boolean instance = KubernetesPrograms.kubeadm(host) >= 36;

@@ -311,7 +311,8 @@ final class Units {
     }
 
     /** The unit file and its drop-ins; null when there is no unit file. */
-    @Nullable String definition(String name) {
+    @Nullable
+    String definition(String name) {
         refresh();
         return definitions
                 .computeIfAbsent(name, n -> Optional.ofNullable(look(n)))

@@ -34,14 +34,17 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KubesprayTest extends OnTheLab {
     private static final String KUBECTL = "kubectl --kubeconfig /etc/kubernetes/admin.conf ";
-    private static final String PROCESSES = "ps -eo pid,comm | grep -E ' (kube-|kubelet|etcd$|containerd|coredns|nginx|pause)'";
+    private static final String PROCESSES =
+            "ps -eo pid,comm | grep -E ' (kube-|kubelet|etcd$|containerd|coredns|nginx|pause)'";
     private static final String ETCD = "systemctl show -p MainPID -p ActiveState etcd";
 
     private Cluster adopted;
     private List<String> members;
 
     private List<String> everywhere(String command) {
-        return cluster.hosts().stream().map(host -> script.ssh(host.name(), command)).toList();
+        return cluster.hosts().stream()
+                .map(host -> script.ssh(host.name(), command))
+                .toList();
     }
 
     /** Where the DNS pods run is the owner's business with a network that is not kha's. */
@@ -61,12 +64,14 @@ class KubesprayTest extends OnTheLab {
     @Test
     @Order(0)
     void aClusterIsMadeByHand() throws Exception {
-        var process = new ProcessBuilder("bash", "src/test/resources/kubespray-by-hand", file("").toString()).inheritIO();
+        var process =
+                new ProcessBuilder("bash", "src/test/resources/kubespray-by-hand", file("").toString()).inheritIO();
         assertEquals(0, process.start().waitFor());
         members = everywhere(ETCD);
         eventually("all pods are Ready", Duration.ofMinutes(2), () -> script.ssh(
                         "master-1",
-                        KUBECTL + "get pods -A --no-headers 2>&1 | grep -v ' 1/1 '; " + KUBECTL + "get nodes | grep NotReady; true")
+                        KUBECTL + "get pods -A --no-headers 2>&1 | grep -v ' 1/1 '; " + KUBECTL
+                                + "get nodes | grep NotReady; true")
                 .strip());
     }
 
@@ -107,12 +112,21 @@ class KubesprayTest extends OnTheLab {
         become(adopted.with(c -> c.programs(programs())
                 .endpoint(Endpoint.nodeProxy())
                 .kubeadm(k -> k.certificatesDir("/etc/kubernetes/pki"))));
-        assertEquals("", String.join("", everywhere("grep -l -r /etc/kubernetes/ssl /etc/kubernetes/manifests /var/lib/kubelet/config.yaml; true")).strip());
+        assertEquals(
+                "",
+                String.join(
+                                "",
+                                everywhere(
+                                        "grep -l -r /etc/kubernetes/ssl /etc/kubernetes/manifests /var/lib/kubelet/config.yaml; true"))
+                        .strip());
     }
 
     private Etcd etcd(String client) {
-        var endpoints = cluster.hosts().stream().map(host -> "https://" + host.address() + ":2379").toArray(String[]::new);
-        return Etcd.existing(e -> e.endpoints(endpoints).credentials(file("ca.pem"), file(client + ".pem"), file(client + "-key.pem")));
+        var endpoints = cluster.hosts().stream()
+                .map(host -> "https://" + host.address() + ":2379")
+                .toArray(String[]::new);
+        return Etcd.existing(e ->
+                e.endpoints(endpoints).credentials(file("ca.pem"), file(client + ".pem"), file(client + "-key.pem")));
     }
 
     @Test
@@ -121,10 +135,16 @@ class KubesprayTest extends OnTheLab {
         var reset = kha.resetCluster(adopted);
         says(reset.problems(), "stays in etcd");
         kha.apply(reset, Progress.console()).orThrow();
-        everywhere("rm -f /etc/cni/net.d/* /usr/local/bin/kube* /etc/systemd/system/kubelet.service /etc/default/kubelet; systemctl daemon-reload; ip route flush root 10.244.0.0/16");
+        everywhere(
+                "rm -f /etc/cni/net.d/* /usr/local/bin/kube* /etc/systemd/system/kubelet.service /etc/default/kubelet; systemctl daemon-reload; ip route flush root 10.244.0.0/16");
         var over = cluster.with(c -> c.etcd(etcd("node-master-1")));
-        says(assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(over), Progress.console())).failure().message(), "keys of another cluster");
-        var beside = over.with(c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("etcd-prefix", "/second"))));
+        says(
+                assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(over), Progress.console()))
+                        .failure()
+                        .message(),
+                "keys of another cluster");
+        var beside = over.with(
+                c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("etcd-prefix", "/second"))));
         become(beside);
         says(kha.plan(over).errors(), "name the etcd that has this cluster's data");
         assertEquals(members, everywhere(ETCD));

@@ -83,16 +83,22 @@ class OtherInstallersTest {
                         .forEach(path -> host.write(path, host.text(path).replace("10.0.0.1:", "127.0.0.1:")));
             }
             made.host(HOSTS.get(2).name()).write("/etc/kubernetes/manifests/nginx-proxy.yml", "kind: Pod\n");
-            patch(made, "/api/v1/namespaces/kube-system/configmaps/kube-proxy",
+            patch(
+                    made,
+                    "/api/v1/namespaces/kube-system/configmaps/kube-proxy",
                     "{data: {kubeconfig.conf: \"clusters:\\n- cluster:\\n    server: https://127.0.0.1:6443\\n\"}}");
-            patch(made, "/apis/apps/v1/namespaces/kube-system/daemonsets/kube-proxy", "{spec: {template: {metadata: {annotations: null}}}}");
+            patch(
+                    made,
+                    "/apis/apps/v1/namespaces/kube-system/daemonsets/kube-proxy",
+                    "{spec: {template: {metadata: {annotations: null}}}}");
             return made;
         });
         kha = Built.kha(fleet);
     }
 
     private static void patch(SimulatedFleet fleet, String path, String body) {
-        assertTrue(fleet.ask("PATCH", path, "application/merge-patch+json", body).found());
+        assertTrue(
+                fleet.ask("PATCH", path, "application/merge-patch+json", body).found());
     }
 
     private SimulatedHost host(int index) {
@@ -118,11 +124,23 @@ class OtherInstallersTest {
         assertEquals(List.of("adopt/kube-proxy", "adopt/node", "host/identity"), ids(Converged.to(kha, found)));
         assertEquals(3, kha.plan(found).executions());
 
-        says(kha.plan(found.with(c -> c.kubernetes("1.36.3").programs(MADE.programs()))).errors(), "another installer's unit");
-        says(kha.plan(found.with(c -> c.kubeadm(k -> k.kubelet(Map.of("maxPods", 60))))).errors(), "started without kubeadm's");
+        says(
+                kha.plan(found.with(c -> c.kubernetes("1.36.3").programs(MADE.programs())))
+                        .errors(),
+                "another installer's unit");
+        says(
+                kha.plan(found.with(c -> c.kubeadm(k -> k.kubelet(Map.of("maxPods", 60)))))
+                        .errors(),
+                "started without kubeadm's");
         host(3).install("curl", "1.0-1");
-        says(kha.plan(found.with(c -> c.workers(HOSTS.subList(2, 4)).programs(MADE.programs()))).errors(), "cannot join without one: [node4.example.org]");
-        says(kha.plan(found.with(c -> c.masters(HOSTS.get(1)).leaving(HOSTS.subList(0, 1)))).problems(), "stays in the proxies' lists");
+        says(
+                kha.plan(found.with(c -> c.workers(HOSTS.subList(2, 4)).programs(MADE.programs())))
+                        .errors(),
+                "cannot join without one: [node4.example.org]");
+        says(
+                kha.plan(found.with(c -> c.masters(HOSTS.get(1)).leaving(HOSTS.subList(0, 1))))
+                        .problems(),
+                "stays in the proxies' lists");
         says(kha.rotate(found, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA).errors(), "without certificatesDir");
         host(2).delete("/etc/kubernetes/manifests/nginx-proxy.yml");
         says(kha.verify(found).findings(), "the host's own proxy");
@@ -140,10 +158,12 @@ class OtherInstallersTest {
         Converged.to(kha, kept);
         kept = kept.with(c -> c.workers(HOSTS.subList(2, 4)));
         Converged.to(kha, kept);
-assertTrue(host(3).file(SSL + "/ca.crt").isFile());
+        assertTrue(host(3).file(SSL + "/ca.crt").isFile());
         kept = kept.with(c -> c.kubeadm(k -> k.certificatesDir("/etc/kubernetes/pki")));
         says(ids(Converged.to(kha, kept)), "settings/control-plane", "settings/kubelet");
-        assertFalse(fleet.ask("GET", "/api/v1/namespaces/kube-system/configmaps/kubeadm-config", "", "").body().contains(SSL));
+        assertFalse(fleet.ask("GET", "/api/v1/namespaces/kube-system/configmaps/kubeadm-config", "", "")
+                .body()
+                .contains(SSL));
         Converged.to(kha, kept.with(c -> c.kubernetes("1.36.3")));
     }
 
@@ -153,17 +173,25 @@ assertTrue(host(3).file(SSL + "/ca.crt").isFile());
         fleet = SimulatedFleet.of(stacked);
         kha = Built.kha(fleet);
         kha.apply(kha.plan(stacked)).orThrow();
-        says(kha.plan(stacked.with(c -> c.kubeadm(k -> k.certificatesDir("/etc/kubernetes/other")))).errors(), "can only give it up");
+        says(
+                kha.plan(stacked.with(c -> c.kubeadm(k -> k.certificatesDir("/etc/kubernetes/other"))))
+                        .errors(),
+                "can only give it up");
         var backup = Backup.at(folder.resolve("backup"));
         kha.backup(stacked, backup);
         var reset = kha.resetCluster(stacked);
         kha.apply(reset).orThrow();
         assertEquals(List.of(), host(0).below("/etc/kubernetes"));
         kha.apply(kha.restore(stacked, backup)).orThrow();
-        assertTrue(kha.plan(stacked).isUpToDate() && host(0).file(SSL + "/ca.key").isFile());
+        assertTrue(
+                kha.plan(stacked).isUpToDate() && host(0).file(SSL + "/ca.key").isFile());
         says(
-                assertThrows(InvalidClusterException.class, () -> stacked.with(c -> c.kubeadm(k -> k.certificatesDir("/ssl").encryptionKeys(Secret.of("A".repeat(43) + "="))))),
-                "not a folder of its own", "would not see");
+                assertThrows(
+                        InvalidClusterException.class,
+                        () -> stacked.with(c -> c.kubeadm(
+                                k -> k.certificatesDir("/ssl").encryptionKeys(Secret.of("A".repeat(43) + "="))))),
+                "not a folder of its own",
+                "would not see");
     }
 
     @Test
@@ -173,17 +201,24 @@ assertTrue(host(3).file(SSL + "/ca.crt").isFile());
                 .etcd(Etcd.stacked().extraArgs(Map.of("experimental-corrupt-check-time", "240m")))
                 .kubeadm(k -> k.certificatesDir("/etc/kubernetes/pki")
                         .kubelet(Map.of("serverTLSBootstrap", true))
-                        .extraArgs(Component.KUBELET, Map.of("volume-plugin-dir", "/var/lib/kubelet/volumeplugins", "pod-max-pids", "-1")))
+                        .extraArgs(
+                                Component.KUBELET,
+                                Map.of("volume-plugin-dir", "/var/lib/kubelet/volumeplugins", "pod-max-pids", "-1")))
                 .kubernetes("1.33.4"));
         fleet = SimulatedFleet.of(made);
-        byHand(fleet, made); fleet.hosts().forEach(host -> host.write("/etc/hosts", "127.0.0.1 localhost\n"));
+        byHand(fleet, made);
+        fleet.hosts().forEach(host -> host.write("/etc/hosts", "127.0.0.1 localhost\n"));
         kha = Built.kha(fleet);
         patch(fleet, "/api/v1/nodes/" + HOSTS.get(2).name(), "{metadata: {labels: {machine-controller/owned-by: x}}}");
         var found = kha.adopt(HOSTS.get(0));
         assertEquals(HOSTS.subList(0, 2), found.hosts());
-        assertEquals(made.kubeadm().extraArgs(Component.KUBELET), found.kubeadm().extraArgs(Component.KUBELET));
+        assertEquals(
+                made.kubeadm().extraArgs(Component.KUBELET), found.kubeadm().extraArgs(Component.KUBELET));
         says(found.warnings(), "not in the definition: node3.example.org", "approves no request");
         kha.apply(kha.plan(found)).orThrow();
-        says(kha.plan(found.with(c -> c.kubernetes("1.34.3").programs(MADE.programs()))).problems(), "kha did not join: node3");
+        says(
+                kha.plan(found.with(c -> c.kubernetes("1.34.3").programs(MADE.programs())))
+                        .problems(),
+                "kha did not join: node3");
     }
 }

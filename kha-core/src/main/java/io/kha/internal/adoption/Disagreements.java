@@ -146,7 +146,9 @@ public final class Disagreements {
         var all = new TreeMap<String, Object>(Map.of(
                 "etcd.extraArgs",
                 cluster.etcd().extraArgs(),
-                "kubeadm.certificatesDir", kubeadm.certificatesDir(), "kubeadm.kubelet",
+                "kubeadm.certificatesDir",
+                kubeadm.certificatesDir(),
+                "kubeadm.kubelet",
                 kubeadm.kubelet(),
                 "kubeadm.kubeProxy",
                 kubeadm.kubeProxy(),

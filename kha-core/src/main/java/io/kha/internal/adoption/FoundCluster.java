@@ -1,11 +1,10 @@
 package io.kha.internal.adoption;
 
-import java.util.Map;
-import io.kha.internal.render.PkiFiles;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Host;
 import io.kha.internal.model.Ip;
 import io.kha.internal.nodes.NodeRoles;
+import io.kha.internal.render.PkiFiles;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;
@@ -19,7 +18,13 @@ import java.util.Map;
  * @param machines the names of the workers that a machine-controller makes and replaces, as in kubeone's clusters. They are not among the nodes
  */
 public record FoundCluster(
-        JsonNode settings, JsonNode kubelet, JsonNode kubeProxy, boolean hasKubeProxy, String kubeProxyLogin, List<JsonNode> nodes, List<String> machines) {
+        JsonNode settings,
+        JsonNode kubelet,
+        JsonNode kubeProxy,
+        boolean hasKubeProxy,
+        String kubeProxyLogin,
+        List<JsonNode> nodes,
+        List<String> machines) {
     public static final Read.Api KUBE_PROXY = configMap("kube-proxy");
 
     private static final Read.Api NODES = new Read.Api("/api/v1/nodes");
@@ -45,13 +50,17 @@ public record FoundCluster(
         var versioned = configMap(
                 "kubelet-config-" + settings.path("kubernetesVersion").asText().replaceAll("^v|\\.\\d+$", ""));
         var nodes = Documents.items(Documents.object(api, NODES).path("items")).toList();
- return new FoundCluster(
+        return new FoundCluster(
                 settings,
                 kubelet.isMissingNode() && READS.contains(versioned) ? document(api, versioned, "kubelet") : kubelet,
                 document(api, KUBE_PROXY, "config.conf"),
-                Documents.object(api, FoundChoices.KUBE_PROXY).isObject(), Documents.object(api, KUBE_PROXY).at("/data/kubeconfig.conf").asText(),
- nodes.stream().filter(node -> !isMachine(node)).toList(),
- nodes.stream().filter(FoundCluster::isMachine).map(node -> node.at("/metadata/name").asText()).toList());
+                Documents.object(api, FoundChoices.KUBE_PROXY).isObject(),
+                Documents.object(api, KUBE_PROXY).at("/data/kubeconfig.conf").asText(),
+                nodes.stream().filter(node -> !isMachine(node)).toList(),
+                nodes.stream()
+                        .filter(FoundCluster::isMachine)
+                        .map(node -> node.at("/metadata/name").asText())
+                        .toList());
     }
 
     private static JsonNode document(Seen api, Read.Api configMap, String key) {
@@ -67,9 +76,11 @@ public record FoundCluster(
                 .toList();
     }
 
-    private static boolean isMachine(JsonNode node) { return !isMaster(node) && node.at("/metadata/labels").has("machine-controller/owned-by"); }
+    private static boolean isMachine(JsonNode node) {
+        return !isMaster(node) && node.at("/metadata/labels").has("machine-controller/owned-by");
+    }
 
- static boolean isMaster(JsonNode node) {
+    static boolean isMaster(JsonNode node) {
         return node.at("/metadata/labels").has(NodeRoles.CONTROL_PLANE);
     }
 
@@ -111,14 +122,16 @@ public record FoundCluster(
         return settings.path("kubernetesVersion").asText().replaceFirst("^v", "");
     }
 
-    String certificatesDir() { return settings.path("certificatesDir").asText(PkiFiles.USUAL).replaceFirst("/$", ""); }
+    String certificatesDir() {
+        return settings.path("certificatesDir").asText(PkiFiles.USUAL).replaceFirst("/$", "");
+    }
 
- /** A flag or a path as it would be with the usual folder of certificates. */
- String inUsualFolder(String text) { return text.replace(certificatesDir() + "/", PkiFiles.FOLDER); }
+    /** A flag or a path as it would be with the usual folder of certificates. */
+    String inUsualFolder(String text) {
+        return text.replace(certificatesDir() + "/", PkiFiles.FOLDER);
+    }
 
- 
-
- String repository() {
+    String repository() {
         return settings.path("imageRepository").asText("registry.k8s.io");
     }
 

@@ -51,7 +51,8 @@ public final class FoundDefinition {
                 .network(network(families.pods().get(0), manager))
                 .serviceSubnet(families.services().get(0))
                 .dnsDomain(found.network("dnsDomain"))
-                .kubeadm(k -> k.bindPort(port).certificatesDir(found.certificatesDir())
+                .kubeadm(k -> k.bindPort(port)
+                        .certificatesDir(found.certificatesDir())
                         .extraArgs(Component.APISERVER, flags(found, "kube-apiserver"))
                         .extraArgs(Component.CONTROLLER_MANAGER, manager)
                         .extraArgs(Component.SCHEDULER, flags(found, "kube-scheduler"))
@@ -68,7 +69,8 @@ public final class FoundDefinition {
         found.runtimes()
                 .forEach(runtime -> builder.runtime(
                         runtime.equals("docker") ? ContainerRuntime.docker() : ContainerRuntime.containerd()));
-        localProxy(found, nodes.get(0), port).or(() -> endpoint(found.settings().path("controlPlaneEndpoint").asText(), port))
+        localProxy(found, nodes.get(0), port)
+                .or(() -> endpoint(found.settings().path("controlPlaneEndpoint").asText(), port))
                 .map(endpoint -> nodes.get(0)
                         .proxy()
                         .filter(proxy -> proxy.hostPort().equals(endpoint.hostPort()))
@@ -131,13 +133,14 @@ public final class FoundDefinition {
     }
 
     /** kubespray tells kubeadm of the first master, and afterwards points kube-proxy and the kubeconfigs at a proxy on each node. */
- private static Optional<Endpoint> localProxy(FoundCluster found, NodeFiles master, int bindPort) {
-   var kubeconfig = found.kubeProxyLogin().isEmpty() ? master.adminKubeconfig() : found.kubeProxyLogin();
-   var server = Documents.first(kubeconfig).at("/clusters/0/cluster/server").asText();
-   return endpoint(server.replaceFirst("^https://", ""), bindPort).filter(Endpoint::isLocal);
- }
+    private static Optional<Endpoint> localProxy(FoundCluster found, NodeFiles master, int bindPort) {
+        var kubeconfig = found.kubeProxyLogin().isEmpty() ? master.adminKubeconfig() : found.kubeProxyLogin();
+        var server =
+                Documents.first(kubeconfig).at("/clusters/0/cluster/server").asText();
+        return endpoint(server.replaceFirst("^https://", ""), bindPort).filter(Endpoint::isLocal);
+    }
 
- private static Map<String, String> commonFlags(List<NodeFiles> nodes) {
+    private static Map<String, String> commonFlags(List<NodeFiles> nodes) {
         var common = nodes.get(0).kubeletFlags();
         common.keySet().removeAll(Set.of("node-ip", "provider-id")); // those of a single node suit no second one
         nodes.forEach(node -> common.entrySet().retainAll(node.kubeletFlags().entrySet()));

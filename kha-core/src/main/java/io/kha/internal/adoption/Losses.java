@@ -1,6 +1,5 @@
 package io.kha.internal.adoption;
 
-import java.util.function.Predicate;
 import io.kha.Cluster;
 import io.kha.Kubeadm.Component;
 import io.kha.Problem;
@@ -18,6 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** Warns of what a cluster has and its definition has not. Names settings without their values, which may be secret. */
 public final class Losses {
@@ -32,7 +32,8 @@ public final class Losses {
 
     public static List<Problem> of(FoundCluster found, Cluster cluster, List<NodeFiles> nodes) {
         var losses = new Losses(found, cluster);
-        losses.settings(); losses.installers(nodes);
+        losses.settings();
+        losses.installers(nodes);
         for (var node : nodes) {
             losses.kubelet(node);
             if (cluster.masters().contains(node.seen().host())) {
@@ -84,20 +85,40 @@ public final class Losses {
     }
 
     /** What kubespray and kubeone leave. */
- private void installers(List<NodeFiles> nodes) {
-   warn("nodes", "another installer's unit starts the kubelet, so kha refuses upgrades there", names(nodes, node -> !node.takesKhasPrograms()), "before an upgrade or a change of the kubelets' settings, " + NodeFiles.HAND_OVER);
-   warn("nodes", "kha does not give kubeadm the patches in " + NodeFiles.PATCHES.path() + ", so the next upgrade or change of settings takes them back on", names(nodes, node -> node.seen().get(NodeFiles.PATCHES).exists()), "put what should stay into the ConfigMaps, then adopt again");
-   warn("workers", "a machine-controller makes and replaces these nodes, so they are not in the definition", found.machines(), "upgrade them by their MachineDeployments, after the control plane");
-   if (found.kubelet().path("serverTLSBootstrap").asBoolean()) {
-     all.add(Problem.warning("kubelet-config", "the kubelets request their serving certificates (serverTLSBootstrap), and kha approves no request; without a certificate, logs and exec fail", "run an approver in the cluster, or use `kubectl certificate approve` after each join and before a certificate ends"));
-   }
- }
+    private void installers(List<NodeFiles> nodes) {
+        warn(
+                "nodes",
+                "another installer's unit starts the kubelet, so kha refuses upgrades there",
+                names(nodes, node -> !node.takesKhasPrograms()),
+                "before an upgrade or a change of the kubelets' settings, " + NodeFiles.HAND_OVER);
+        warn(
+                "nodes",
+                "kha does not give kubeadm the patches in " + NodeFiles.PATCHES.path()
+                        + ", so the next upgrade or change of settings takes them back on",
+                names(nodes, node -> node.seen().get(NodeFiles.PATCHES).exists()),
+                "put what should stay into the ConfigMaps, then adopt again");
+        warn(
+                "workers",
+                "a machine-controller makes and replaces these nodes, so they are not in the definition",
+                found.machines(),
+                "upgrade them by their MachineDeployments, after the control plane");
+        if (found.kubelet().path("serverTLSBootstrap").asBoolean()) {
+            all.add(
+                    Problem.warning(
+                            "kubelet-config",
+                            "the kubelets request their serving certificates (serverTLSBootstrap), and kha approves no request; without a certificate, logs and exec fail",
+                            "run an approver in the cluster, or use `kubectl certificate approve` after each join and before a certificate ends"));
+        }
+    }
 
- private static List<String> names(List<NodeFiles> nodes, Predicate<NodeFiles> which) {
-   return nodes.stream().filter(which).map(node -> node.seen().host().name()).toList();
- }
+    private static List<String> names(List<NodeFiles> nodes, Predicate<NodeFiles> which) {
+        return nodes.stream()
+                .filter(which)
+                .map(node -> node.seen().host().name())
+                .toList();
+    }
 
- private List<String> files() {
+    private List<String> files() {
         var paths = new TreeSet<>(found.settings().findValuesAsText("hostPath"));
         if (cluster.kubeadm().extraArgs(Component.APISERVER).containsKey("encryption-provider-config")) {
             paths.add("--encryption-provider-config");
@@ -121,14 +142,18 @@ public final class Losses {
                         .toList(),
                 "move them to KUBELET_EXTRA_ARGS in /etc/default/kubelet or /etc/sysconfig/kubelet");
         var kept = found.kubeletFields();
- var file = node.ignoresKubeadm() && node.seen().get(NodeFiles.OWN_KUBELET).isFile() ? NodeFiles.OWN_KUBELET : NodeFiles.KUBELET;
- var fields = NodeFiles.chosenFields(Documents.first(node.seen().text(file.path())));
+        var file =
+                node.ignoresKubeadm() && node.seen().get(NodeFiles.OWN_KUBELET).isFile()
+                        ? NodeFiles.OWN_KUBELET
+                        : NodeFiles.KUBELET;
+        var fields = NodeFiles.chosenFields(Documents.first(node.seen().text(file.path())));
         settings.pool().ifPresent(pool -> pool.kubelet()
                 .keySet()
                 .forEach(field -> kept.put(field, settings.kubelet().get(field))));
         warn(
                 name,
-                file.path() + " differs from the ConfigMap kubelet-config, and the next upgrade or change of settings takes this back",
+                file.path()
+                        + " differs from the ConfigMap kubelet-config, and the next upgrade or change of settings takes this back",
                 Documents.differences(Given.tree(name, fields), Given.tree(name, kept)),
                 "put what all nodes should have into the ConfigMap, then adopt again");
     }

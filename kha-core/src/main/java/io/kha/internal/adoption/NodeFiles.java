@@ -1,9 +1,9 @@
 package io.kha.internal.adoption;
 
-import io.kha.internal.render.Kubeconfig;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
 import io.kha.Endpoint;
+import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.render.NginxConfig;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.render.PoolKubelet;
@@ -24,18 +24,19 @@ public record NodeFiles(Seen seen) {
     static final Read.File FLAGS = Read.text("/var/lib/kubelet/kubeadm-flags.env");
     static final Read.File KUBELET = Read.text("/var/lib/kubelet/config.yaml");
     static final Read.File USUAL_FOLDER = Read.file(PkiFiles.USUAL);
- /** Where kubespray has the kubelet's settings. */
- static final Read.File OWN_KUBELET = Read.text("/etc/kubernetes/kubelet-config.yaml");
- /** Where kubespray has kubeadm's patches. */
- static final Read.File PATCHES = Read.file("/etc/kubernetes/patches");
+    /** Where kubespray has the kubelet's settings. */
+    static final Read.File OWN_KUBELET = Read.text("/etc/kubernetes/kubelet-config.yaml");
+    /** Where kubespray has kubeadm's patches. */
+    static final Read.File PATCHES = Read.file("/etc/kubernetes/patches");
 
- /** What makes a kubelet of another installer one that kha can keep. */
- public static final String HAND_OVER = "move kubeadm, kubelet and kubectl to /usr/bin on these hosts, and start the kubelet with kubeadm's drop-in 10-kubeadm.conf, as kha's docs/adopting.md shows";
+    /** What makes a kubelet of another installer one that kha can keep. */
+    public static final String HAND_OVER =
+            "move kubeadm, kubelet and kubectl to /usr/bin on these hosts, and start the kubelet with kubeadm's drop-in 10-kubeadm.conf, as kha's docs/adopting.md shows";
 
- private static final Read.Command UNIT = Read.command("systemctl", "cat", "kubelet.service");
- private static final Pattern COMMAND = Pattern.compile("(?m)^ExecStart=[-@+!]*(.*)");
- private static final Read.File ADMIN = Read.secret(Kubeconfig.ADMIN);
- private static final Read.File NGINX = Read.text(NginxConfig.PATH);
+    private static final Read.Command UNIT = Read.command("systemctl", "cat", "kubelet.service");
+    private static final Pattern COMMAND = Pattern.compile("(?m)^ExecStart=[-@+!]*(.*)");
+    private static final Read.File ADMIN = Read.secret(Kubeconfig.ADMIN);
+    private static final Read.File NGINX = Read.text(NginxConfig.PATH);
     static final Read.Certificates SERVING = new Read.Certificates(PkiFiles.FOLDER + "apiserver.crt");
     static final Read.Certificates AUTHORITY = new Read.Certificates(PkiFiles.CLUSTER_CA + PkiFiles.CERTIFICATE);
 
@@ -47,7 +48,8 @@ public record NodeFiles(Seen seen) {
     private static final Pattern ARGUMENTS = Pattern.compile("(?m)^KUBELET_KUBEADM_ARGS=\"?(.*?)\"?\\s*$");
 
     public static List<Read<?>> reads(boolean master) {
-        var reads = new ArrayList<Read<?>>(List.of(FLAGS, KUBELET, AUTHORITY, USUAL_FOLDER, OWN_KUBELET, PATCHES, UNIT));
+        var reads =
+                new ArrayList<Read<?>>(List.of(FLAGS, KUBELET, AUTHORITY, USUAL_FOLDER, OWN_KUBELET, PATCHES, UNIT));
         if (master) {
             reads.addAll(List.of(SERVING, NGINX, ADMIN));
             StaticPod.PROGRAMS.forEach(program -> reads.add(StaticPod.file(program)));
@@ -137,27 +139,31 @@ public record NodeFiles(Seen seen) {
     }
 
     /** The command with which systemd starts the kubelet; empty without a unit. */
- private String kubeletCommand() {
-   return COMMAND.matcher(seen.get(UNIT).out().replaceAll("\\\\\\R", " ")).results().map(line -> line.group(1).strip().replaceAll("\\s+", " ")).reduce("", (earlier, last) -> last);
- }
+    private String kubeletCommand() {
+        return COMMAND.matcher(seen.get(UNIT).out().replaceAll("\\\\\\R", " "))
+                .results()
+                .map(line -> line.group(1).strip().replaceAll("\\s+", " "))
+                .reduce("", (earlier, last) -> last);
+    }
 
- /** Whether the kubelet has arguments, but not kubeadm's. */
- public boolean ignoresKubeadm() {
-   return kubeletCommand().contains(" ") && !kubeletCommand().contains("KUBELET_KUBEADM_ARGS");
- }
+    /** Whether the kubelet has arguments, but not kubeadm's. */
+    public boolean ignoresKubeadm() {
+        return kubeletCommand().contains(" ") && !kubeletCommand().contains("KUBELET_KUBEADM_ARGS");
+    }
 
- /** Whether the kubelet would be the same with kha's program and unit. */
- public boolean takesKhasPrograms() {
-   return !ignoresKubeadm() && (kubeletCommand().isEmpty() || kubeletCommand().contains("/usr/bin/kubelet"));
- }
+    /** Whether the kubelet would be the same with kha's program and unit. */
+    public boolean takesKhasPrograms() {
+        return !ignoresKubeadm()
+                && (kubeletCommand().isEmpty() || kubeletCommand().contains("/usr/bin/kubelet"));
+    }
 
- /** The text of a master's kubeconfig for administrators. */
- String adminKubeconfig() {
-   var file = seen.get(ADMIN).secret();
-   return file == null ? "" : file.revealText();
- }
+    /** The text of a master's kubeconfig for administrators. */
+    String adminKubeconfig() {
+        var file = seen.get(ADMIN).secret();
+        return file == null ? "" : file.revealText();
+    }
 
- /** kha's proxy for the API, if a master has one. */
+    /** kha's proxy for the API, if a master has one. */
     Optional<Endpoint> proxy() {
         return NginxConfig.proxyPort(seen.text(NGINX.path())).map(Endpoint.nodeProxy()::port);
     }

@@ -66,10 +66,15 @@ public final class Obstacles {
                 continue;
             }
             var folder = found.certificatesDir();
- if (!folder.equals(PkiFiles.USUAL) && !PkiFiles.leadsTo(master.seen().get(NodeFiles.USUAL_FOLDER), folder)) {
-   all.add(Problem.error(host.name(), "the certificates are in " + folder + ", and " + PkiFiles.USUAL + " is no link to that folder", "on every node, move away what is in its place, and run `ln -s " + folder + " " + PkiFiles.USUAL + "`"));
- }
- var servers = List.of(master.apiserver("etcd-servers").split(","));
+            if (!folder.equals(PkiFiles.USUAL)
+                    && !PkiFiles.leadsTo(master.seen().get(NodeFiles.USUAL_FOLDER), folder)) {
+                all.add(Problem.error(
+                        host.name(),
+                        "the certificates are in " + folder + ", and " + PkiFiles.USUAL + " is no link to that folder",
+                        "on every node, move away what is in its place, and run `ln -s " + folder + " " + PkiFiles.USUAL
+                                + "`"));
+            }
+            var servers = List.of(master.apiserver("etcd-servers").split(","));
             if (!found.etcdEndpoints().isEmpty() && !Set.copyOf(servers).equals(Set.copyOf(found.etcdEndpoints()))) {
                 all.add(Problem.error(
                         host.name(),

@@ -84,7 +84,9 @@ public record StaticPod(String program, JsonNode spec) {
                         found.externalEtcd().path(file + "File").asText());
             }
         }
-        has.entrySet().removeIf(flag -> !extra.containsKey(flag.getKey()) && KubeadmsOwn.has(program, found.inUsualFolder(flag.toString())));
+        has.entrySet()
+                .removeIf(flag -> !extra.containsKey(flag.getKey())
+                        && KubeadmsOwn.has(program, found.inUsualFolder(flag.toString())));
         Documents.differences(has, extra).forEach(flag -> edits.add("--" + flag));
         flags().keySet().stream()
                 .filter(flag -> !has.containsKey(flag)

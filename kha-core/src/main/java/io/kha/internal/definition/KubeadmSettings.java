@@ -42,8 +42,14 @@ final class KubeadmSettings {
                     NUMBER,
                     Kubeadm::bindPort,
                     Kubeadm::bindPort)
-            .optional("certificatesDir", "/etc/kubernetes/ssl", "Another folder for kubeadm's certificates, to which /etc/kubernetes/pki is a link then.", TEXT, Kubeadm::certificatesDir, Kubeadm::certificatesDir)
- .key(
+            .optional(
+                    "certificatesDir",
+                    "/etc/kubernetes/ssl",
+                    "Another folder for kubeadm's certificates, to which /etc/kubernetes/pki is a link then.",
+                    TEXT,
+                    Kubeadm::certificatesDir,
+                    Kubeadm::certificatesDir)
+            .key(
                     "extraArgs",
                     "{apiserver: {v: 4}}",
                     "Further flags of Kubernetes' programs, with names without leading dashes.",

@@ -48,7 +48,7 @@ final class KubeadmCheck implements Check {
             }
         }
         findings.port("kubeadm.bindPort", kubeadm.bindPort());
-kubeadm.certificatesDir().ifPresent(folder -> certificatesDir(folder, draft, findings));
+        kubeadm.certificatesDir().ifPresent(folder -> certificatesDir(folder, draft, findings));
         for (var component : Kubeadm.Component.values()) {
             findings.flags(
                     "kubeadm.extraArgs." + component.name().toLowerCase(Locale.ROOT), kubeadm.extraArgs(component));
@@ -73,19 +73,27 @@ kubeadm.certificatesDir().ifPresent(folder -> certificatesDir(folder, draft, fin
     }
 
     private static void certificatesDir(String folder, Draft draft, Findings findings) {
- var where = "kubeadm.certificatesDir";
- if (!folder.matches("/etc/kubernetes/(?!(manifests|tmp)$)[\\w-]+")) { // which a reset deletes
-   findings.error(where, Shown.quoted(folder) + " is not a folder of its own in /etc/kubernetes", "use a path such as /etc/kubernetes/ssl");
- }
- if (draft.binaries() != null || draft.version().filter(version -> !version.atLeast(1, 22)).isPresent()) {
-   findings.error(where, "the setting needs kubeadm, and Kubernetes 1.22 or later", "remove the setting");
- }
- if (!draft.kubeadm().auditPolicy().isEmpty() || !draft.kubeadm().encryptionKeys().isEmpty()) {
-   findings.error(where, "with this folder the apiserver would not see the files of auditPolicy and encryptionKeys", "remove certificatesDir");
- }
- }
+        var where = "kubeadm.certificatesDir";
+        if (!folder.matches("/etc/kubernetes/(?!(manifests|tmp)$)[\\w-]+")) { // which a reset deletes
+            findings.error(
+                    where,
+                    Shown.quoted(folder) + " is not a folder of its own in /etc/kubernetes",
+                    "use a path such as /etc/kubernetes/ssl");
+        }
+        if (draft.binaries() != null
+                || draft.version().filter(version -> !version.atLeast(1, 22)).isPresent()) {
+            findings.error(where, "the setting needs kubeadm, and Kubernetes 1.22 or later", "remove the setting");
+        }
+        if (!draft.kubeadm().auditPolicy().isEmpty()
+                || !draft.kubeadm().encryptionKeys().isEmpty()) {
+            findings.error(
+                    where,
+                    "with this folder the apiserver would not see the files of auditPolicy and encryptionKeys",
+                    "remove certificatesDir");
+        }
+    }
 
- /** Settings that old releases would ignore. */
+    /** Settings that old releases would ignore. */
     private static void ofRelease(Release release, Draft draft, Findings findings) {
         var kubeadm = draft.kubeadm();
         var units = draft.binaries() != null;

@@ -1,6 +1,5 @@
 package io.kha.internal.operations;
 
-import io.kha.internal.recipe.foreign.OtherInstallers;
 import io.kha.Cluster;
 import io.kha.Failure;
 import io.kha.Host;
@@ -15,6 +14,7 @@ import io.kha.internal.recipe.PlanIdentity;
 import io.kha.internal.recipe.WaitedFor;
 import io.kha.internal.recipe.etcd.StackedEtcdFollows;
 import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
+import io.kha.internal.recipe.foreign.OtherInstallers;
 import io.kha.internal.recipe.host.ClosedPorts;
 import io.kha.internal.recipe.identity.FoundingAllowed;
 import io.kha.internal.recipe.identity.Ownership;
@@ -151,7 +151,7 @@ public record ClusterJob(
             problems.addAll(MissingFiles.problems(fleet, steps, ops));
         }
         problems.addAll(OtherInstallers.problems(fleet, steps));
-// An error may say the same in other words.
+        // An error may say the same in other words.
         if (!refused && problems.stream().allMatch(p -> p.severity() == Problem.Severity.WARNING)) {
             problems.addAll(RemovedHosts.warnings(fleet, steps));
             problems.addAll(PulledImages.warnings(fleet));

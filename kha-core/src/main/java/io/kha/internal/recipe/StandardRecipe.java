@@ -4,7 +4,6 @@ import static io.kha.internal.recipe.base.Order.inTurn;
 import static io.kha.internal.recipe.base.Order.oneAtATime;
 import static io.kha.step.Placement.on;
 
-import io.kha.internal.recipe.foreign.CertificatesLinked;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Balancer;
@@ -59,6 +58,7 @@ import io.kha.internal.recipe.etcd.StackedEtcdKept;
 import io.kha.internal.recipe.etcd.StackedFlagsStored;
 import io.kha.internal.recipe.etcdmember.EtcdProgram;
 import io.kha.internal.recipe.etcdmember.NextEtcdSent;
+import io.kha.internal.recipe.foreign.CertificatesLinked;
 import io.kha.internal.recipe.foreign.EtcdDataOurs;
 import io.kha.internal.recipe.foreign.EtcdFilesPlaced;
 import io.kha.internal.recipe.host.Firewall;

@@ -114,7 +114,8 @@ public final class KubeadmDocuments {
                 .set("clusterName", cluster.name())
                 .set("kubernetesVersion", "v" + cluster.kubernetes())
                 .set("controlPlaneEndpoint", cluster.endpoint().hostPort())
-                .set("imageRepository", cluster.images().repository()) .set("certificatesDir", cluster.kubeadm().certificatesDir())
+                .set("imageRepository", cluster.images().repository())
+                .set("certificatesDir", cluster.kubeadm().certificatesDir())
                 .set(
                         "networking",
                         new Tree()

@@ -54,8 +54,10 @@ public final class PkiFiles {
 
     private PkiFiles() {}
 
- /** Whether {@link #USUAL}, in this state, is a link to a folder beside it. */
- public static boolean leadsTo(FileState usual, String folder) {
-   return usual.kind() == FileState.Kind.LINK && List.of(folder, folder.replace("/etc/kubernetes/", "")).contains(usual.sha256().replaceFirst("/$", ""));
- }
+    /** Whether {@link #USUAL}, in this state, is a link to a folder beside it. */
+    public static boolean leadsTo(FileState usual, String folder) {
+        return usual.kind() == FileState.Kind.LINK
+                && List.of(folder, folder.replace("/etc/kubernetes/", ""))
+                        .contains(usual.sha256().replaceFirst("/$", ""));
+    }
 }

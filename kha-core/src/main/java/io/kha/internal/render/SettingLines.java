@@ -24,7 +24,7 @@ public final class SettingLines {
 
     private static final String CLUSTER = "ClusterConfiguration";
     private static final String REPOSITORY = "imageRepository";
-private static final String CERTIFICATES = "certificatesDir";
+    private static final String CERTIFICATES = "certificatesDir";
 
     private final Map<String, JsonNode> documents;
     private final Set<String> defaults;
@@ -79,7 +79,9 @@ private static final String CERTIFICATES = "certificatesDir";
                     case CONTROLLER_MANAGER -> program(Component.CONTROLLER_MANAGER, "/controllerManager");
                     case SCHEDULER -> program(Component.SCHEDULER, "/scheduler");
                     case CERTIFICATE_NAMES -> Stream.concat(names(), value("controlPlaneEndpoint"));
-                    case KUBELET -> Stream.concat(fields(KubeadmDefaults.KUBELET, at("KubeletConfiguration", "")), value(CERTIFICATES));
+                    case KUBELET ->
+                        Stream.concat(
+                                fields(KubeadmDefaults.KUBELET, at("KubeletConfiguration", "")), value(CERTIFICATES));
                     case KUBELET_FLAGS ->
                         Stream.of("InitConfiguration", "JoinConfiguration")
                                 .flatMap(kind ->
@@ -116,7 +118,11 @@ private static final String CERTIFICATES = "certificatesDir";
                 .map(volume -> "volume " + volume.path("mountPath").asText() + "="
                         + volume.path("hostPath").asText()
                         + (volume.path("readOnly").asBoolean() ? " read-only" : ""));
-        return Stream.of(flags(component, at(CLUSTER, path + "/extraArgs")), volumes, value(REPOSITORY), value(CERTIFICATES))
+        return Stream.of(
+                        flags(component, at(CLUSTER, path + "/extraArgs")),
+                        volumes,
+                        value(REPOSITORY),
+                        value(CERTIFICATES))
                 .flatMap(each -> each);
     }
 

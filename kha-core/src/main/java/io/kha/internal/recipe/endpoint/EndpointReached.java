@@ -45,12 +45,15 @@ public final class EndpointReached extends NamedCheck {
     }
 
     /** Whether each node reaches the API through a proxy of its own that kha does not run. */
- public static boolean isForeignProxy(Cluster cluster) {
-   return cluster.endpoint().isLocal() && !Balancer.onEveryNode(cluster) && cluster.masters().stream().noneMatch(master -> master.address().equals(cluster.endpoint().address()));
- }
+    public static boolean isForeignProxy(Cluster cluster) {
+        return cluster.endpoint().isLocal()
+                && !Balancer.onEveryNode(cluster)
+                && cluster.masters().stream().noneMatch(master -> master.address()
+                        .equals(cluster.endpoint().address()));
+    }
 
- /** Asks whether a node reaches the endpoint. */
- public static Read.Command connecting(Cluster cluster) {
+    /** Asks whether a node reaches the endpoint. */
+    public static Read.Command connecting(Cluster cluster) {
         var endpoint = cluster.endpoint();
         return new Read.Command(
                 List.of("bash", "-c", script(cluster), endpoint.address(), String.valueOf(endpoint.port())),
@@ -75,8 +78,10 @@ public final class EndpointReached extends NamedCheck {
             return "check that kha-nginx runs on the host, and open TCP port "
                     + cluster.kubeadm().bindPort() + " of the masters for it in firewalls";
         }
-        if (isForeignProxy(cluster)) { return "check the host's own proxy for the API, and that it lists the masters"; }
-var port = cluster.endpoint().port();
+        if (isForeignProxy(cluster)) {
+            return "check the host's own proxy for the API, and that it lists the masters";
+        }
+        var port = cluster.endpoint().port();
         return cluster.endpoint().vip().isPresent()
                 ? "allow traffic and ARP for the VIP " + cluster.endpoint().address() + " to and from every master"
                         + " (in a cloud: allowed address pairs), and open TCP port " + port + " in firewalls"

@@ -55,6 +55,7 @@ public final class CertificatesLinked extends NamedStep implements MaintenanceSt
         return Decision.change(
                 "the link is missing",
                 new Op.MakeDirectory(folder, "0755", NeededOps.ROOT),
-                NeededOps.command(List.of("ln", "-sfn", folder, USUAL.path()), Duration.ofSeconds(30), Map.of(USUAL, link)));
+                NeededOps.command(
+                        List.of("ln", "-sfn", folder, USUAL.path()), Duration.ofSeconds(30), Map.of(USUAL, link)));
     }
 }

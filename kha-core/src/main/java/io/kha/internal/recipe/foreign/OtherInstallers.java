@@ -30,7 +30,8 @@ public final class OtherInstallers {
         if (!moved.isEmpty()) {
             problems.add(Problem.error(
                     "programs",
-                    "kha would install Kubernetes' programs in /usr/bin, but another installer's unit starts the kubelet on " + moved,
+                    "kha would install Kubernetes' programs in /usr/bin, but another installer's unit starts the kubelet on "
+                            + moved,
                     "keep Programs.present(); or first " + NodeFiles.HAND_OVER));
         }
         var deaf = hosts(fleet, steps, SETTINGS, host -> new NodeFiles(fleet.seen(host)).ignoresKubeadm());
@@ -48,9 +49,16 @@ public final class OtherInstallers {
 
     private static void proxies(Fleet fleet, List<PlannedStep> steps, List<Problem> problems) {
         var cluster = fleet.cluster();
-        var endpoint = "the endpoint " + cluster.endpoint().hostPort() + " is a proxy on each node that kha does not run";
-        var without = hosts(fleet, steps, JOIN, host -> ControlPlane.existing(fleet).isPresent()
-                && !fleet.seen(host).get(EndpointReached.connecting(cluster)).ok());
+        var endpoint =
+                "the endpoint " + cluster.endpoint().hostPort() + " is a proxy on each node that kha does not run";
+        var without = hosts(
+                fleet,
+                steps,
+                JOIN,
+                host -> ControlPlane.existing(fleet).isPresent()
+                        && !fleet.seen(host)
+                                .get(EndpointReached.connecting(cluster))
+                                .ok());
         if (!without.isEmpty()) {
             problems.add(Problem.error(
                     "endpoint",
@@ -73,7 +81,8 @@ public final class OtherInstallers {
                 .collect(Collectors.toSet());
         return Where.adoptable(Where::nodes).apply(fleet.cluster()).stream()
                 .filter(host -> names.contains(host.name()))
-                .filter(host -> Ownership.ifKnown(() -> Optional.of(test.test(host))).orElse(false))
+                .filter(host ->
+                        Ownership.ifKnown(() -> Optional.of(test.test(host))).orElse(false))
                 .toList();
     }
 }

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.kubeadm;
 
-import io.kha.internal.recipe.endpoint.EndpointReached;
 import io.kha.Host;
 import io.kha.PlannedStep;
 import io.kha.Problem;
@@ -11,6 +10,7 @@ import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.endpoint.EndpointReached;
 import io.kha.internal.recipe.identity.ClusterIdentity;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.node.PoolFieldsPlaced;
@@ -46,7 +46,10 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var cluster = scope.cluster();
- return Lists.concat(NodeFiles.reads(cluster.masters().contains(scope.host())), Ownership.READS, EndpointReached.isForeignProxy(cluster) ? List.of(EndpointReached.connecting(cluster)) : List.of());
+        return Lists.concat(
+                NodeFiles.reads(cluster.masters().contains(scope.host())),
+                Ownership.READS,
+                EndpointReached.isForeignProxy(cluster) ? List.of(EndpointReached.connecting(cluster)) : List.of());
     }
 
     /** Whether a host is a node that no cluster of kha's has claimed. */

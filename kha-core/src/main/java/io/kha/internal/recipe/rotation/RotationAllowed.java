@@ -155,10 +155,14 @@ record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements Mainte
                     "kha rotates authorities from Kubernetes 1.15 on, and service-account keys from 1.21 on",
                     "upgrade first, or name other keys");
         }
-        if (keys.contains(Rotation.Key.CLUSTER_CA) && cluster.kubeadm().certificatesDir().isPresent()) {
- return Decision.refused(WHERE, "with kubeadm.certificatesDir the controller-manager would not see the files of the rotation", "first apply the definition without certificatesDir");
- }
- if (keys.contains(Rotation.Key.ETCD_CA) && cluster.etcd().existing().isPresent()) {
+        if (keys.contains(Rotation.Key.CLUSTER_CA)
+                && cluster.kubeadm().certificatesDir().isPresent()) {
+            return Decision.refused(
+                    WHERE,
+                    "with kubeadm.certificatesDir the controller-manager would not see the files of the rotation",
+                    "first apply the definition without certificatesDir");
+        }
+        if (keys.contains(Rotation.Key.ETCD_CA) && cluster.etcd().existing().isPresent()) {
             return Decision.refused(
                     WHERE,
                     "kha does not rotate the authority of an existing etcd",

@@ -43,11 +43,13 @@ final class DnsLookup extends ApiCheck {
     }
 
     /** The first name server that the kubelets give to pods. Other installers have their own, such as a cache on each node. */
- private static String server(Cluster cluster) {
-   return cluster.kubeadm().kubelet().get("clusterDNS") instanceof List<?> own && !own.isEmpty() ? String.valueOf(own.get(0)) : cluster.clusterDns();
- }
+    private static String server(Cluster cluster) {
+        return cluster.kubeadm().kubelet().get("clusterDNS") instanceof List<?> own && !own.isEmpty()
+                ? String.valueOf(own.get(0))
+                : cluster.clusterDns();
+    }
 
- private static String name(Cluster cluster) {
+    private static String name(Cluster cluster) {
         return "kubernetes.default.svc." + cluster.dnsDomain();
     }
 
@@ -69,9 +71,7 @@ final class DnsLookup extends ApiCheck {
 
     static Read.Command read(Cluster cluster) {
         return new Read.Command(
-                List.of("bash", "-c", SCRIPT, ASK, server(cluster), question(cluster)),
-                Duration.ofSeconds(25),
-                true);
+                List.of("bash", "-c", SCRIPT, ASK, server(cluster), question(cluster)), Duration.ofSeconds(25), true);
     }
 
     @Override
