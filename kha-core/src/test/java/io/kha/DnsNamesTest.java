@@ -58,6 +58,14 @@ class DnsNamesTest {
     }
 
     @Test
+    void aCloudFindsAMachineByItsDnsName() {
+        var cloud = cluster.with(c -> c.cloudProvider(CloudProvider.external()));
+        assertEquals(List.of(), plan(cloud).errors());
+        var unnamed = assertThrows(InvalidClusterException.class, () -> cloud.with(c -> c.workers("10.0.0.2")));
+        assertTrue(unnamed.getMessage().contains("named after their addresses: ip-10-0-0-2"), unnamed::getMessage);
+    }
+
+    @Test
     void aPoolKeepsItsHosts() {
         var pooled = cluster.with(c -> c.workers(List.of())
                 .pools(

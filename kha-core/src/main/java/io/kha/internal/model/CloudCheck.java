@@ -55,7 +55,8 @@ final class CloudCheck implements Check {
         var nodes = Lists.concat(draft.masters(), draft.workers());
         ids(cloud, Lists.concat(nodes, draft.leaving()), findings);
         var unnamed = nodes.stream()
-                .filter(node -> node.name().equals(Host.of(node.address()).name())
+                .filter(node -> !Ip.isDnsName(node.address())
+                        && node.name().equals(Host.of(node.address()).name())
                         && !cloud.providerIds().containsKey(node.name()))
                 .map(node -> Shown.plain(node.name()))
                 .toList();
