@@ -174,6 +174,12 @@ class ExistingEtcdTest {
     }
 
     @Test
+    void otherMembersAndOtherCredentialsDoNotComeTogether() {
+        var both = with(e -> OutsideEtcd.withClient(e.endpoints(OutsideEtcd.urls(OTHER_ETCD)), OutsideEtcd.CA));
+        says(kha.plan(both).errors(), "one after the other");
+    }
+
+    @Test
     void verifyAsksEveryMemberFromEveryMaster() {
         fleet.crash(host(4));
         var findings = kha.verify(CLUSTER).findings();

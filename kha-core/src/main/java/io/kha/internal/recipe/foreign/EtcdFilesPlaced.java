@@ -9,7 +9,10 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.components.Components;
+import io.kha.internal.recipe.etcd.EtcdServersCheck;
+import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Lists;
@@ -22,6 +25,7 @@ import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -50,7 +54,11 @@ public final class EtcdFilesPlaced extends NamedStep implements Disruptive {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<>(Roles.reads());
-        reads.addAll(List.of(UNFINISHED.read(), Read.file(Names.EXISTING_ETCD), EtcdAnswers.read(scope.cluster())));
+        reads.addAll(List.of(
+                UNFINISHED.read(),
+                Apiservers.MANIFEST,
+                Read.file(Names.EXISTING_ETCD),
+                EtcdAnswers.read(scope.cluster())));
         paths(scope.cluster()).forEach(path -> reads.addAll(List.of(Read.file(path), Read.file(path + NEW))));
         return reads;
     }
@@ -135,6 +143,18 @@ public final class EtcdFilesPlaced extends NamedStep implements Disruptive {
             return Decision.of(
                     "files are missing or differ",
                     Lists.concat(ops, writes, NeededOps.removed(seen, tried.toArray(String[]::new))));
+        }
+        // The apiserver restarts with its former list, but the credentials can be tried only on the definition's.
+        var former = EtcdServersCheck.servers(seen);
+        if (!writes.isEmpty()
+                && !former.isEmpty()
+                && Collections.disjoint(former, KubeadmDocuments.etcdEndpoints(cluster))) {
+            return Decision.refused(
+                    "etcd.existing",
+                    "the definition has other credentials together with none of the members that the apiservers use now",
+                    "apply the endpoints and the credentials one after the other; if no credentials suit both, replace "
+                            + String.join(", ", paths(cluster))
+                            + " on every master yourself, and apply the endpoints without credentials");
         }
         ops.addAll(needed(NEW, contents, seen, cluster));
         ops.add(EtcdAnswers.await("etcd accepts the definition's credentials", cluster, NEW));
