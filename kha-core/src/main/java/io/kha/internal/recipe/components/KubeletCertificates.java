@@ -2,16 +2,17 @@ package io.kha.internal.recipe.components;
 
 import io.kha.Host;
 import io.kha.Secret;
+import io.kha.internal.model.IpFamily;
 import io.kha.internal.pki.Leaf;
 import io.kha.internal.pki.LeafRequest;
 import io.kha.internal.pki.Profile;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.pki.CaFiles;
+import io.kha.internal.util.Lists;
 import io.kha.step.Cells;
 import io.kha.step.Fleet;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
-import java.util.List;
 
 /** Certificates that kha signs for a kubelet of kubeadm, so that no API is needed and the CA's key does not come to the node. */
 public final class KubeletCertificates {
@@ -26,8 +27,10 @@ public final class KubeletCertificates {
 
     /** Writes a new serving certificate beside the one in use. */
     public static Op server(Host node, Fleet fleet) {
-        var request =
-                LeafRequest.host(Profile.SERVER, "system:node:" + node.name(), List.of(node.address(), node.name()));
+        var request = LeafRequest.host(
+                Profile.SERVER,
+                "system:node:" + node.name(),
+                Lists.with(IpFamily.addresses(fleet.cluster(), node), node.name()));
         return issue("server", request.in("system:nodes"), node, fleet);
     }
 

@@ -1,7 +1,6 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
-import io.kha.Kubeadm;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -28,12 +27,13 @@ final class BothFamilies extends ApiCheck {
     @Override
     void find(Seen api, Fleet fleet, Findings findings) {
         var cluster = fleet.cluster();
-        var flags = cluster.kubeadm().extraArgs(Kubeadm.Component.KUBELET);
         var dual = cluster.dualStack().orElseThrow();
         NodesAsDefined.nodes(api, cluster).forEach((host, node) -> {
             var second = dual.addressOf(host).orElseThrow();
             var addresses = NodesAsDefined.addresses(node);
-            if (!flags.containsKey("node-ip") && !addresses.isEmpty() && !addresses.contains(second)) {
+            if (!cluster.node(host).kubeletArgs().containsKey("node-ip")
+                    && !addresses.isEmpty()
+                    && !addresses.contains(second)) {
                 findings.error(
                         host.name(),
                         "the node lacks its second address " + second + "; it has " + String.join(", ", addresses),
