@@ -152,6 +152,20 @@ class CloudAndServiceProxyTest extends WithSnapshots {
     }
 
     @Test
+    void aNetworkKeepsTheConfigMapThatItMounts() {
+        cluster = cluster.with(c -> c.network(CILIUM));
+        build("units");
+        var router = daemonSet("kube-router", "") + "      volumes: [{name: login, configMap: {name: kube-proxy}}]\n";
+        assertEquals(
+                201,
+                fleet.ask("POST", PROXY.replace("/kube-proxy", ""), "application/json", router)
+                        .status());
+        fleet.ask("DELETE", PROXY, "", "");
+        become(cluster.with(c -> c.serviceProxy(ServiceProxy.none())));
+        assertTrue(fleet.ask("GET", MAPS + "kube-proxy", "", "").found());
+    }
+
+    @Test
     void aKubeProxyThatHasComeBackIsFoundAndDeleted() {
         defineBoth();
         build("units");

@@ -1,5 +1,6 @@
 package io.kha.k8s.internal.cluster;
 
+import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
@@ -17,6 +18,7 @@ import java.util.List;
  */
 final class KubeProxyAbsent extends ApiStep {
     private static final List<String> PATHS = List.of(KubeProxyEndpoint.DAEMON_SET, KubeProxyEndpoint.CONFIG_MAP);
+    private static final String DAEMON_SETS = "/apis/apps/v1/namespaces/kube-system/daemonsets";
 
     KubeProxyAbsent() {
         super("kube-proxy/absent", "the cluster has no kube-proxy");
@@ -24,7 +26,9 @@ final class KubeProxyAbsent extends ApiStep {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return PATHS.stream().<Read<?>>map(Read.Api::new).toList();
+        return Lists.with(PATHS, DAEMON_SETS).stream()
+                .<Read<?>>map(Read.Api::new)
+                .toList();
     }
 
     @Override
@@ -33,8 +37,17 @@ final class KubeProxyAbsent extends ApiStep {
                 "the definition has no kube-proxy",
                 PATHS.stream()
                         .filter(path -> Doc.object(seen, path).isPresent())
+                        .filter(path -> path.equals(KubeProxyEndpoint.DAEMON_SET) || !othersMountConfigMap(seen))
                         .map(KubeProxyAbsent::delete)
                         .toList());
+    }
+
+    /** kube-router replaces kube-proxy, but takes its kubeconfig from that ConfigMap. */
+    private static boolean othersMountConfigMap(Seen api) {
+        return Doc.list(api, DAEMON_SETS).stream()
+                .filter(daemonSet -> !daemonSet.name().equals("kube-proxy"))
+                .flatMap(daemonSet -> daemonSet.at("spec", "template", "spec", "volumes").items().stream())
+                .anyMatch(volume -> volume.text("configMap", "name").equals("kube-proxy"));
     }
 
     @Override
