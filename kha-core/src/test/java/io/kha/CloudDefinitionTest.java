@@ -76,6 +76,12 @@ class CloudDefinitionTest {
     }
 
     @Test
+    void aHostWithADnsNameNeedsNoId() {
+        var cluster = PLAIN.with(c -> c.cloudProvider(CloudProvider.external()).workers("w1.example.org"));
+        assertEquals(List.of(), cluster.warnings());
+    }
+
+    @Test
     void aPathWithAPlaceholderNeedsOneArchitectureAtLeast() {
         refused(
                 c -> c.programs(Programs.archive(Path.of("/no/such-{arch}.tar.gz"))),
