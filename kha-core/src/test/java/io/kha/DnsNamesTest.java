@@ -43,6 +43,15 @@ class DnsNamesTest {
     }
 
     @Test
+    void aRangeWithADashIsNoName() {
+        for (var range : List.of("10.0.0.21-23", "10.0.0.21-10.0.0.23")) {
+            var text = Definition.toYaml(cluster).replace("w1.example.org", range);
+            var refusal = assertThrows(InvalidClusterException.class, () -> Definition.parse(text));
+            assertTrue(refusal.getMessage().contains("write a range as \"10.0.0.[21:23]\""), refusal::getMessage);
+        }
+    }
+
+    @Test
     void eachNameIsLookedUpOnceAndShown() {
         var plan = plan(cluster);
         assertEquals(List.of("m1.example.org", "w1.example.org"), asked);

@@ -380,7 +380,7 @@ class InvalidClusterTest {
                   - masters: etcd with two members loses its quorum whenever one restarts: add or remove a member, \
                 or run etcd on other hosts: .etcd(Etcd.external(a, b, c))
                   - endpoint: several masters need a common address: set an endpoint, for example \
-                .endpoint(Endpoint.vip("10.0.0.10"))
+                .endpoint(Endpoint.vip("10.0.0.10")), or in a cloud Endpoint.nodeProxy()
                   - network: no pod network is set: set a network, for example .network(Cni.flannel("10.244.0.0/16"))
                   - programs.key: no key is given to verify the packages of pkgs.k8s.io: run `curl -fsSL \
                 -o kubernetes.asc https://pkgs.k8s.io/core:/stable:/v1.<minor>/deb/Release.key` and set \

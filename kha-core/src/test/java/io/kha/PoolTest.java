@@ -100,6 +100,28 @@ class PoolTest {
     }
 
     @Test
+    void aPoolWithoutHostsGetsAWarning() {
+        var warnings =
+                PLAIN.with(c -> c.pools(Pool.masters(), Pool.named("workers"))).warnings();
+        assertEquals(List.of("pools[1]"), warnings.stream().map(Problem::where).toList());
+    }
+
+    @Test
+    void whatBelongsToOneHostIsRefusedForSeveral() {
+        var one = GPU.kubeletArgs(Map.of("node-ip", "10.0.0.11"));
+        assertEquals(List.of(), PLAIN.with(c -> c.pools(one)).warnings());
+        assertEquals(List.of("pools[0]"), refused(c -> c.pools(one.hosts("w1", "10.0.0.12"))));
+    }
+
+    @Test
+    void aLeavingHostHasToLeaveItsPool() {
+        var refusal = assertThrows(
+                InvalidClusterException.class,
+                () -> PLAIN.with(c -> c.pools(GPU).workers("10.0.0.12").leaving(List.of(WORKER))));
+        assertTrue(refusal.getMessage().contains("remove the host from its pool too"), refusal::getMessage);
+    }
+
+    @Test
     void whatAReleaseOrTheDnsCannotBearIsRefused() {
         assertEquals(List.of("pools[0].kubelet"), refused(c -> c.kubernetes("1.29.1")
                 .pools(GPU.kubelet(Map.of("maxPods", 30)))));

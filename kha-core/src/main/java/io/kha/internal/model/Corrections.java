@@ -12,6 +12,11 @@ final class Corrections {
 
     /** For the address of a host, which people write as they do for {@code ssh} or {@code ip}. */
     static String host(String text, Findings findings) {
+        var range = Ip.DASHED_RANGE.matcher(text);
+        if (range.matches()) {
+            return "write a range as "
+                    + findings.syntax("Hosts.range(first, count)", range.replaceFirst("\"$1[$2:$3]\""));
+        }
         var parts = PARTS.matcher(text);
         var address = !parts.matches() ? "" : parts.group(parts.group("six") == null ? "host" : "six");
         if (Ip.trouble(address).isPresent() && !(address.contains(".") && Ip.isDnsName(address))) {

@@ -23,7 +23,8 @@ final class EndpointCheck implements Check {
                         "several masters need a common address",
                         "set an endpoint, for example "
                                 + findings.syntax(
-                                        ".endpoint(Endpoint.vip(\"10.0.0.10\"))", "endpoint: {vip: 10.0.0.10}"));
+                                        ".endpoint(Endpoint.vip(\"10.0.0.10\"))", "endpoint: {vip: 10.0.0.10}")
+                                + ", or in a cloud " + findings.syntax("Endpoint.nodeProxy()", "endpoint: nodeProxy"));
             }
             return;
         }

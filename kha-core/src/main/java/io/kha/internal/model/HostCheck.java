@@ -141,7 +141,14 @@ final class HostCheck implements Check {
         for (Named named : all) {
             Named sameName = names.putIfAbsent(named.host().name(), named);
             Named sameAddress = addresses.putIfAbsent(named.host().address(), named);
-            if (sameAddress != null && named.role() == Role.LEAVING && sameAddress.role() != Role.LEAVING) {
+            if (named.role() == Role.LEAVING
+                    && sameName != null
+                    && sameName.where().startsWith("pools")) {
+                findings.error(
+                        named.where(),
+                        Shown.plain(named.host().name()) + " is leaving, but is still in " + sameName.where(),
+                        "remove the host from its pool too");
+            } else if (sameAddress != null && named.role() == Role.LEAVING && sameAddress.role() != Role.LEAVING) {
                 findings.error(
                         named.where(),
                         Shown.plain(named.host().address()) + " is also the address of " + sameAddress.where(),

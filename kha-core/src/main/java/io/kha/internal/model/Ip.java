@@ -6,12 +6,17 @@ import inet.ipaddr.IPAddressString;
 import inet.ipaddr.IPAddressStringParameters;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Addresses and networks, read strictly: full dotted quads or IPv6 text, no zones, no wildcards, no leading zeros. */
 public final class Ip {
     private static final int LONGEST = 64;
+    /** How people write a range of addresses elsewhere. By its form it would be a DNS name. */
+    static final Pattern DASHED_RANGE =
+            Pattern.compile("([0-9]{1,3}(?:\\.[0-9]{1,3}){2}\\.)([0-9]{1,3})-\\1?([0-9]{1,3})");
+
     private static final IPAddressStringParameters ALONE = rules(false);
     private static final IPAddressStringParameters PREFIXED = rules(true);
 
@@ -55,7 +60,8 @@ public final class Ip {
 
     /** Whether a text is a DNS name, in any case of letters. No address is one, and no mistyped address that ends in a number. */
     public static boolean isDnsName(String text) {
-        return NameForms.dnsName(text.toLowerCase(Locale.ROOT));
+        return NameForms.dnsName(text.toLowerCase(Locale.ROOT))
+                && !DASHED_RANGE.matcher(text).matches();
     }
 
     /** An address fit for a URL: IPv6 in brackets. */

@@ -7,12 +7,14 @@ import io.kha.Pool;
 import io.kha.Taint;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.util.Lists;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Checks the pools of nodes. Their hosts' names and addresses are checked with all others, in {@link HostCheck}. */
 final class PoolCheck implements Check {
@@ -40,6 +42,13 @@ final class PoolCheck implements Check {
                 findings.error(where + ".name", "two pools are named " + pool.name(), "give each pool its own name");
             }
             hosts(where + ".hosts", pool, members.get(i), places, findings);
+            reach(
+                    where,
+                    pool,
+                    pool.isMasters()
+                            ? Collections.frequency(draft.poolsByHost().values(), pool)
+                            : members.get(i).size(),
+                    findings);
             pool.labels().forEach((key, value) -> label(where + ".labels", key, value, findings));
             taints(where + ".taints", pool.taints(), findings);
             kubelet(where, pool, draft, findings);
@@ -74,6 +83,24 @@ final class PoolCheck implements Check {
                         "list each host once, in one pool");
             }
         }
+    }
+
+    /** Finds settings that reach no node, or more nodes than they can be right for. */
+    private static void reach(String where, Pool pool, int nodes, Findings findings) {
+        if (nodes == 0 && !pool.isMasters()) {
+            findings.warning(
+                    where,
+                    "the pool " + Shown.plain(pool.name()) + " has no hosts, so its settings reach no node",
+                    "list its hosts; only the pool named masters has hosts without a list");
+        }
+        Stream.of("node-ip", "provider-id", "providerID")
+                .filter(name -> nodes > 1
+                        && (pool.kubeletArgs().containsKey(name)
+                                || pool.kubelet().containsKey(name)))
+                .forEach(name -> findings.error(
+                        where,
+                        name + " belongs to one host, but the pool has " + nodes,
+                        "remove it, or give each of these hosts a pool of its own"));
     }
 
     /** Checks what labels and taints have in common. */
