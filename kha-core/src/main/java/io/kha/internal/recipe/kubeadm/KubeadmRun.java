@@ -73,7 +73,7 @@ public record KubeadmRun(String verb, String mark) {
                         + (changed.stream().anyMatch(name -> name.matches(".*[eE]ndpoint.*"))
                                 ? ""
                                 : changed.stream().anyMatch(name -> name.startsWith("cloudProvider.providerId"))
-                                        ? "; or reset the host with resetHosts, so that it joins anew"
+                                        ? "; or let the host join anew: a worker after resetHosts, a master after an apply that has it in .leaving(..)"
                                         : "; or change them by hand on all hosts, as in Kubernetes' documentation, and then in "
                                                 + said));
     }

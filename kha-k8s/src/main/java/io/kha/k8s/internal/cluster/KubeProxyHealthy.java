@@ -32,10 +32,11 @@ final class KubeProxyHealthy extends ApiCheck {
         var config = configMap.map(KubeProxyConfig::new);
         var daemonSet = Doc.object(api, KubeProxyEndpoint.DAEMON_SET);
         if (!cluster.serviceProxy().isKubeProxy()) { // dns/lookup tries a Service
-            daemonSet.ifPresent(found -> findings.error(
-                    "",
-                    "the cluster runs kube-proxy, but the definition has none",
-                    "apply the cluster, which deletes a kube-proxy that has come back"));
+            daemonSet.ifPresent(
+                    found -> findings.error(
+                            "",
+                            "the cluster runs kube-proxy, but the definition has none",
+                            "plan the cluster: the plan deletes a kube-proxy that has come back, or says how to switch a cluster that has always had one"));
             return;
         }
         if (config.isEmpty() || daemonSet.isEmpty()) {

@@ -85,7 +85,8 @@ final class NodesAsDefined extends ApiCheck {
                     "the master's node has no taint, so it takes ordinary pods",
                     "kubectl taint node " + node.name() + " "
                             + NodeRoles.masterTaint(cluster.kubernetes())
-                            + ":NoSchedule; or if it is meant to: kubectl annotate node " + node.name() + " "
+                            + ":NoSchedule; or if it is meant to, set mastersRunPods in the definition, or for this master alone: kubectl annotate node "
+                            + node.name() + " "
                             + RUNS_PODS + "=true");
         }
     }

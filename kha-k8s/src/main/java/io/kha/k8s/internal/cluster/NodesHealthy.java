@@ -1,6 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
+import io.kha.Cni;
 import io.kha.k8s.internal.client.Wait;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.step.Fleet;
@@ -33,10 +34,14 @@ final class NodesHealthy extends ApiCheck {
                 continue;
             }
             if (!node.is("Ready")) {
+                var seen = Wait.observation(node, "Ready");
                 findings.error(
                         host.name(),
-                        Wait.observation(node, "Ready"),
-                        "read the kubelet's log on the host: journalctl -u kubelet");
+                        seen,
+                        (cluster.network().kind() == Cni.Kind.NONE && seen.contains("network not ready")
+                                        ? "install a pod network, because the definition brings none; if one is installed, "
+                                        : "")
+                                + "read the kubelet's log on the host: journalctl -u kubelet");
             }
             var version = node.text("status", "nodeInfo", "kubeletVersion");
             if (!version.equals("v" + cluster.kubernetes())) {
