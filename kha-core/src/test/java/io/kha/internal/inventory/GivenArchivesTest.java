@@ -185,7 +185,11 @@ class GivenArchivesTest {
     void oneNameForTwoMachinesIsForBoth() throws Exception {
         var one = image("one.tar", "[\"a:1\"]", "amd64");
         var other = image("other.tar", "[\"a:1\"]", "arm64");
-        assertEquals(Map.of(), read(Programs.present(), one, other).machines());
+        var all = read(Programs.present(), one, other);
+        for (var machine : List.of("x86_64", "aarch64")) {
+            assertEquals(Map.of(), all.on(machine).machines());
+            assertEquals(1, all.on(machine).archives().size());
+        }
     }
 
     @Test
