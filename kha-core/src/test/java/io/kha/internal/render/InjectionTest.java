@@ -47,6 +47,8 @@ class InjectionTest {
             "registry.example.org/benign",
             "/var/lib/benign",
             "https://benign.example.org/",
+            "https://benign.example.org:2379",
+            "benign:NoSchedule",
             "vxlan",
             "1.36.2-1.1",
             "1.20.2-00",

@@ -1,20 +1,24 @@
 package io.kha.internal.render;
 
 import io.kha.Binaries;
+import io.kha.CloudProvider;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.ContainerRuntime;
 import io.kha.DualStack;
 import io.kha.Endpoint;
 import io.kha.Etcd;
+import io.kha.ExistingEtcd;
 import io.kha.Host;
 import io.kha.Images;
 import io.kha.Kubeadm;
 import io.kha.Nginx;
 import io.kha.OperatingSystem;
 import io.kha.Pki;
+import io.kha.Pool;
 import io.kha.Programs;
 import io.kha.Secret;
+import io.kha.ServiceProxy;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -59,6 +63,9 @@ record Place(String name, Part part, Method method, UnaryOperator<Object> argume
         var arguments = Arrays.stream(method.getGenericParameterTypes())
                 .map(t -> given(t, text, argument))
                 .toArray();
+        if (method.getName().equals("providerId")) {
+            arguments[0] = Samples.W1.name();
+        }
         try {
             var made = method.invoke(on, arguments);
             if (part.type == Cluster.class) {
@@ -88,9 +95,14 @@ record Place(String name, Part part, Method method, UnaryOperator<Object> argume
                 .address("m3", "fd00::13")
                 .address("w1", "fd00::21");
         var apt = Programs.apt(a -> a.uri("https://packages.example.org/k8s"));
+        var existing = Etcd.existing(e -> e.endpoints("https://10.0.0.50:2379")).existing().orElseThrow();
         return List.of(
                 new Part("", Cluster.Builder.class, Cluster.builder("prod"), (c, v) -> {}),
                 new Part("etcd", Etcd.class, Etcd.external(), (c, v) -> c.etcd((Etcd) v)),
+                new Part("etcd", ExistingEtcd.class, existing, (c, v) -> c.etcd(Etcd.existing(e -> (ExistingEtcd) v))),
+                new Part("pools", Pool.class, Pool.named("pool").hosts(List.of(Samples.W1)), (c, v) -> c.pools((Pool) v)),
+                new Part("serviceproxy", ServiceProxy.class, ServiceProxy.kubeProxy(), (c, v) -> c.serviceProxy((ServiceProxy) v)),
+                new Part("cloudprovider", CloudProvider.class, CloudProvider.external(), (c, v) -> c.cloudProvider((CloudProvider) v)),
                 new Part("endpoint", Endpoint.class, vip, (c, v) -> c.endpoint((Endpoint) v)),
                 new Part("endpoint", vip.getClass(), vip, (c, v) -> c.endpoint((Endpoint) v)),
                 new Part("nginx", Nginx.class, vip.loadBalancer(), (c, v) -> c.endpoint(vip.nginx(n -> (Nginx) v))),
@@ -120,7 +132,7 @@ record Place(String name, Part part, Method method, UnaryOperator<Object> argume
                                 || t == Map.class
                                 || t == Host.class
                                 || t == Host[].class
-                                || t == Collection.class
+                                || (t == Collection.class && m.toGenericString().contains("<io.kha.Host>"))
                                 || t == Secret.class);
     }
 
