@@ -4,11 +4,41 @@ import io.kha.internal.model.Ip;
 import java.util.Locale;
 import java.util.Objects;
 
-/** An address that kha does not manage: a load balancer of the caller's, or the address of the only master. */
-record ExistingEndpoint(String address, int port) implements Endpoint {
-    ExistingEndpoint {
-        address =
+/**
+ * An address that does not move: a load balancer of the caller's, or the address of the only master. {@link NodeProxy} is a kind of it,
+ * because the kinds of {@link Endpoint} are released and cannot grow.
+ */
+sealed class ExistingEndpoint implements Endpoint permits NodeProxy {
+    private final String address;
+    private final int port;
+
+    ExistingEndpoint(String address, int port) {
+        this.address =
                 Ip.canonical(Objects.requireNonNull(address, "address").strip().toLowerCase(Locale.ROOT));
+        this.port = port;
+    }
+
+    @Override
+    public String address() {
+        return address;
+    }
+
+    @Override
+    public int port() {
+        return port;
+    }
+
+    @Override
+    public boolean equals(Object o) {
+        return o instanceof ExistingEndpoint other
+                && !(o instanceof NodeProxy)
+                && address.equals(other.address)
+                && port == other.port;
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * address.hashCode() + port;
     }
 
     @Override

@@ -27,20 +27,58 @@ public final class ExistingEtcd {
     private final String certFile;
     private final String keyFile;
 
-    /**
-     * What the apiservers need to connect, in PEM form.
-     *
-     * @param authority the certificates of the authorities that have signed the members' certificates
-     * @param certificate the client's certificate
-     * @param key the client's private key
-     * @param trouble why the files could not be read; empty if they could, and always empty in a {@link Cluster}
-     */
-    public record Credentials(String authority, String certificate, Secret key, String trouble) {
-        public Credentials {
-            authority = PemText.of(Objects.requireNonNull(authority, "authority"));
-            certificate = PemText.of(Objects.requireNonNull(certificate, "certificate"));
-            key = PemText.of(Objects.requireNonNull(key, "key"));
-            Objects.requireNonNull(trouble, "trouble");
+    /** What the apiservers need to connect, in PEM form. Immutable. */
+    public static final class Credentials {
+        private final String authority;
+        private final String certificate;
+        private final Secret key;
+        private final String trouble;
+
+        /** Takes the values that the methods of the same names return. */
+        public Credentials(String authority, String certificate, Secret key, String trouble) {
+            this.authority = PemText.of(Objects.requireNonNull(authority, "authority"));
+            this.certificate = PemText.of(Objects.requireNonNull(certificate, "certificate"));
+            this.key = PemText.of(Objects.requireNonNull(key, "key"));
+            this.trouble = Objects.requireNonNull(trouble, "trouble");
+        }
+
+        /** The certificates of the authorities that have signed the members' certificates. */
+        public String authority() {
+            return authority;
+        }
+
+        /** The client's certificate. */
+        public String certificate() {
+            return certificate;
+        }
+
+        /** The client's private key. */
+        public Secret key() {
+            return key;
+        }
+
+        /** Why the files could not be read; empty if they could, and always empty in a {@link Cluster}. */
+        public String trouble() {
+            return trouble;
+        }
+
+        @Override
+        public boolean equals(Object o) {
+            return o instanceof Credentials c
+                    && authority.equals(c.authority)
+                    && certificate.equals(c.certificate)
+                    && key.equals(c.key)
+                    && trouble.equals(c.trouble);
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hash(authority, certificate, key, trouble);
+        }
+
+        @Override
+        public String toString() {
+            return "a client's certificate and key";
         }
     }
 

@@ -8,14 +8,13 @@ import java.util.function.UnaryOperator;
  * the apiservers that are ready. Immutable: every setter returns a new value. Create one with {@link Endpoint#nodeProxy()}. Values are
  * checked when a {@link Cluster} is built.
  */
-public final class NodeProxy implements Endpoint {
+public final class NodeProxy extends ExistingEndpoint implements Endpoint {
     static final NodeProxy DEFAULT = new NodeProxy(8443, Nginx.DEFAULT);
 
-    private final int port;
     private final Nginx nginx;
 
     private NodeProxy(int port, Nginx nginx) {
-        this.port = port;
+        super("127.0.0.1", port);
         this.nginx = nginx;
     }
 
@@ -26,19 +25,19 @@ public final class NodeProxy implements Endpoint {
 
     /** Changes the settings of nginx. */
     public NodeProxy nginx(UnaryOperator<Nginx> change) {
-        return new NodeProxy(port, Objects.requireNonNull(change.apply(nginx), "nginx"));
+        return new NodeProxy(port(), Objects.requireNonNull(change.apply(nginx), "nginx"));
     }
 
     /** Always 127.0.0.1. */
     @Override
     public String address() {
-        return "127.0.0.1";
+        return super.address();
     }
 
     /** The port of the proxy. The default is 8443. */
     @Override
     public int port() {
-        return port;
+        return super.port();
     }
 
     /** The settings of the proxy's nginx. */
@@ -48,16 +47,11 @@ public final class NodeProxy implements Endpoint {
 
     @Override
     public boolean equals(Object o) {
-        return o instanceof NodeProxy other && port == other.port && nginx.equals(other.nginx);
+        return o instanceof NodeProxy other && port() == other.port() && nginx.equals(other.nginx);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(port, nginx);
-    }
-
-    @Override
-    public String toString() {
-        return hostPort();
+        return Objects.hash(port(), nginx);
     }
 }

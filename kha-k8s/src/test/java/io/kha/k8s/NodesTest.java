@@ -224,10 +224,7 @@ class NodesTest {
     void theLastWorkersLeaveWithAWarning() {
         deploy("web", 2, "");
         var alone = cluster.with(c -> c.workers(List.of()).leaving(List.of(w1, w2)));
-        has(
-                Converged.to(kha, alone).problems(),
-                "no node takes ordinary pods",
-                "kubectl taint nodes --all " + ROLE + "-");
+        has(Converged.to(kha, alone).problems(), "no node takes ordinary pods", "set mastersRunPods");
         assertEquals(0, ready("web"));
 
         patch("/api/v1/nodes/m1", "{spec: {taints: null}}");

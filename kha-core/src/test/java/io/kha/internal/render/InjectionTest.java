@@ -113,8 +113,9 @@ class InjectionTest {
         var settings = Arrays.stream(Cluster.Builder.class.getMethods())
                 .filter(m -> m.getParameterCount() == 1
                         && m.getParameterTypes()[0].getPackageName().equals("io.kha"))
-                .map(m -> (Object) m.getParameterTypes()[0])
-                .filter(t -> t != Host.class && t != Host[].class && t != ContainerRuntime.class)
+                .map(m -> m.getParameterTypes()[0])
+                .map(t -> (Object) (t.isArray() ? t.getComponentType() : t))
+                .filter(t -> t != Host.class && t != ContainerRuntime.class)
                 .distinct()
                 .toList();
         assertTrue(parts.containsAll(settings), () -> parts + " are tried, of " + settings);

@@ -95,14 +95,28 @@ record Place(String name, Part part, Method method, UnaryOperator<Object> argume
                 .address("m3", "fd00::13")
                 .address("w1", "fd00::21");
         var apt = Programs.apt(a -> a.uri("https://packages.example.org/k8s"));
-        var existing = Etcd.existing(e -> e.endpoints("https://10.0.0.50:2379")).existing().orElseThrow();
+        var existing = Etcd.existing(e -> e.endpoints("https://10.0.0.50:2379"))
+                .existing()
+                .orElseThrow();
         return List.of(
                 new Part("", Cluster.Builder.class, Cluster.builder("prod"), (c, v) -> {}),
                 new Part("etcd", Etcd.class, Etcd.external(), (c, v) -> c.etcd((Etcd) v)),
                 new Part("etcd", ExistingEtcd.class, existing, (c, v) -> c.etcd(Etcd.existing(e -> (ExistingEtcd) v))),
-                new Part("pools", Pool.class, Pool.named("pool").hosts(List.of(Samples.W1)), (c, v) -> c.pools((Pool) v)),
-                new Part("serviceproxy", ServiceProxy.class, ServiceProxy.kubeProxy(), (c, v) -> c.serviceProxy((ServiceProxy) v)),
-                new Part("cloudprovider", CloudProvider.class, CloudProvider.external(), (c, v) -> c.cloudProvider((CloudProvider) v)),
+                new Part(
+                        "pools",
+                        Pool.class,
+                        Pool.named("pool").hosts(List.of(Samples.W1)),
+                        (c, v) -> c.pools((Pool) v)),
+                new Part(
+                        "serviceproxy",
+                        ServiceProxy.class,
+                        ServiceProxy.kubeProxy(),
+                        (c, v) -> c.serviceProxy((ServiceProxy) v)),
+                new Part(
+                        "cloudprovider",
+                        CloudProvider.class,
+                        CloudProvider.external(),
+                        (c, v) -> c.cloudProvider((CloudProvider) v)),
                 new Part("endpoint", Endpoint.class, vip, (c, v) -> c.endpoint((Endpoint) v)),
                 new Part("endpoint", vip.getClass(), vip, (c, v) -> c.endpoint((Endpoint) v)),
                 new Part("nginx", Nginx.class, vip.loadBalancer(), (c, v) -> c.endpoint(vip.nginx(n -> (Nginx) v))),

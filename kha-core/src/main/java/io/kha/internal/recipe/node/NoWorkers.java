@@ -43,8 +43,11 @@ public final class NoWorkers {
                                 ? "no node takes ordinary pods: the cluster has no workers, and masters have a taint"
                                 : "no node takes ordinary pods: each has the taint of a master or of its pool",
                         bare
-                                ? "add a worker, or let the masters run pods after the apply: `kubectl taint nodes --all "
-                                        + NodeRoles.masterTaint(cluster.kubernetes()) + "-`"
+                                ? "add a worker, or let the masters run pods"
+                                        + (cluster.kubernetes().atLeast(1, 15)
+                                                ? ": set mastersRunPods in the definition"
+                                                : " after the apply: `kubectl taint nodes --all "
+                                                        + NodeRoles.masterTaint(cluster.kubernetes()) + "-`")
                                 : "leave some nodes without a taint, or give the pods tolerations"));
     }
 
