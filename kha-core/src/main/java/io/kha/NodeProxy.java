@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
  * the apiservers that are ready. Immutable: every setter returns a new value. Create one with {@link Endpoint#nodeProxy()}. Values are
  * checked when a {@link Cluster} is built.
  */
-public final class NodeProxy extends ExistingEndpoint implements Endpoint {
+public final class NodeProxy extends ExistingEndpoint {
     static final NodeProxy DEFAULT = new NodeProxy(8443, Nginx.DEFAULT);
 
     private final Nginx nginx;
