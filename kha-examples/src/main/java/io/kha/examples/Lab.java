@@ -74,8 +74,11 @@ public record Lab(Map<String, String> env) {
                 .kubernetes(get("LAB_VERSION"))
                 .masters(hosts("MASTER"))
                 .workers(hosts("WORKER"))
- // Two members would lose their quorum at each restart.
- .etcd(hosts("MASTER").size() == 2 ? Etcd.external().members(hosts("MASTER").get(0)) : Etcd.external())
+                // Two members would lose their quorum at each restart.
+                .etcd(
+                        hosts("MASTER").size() == 2
+                                ? Etcd.external().members(hosts("MASTER").get(0))
+                                : Etcd.external())
                 .endpoint(Endpoint.vip(get("LAB_VIP")).on(get("LAB_INTERFACE")).port(8443))
                 .programs(Programs.folder(Path.of(get("LAB_PROGRAMS"))))));
     }
