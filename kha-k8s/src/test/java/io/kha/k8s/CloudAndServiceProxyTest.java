@@ -187,6 +187,8 @@ class CloudAndServiceProxyTest extends WithSnapshots {
         apply(kha.plan(cluster));
         assertTrue(kha.plan(cluster).isUpToDate());
         says("install the cloud's controller", kha.verify(cluster).findings());
+        var warnings = kha.resetHosts(cluster, "ip-10-0-0-6").problems().toString();
+        assertFalse(warnings.contains("kubectl taint"), warnings);
 
         var intolerant = CONTROLLER.replace("operator: Exists", "key: other");
         var failed = assertInstanceOf(

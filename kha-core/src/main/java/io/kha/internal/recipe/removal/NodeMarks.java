@@ -26,7 +26,8 @@ public final class NodeMarks {
     /** What kubelets, kubeadm and Kubernetes' controllers put on a node. */
     private static final Pattern AUTOMATIC = Pattern.compile(
             "(beta\\.)?kubernetes\\.io/(hostname|os|arch)|node-role\\.kubernetes\\.io/(control-plane|master)"
-                    + "|node\\.kubernetes\\.io/(not-ready|unreachable|unschedulable|network-unavailable|\\w+-pressure)");
+                    + "|node\\.kubernetes\\.io/(not-ready|unreachable|unschedulable|network-unavailable|\\w+-pressure)"
+                    + "|node\\.cloudprovider\\.kubernetes\\.io/(uninitialized|shutdown)");
 
     private NodeMarks() {}
 
