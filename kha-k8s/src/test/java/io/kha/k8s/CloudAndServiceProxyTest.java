@@ -152,6 +152,30 @@ class CloudAndServiceProxyTest extends WithSnapshots {
     }
 
     @Test
+    void kubeProxyIsNotTakenWhileTheFounderIsAbsentOrGone() {
+        cluster = cluster.with(c -> c.network(CILIUM).masters(hosts.subList(0, 3)));
+        build("units");
+        var without = cluster.with(c -> c.serviceProxy(ServiceProxy.none()));
+        var founder = hosts.get(0).name();
+        fleet.crash(host(0));
+        says(
+                "kha does not take it from a running cluster",
+                kha.plan(without, founder).errors());
+
+        fleet.boot(host(0));
+        host(0).delete("/etc/kubernetes/kha-init.yaml");
+        for (var version : List.of("1.35.6", "1.36.3")) {
+            says(
+                    "kha does not take it from a running cluster",
+                    kha.plan(without.with(c -> c.kubernetes(version))).errors());
+        }
+
+        fleet.ask("DELETE", PROXY, "", "");
+        fleet.crash(host(0));
+        assertEquals(List.of(), kha.plan(without, founder).errors());
+    }
+
+    @Test
     void aNetworkKeepsTheConfigMapThatItMounts() {
         cluster = cluster.with(c -> c.network(CILIUM));
         build("units");

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.settings;
 
+import io.kha.Host;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.adoption.AddonEdits;
@@ -9,8 +10,11 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -23,9 +27,31 @@ import java.util.Optional;
 /** Gives kube-proxy and the cluster's DNS their settings. The first master does the work, and all masters note it. */
 public final class AddonsSet extends SettingsStep {
     private static final String ID = "settings/addons";
+    private static final Decision KUBE_PROXY_RUNS = Decision.refused(
+            "serviceProxy",
+            "the cluster runs kube-proxy, and kha does not take it from a running cluster, which breaks connections",
+            "remove serviceProxy; or let the network take over as its manual says, run `kubectl -n kube-system delete daemonset kube-proxy`, then plan again");
 
     public AddonsSet() {
         super(ID, "kube-proxy and the DNS have their settings", SettingGroup.KUBE_PROXY, SettingGroup.DNS);
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        return mayTakeKubeProxy(seen.host(), PlannedFleet.unchanged(fleet))
+                ? KUBE_PROXY_RUNS
+                : super.decide(seen, fleet);
+    }
+
+    /** Whether the definition lacks a kube-proxy that runs, while no host tells if it belongs there and {@link SettingsRecovered} has to wait. */
+    private static boolean mayTakeKubeProxy(Host master, Fleet now) {
+        return !now.cluster().serviceProxy().isKubeProxy()
+                && Roles.isMaster(now.seen(master))
+                && SettingNotes.inForce(SettingGroup.KUBE_PROXY, now.seen(master), now)
+                        .isEmpty()
+                && (!ControlPlane.allAnswer(now) || Pending.upgrade(now))
+                && now.answers(Fleet.API)
+                && ApiLists.object(now, AddonScripts.KUBE_PROXY).isPresent();
     }
 
     @Override
@@ -48,10 +74,7 @@ public final class AddonsSet extends SettingsStep {
                                 "serviceProxy",
                                 "the cluster runs without kube-proxy, and kha does not install it in a running cluster",
                                 "keep serviceProxy none; or install the DaemonSet kube-proxy yourself, then plan again")
-                        : Decision.refused(
-                                "serviceProxy",
-                                "the cluster runs kube-proxy, and kha does not take it from a running cluster, which breaks connections",
-                                "remove serviceProxy; or let the network take over as its manual says, run `kubectl -n kube-system delete daemonset kube-proxy`, then plan again"));
+                        : KUBE_PROXY_RUNS);
     }
 
     private static Optional<Decision> silentNode(Fleet fleet) {
