@@ -42,6 +42,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clusters on an etcd that kha does not run, on simulated hosts. */
 class ExistingEtcdTest {
@@ -179,6 +181,28 @@ class ExistingEtcdTest {
         says(kha.plan(both).errors(), "one after the other");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void withAllEndpointsChangedTheOtherMastersAreAwaitedIfTheFormerOnesWork(boolean work) {
+        Converged.to(kha, with(e -> e.endpoints(OutsideEtcd.urls(MEMBERS.subList(0, 1)))));
+        if (!work) {
+            fleet.crash(host(4));
+        }
+        var plan = Converged.to(kha, with(e -> e.endpoints(OutsideEtcd.urls(MEMBERS.subList(1, 3)))));
+        var first = plan.steps().stream()
+                .filter(step -> step.id().equals("kubeadm/etcd-servers"))
+                .findFirst()
+                .orElseThrow();
+        assertEquals(work, first.ops().get(0).what().contains("the apiserver of " + HOSTS.get(1)), plan::diff);
+    }
+
+    @Test
+    void theRemediesQuoteThePrefix() {
+        var odd = CLUSTER.with(
+                c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("etcd-prefix", "/a;b"))));
+        says(kha.resetCluster(odd).problems(), "`etcdctl del --prefix '/a;b/'`");
+    }
+
     @Test
     void verifyAsksEveryMemberFromEveryMaster() {
         fleet.crash(host(4));
@@ -200,7 +224,7 @@ class ExistingEtcdTest {
         var second =
                 CLUSTER.with(c -> c.masters(HOSTS.get(3)).workers(List.of()).endpoint(Endpoint.vip("10.0.0.81")));
         says(failure(second), "keys of another cluster");
-        says(kha.plan(second).errors(), "keys of another cluster");
+        says(kha.plan(second).errors(), "keys of another cluster", "etcdctl del --prefix '/registry/'");
         Converged.check(kha, CLUSTER);
 
         kha.apply(kha.plan(second.with(c -> c.etcd(OutsideEtcd.at(OTHER_ETCD)))))
@@ -208,7 +232,7 @@ class ExistingEtcdTest {
         says(kha.plan(with(e -> e.endpoints(OutsideEtcd.urls(OTHER_ETCD)))).errors(), "has this cluster's data");
 
         var reset = kha.resetCluster(CLUSTER);
-        says(reset.problems(), "etcdctl del --prefix /registry/");
+        says(reset.problems(), "etcdctl del --prefix '/registry/'");
         kha.apply(reset).orThrow();
         says(failure(CLUSTER), "keys of another cluster");
     }

@@ -6,6 +6,7 @@ import io.kha.internal.recipe.identity.ClusterIdentity;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.shell.Words;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Lists;
@@ -105,7 +106,7 @@ public final class EtcdDataOurs extends NamedStep {
                 exists
                         ? "name the etcd that has this cluster's data"
                         : "name another etcd, or give the apiserver the flag etcd-prefix with a path of its own; or, if nobody needs that cluster any more, run `etcdctl del --prefix "
-                                + prefix + "`");
+                                + Words.quote(prefix) + "`");
     }
 
     private static boolean isBegun(Seen master) {

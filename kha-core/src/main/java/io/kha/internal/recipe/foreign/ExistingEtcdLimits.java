@@ -7,6 +7,7 @@ import io.kha.Problem;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.shell.Words;
 import io.kha.step.Decision;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
@@ -55,7 +56,7 @@ public final class ExistingEtcdLimits {
             return List.of(Problem.warning(
                     WHERE,
                     "the cluster's data stays in etcd, with its Secrets, and kha founds no new cluster over it",
-                    "after the reset, run `etcdctl del --prefix " + EtcdAnswers.prefix(cluster) + "`"));
+                    "after the reset, run `etcdctl del --prefix " + Words.quote(EtcdAnswers.prefix(cluster)) + "`"));
         }
         return steps.stream().anyMatch(step -> step.id().matches("upgrade/control-plane|trust-both/.*"))
                 ? List.of(Problem.warning(

@@ -6,6 +6,7 @@ import io.kha.Kubeadm;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.components.Components;
@@ -15,6 +16,7 @@ import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.KubeadmDocuments;
+import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
@@ -29,7 +31,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /** Tells apiservers of etcd members that have come or are leaving, one master at a time. */
 public final class EtcdServersListed extends NamedStep implements MaintenanceStep, Disruptive {
@@ -46,7 +47,10 @@ public final class EtcdServersListed extends NamedStep implements MaintenanceSte
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return Lists.with(Roles.reads(), Apiservers.MANIFEST, UNFINISHED.read());
+        List<Read<?>> reads = Lists.with(Roles.reads(), Apiservers.MANIFEST, UNFINISHED.read());
+        return scope.cluster().etcd().existing().isPresent()
+                ? Lists.with(reads, ready(scope.host(), scope.cluster()))
+                : reads;
     }
 
     @Override
@@ -70,11 +74,28 @@ public final class EtcdServersListed extends NamedStep implements MaintenanceSte
         if (reason.isEmpty()) {
             return Decision.satisfied();
         }
-        // An existing etcd that has moved altogether may have left no member at the former addresses.
-        Predicate<Host> down =
-                master -> existing && Collections.disjoint(EtcdServersCheck.servers(fleet.seen(master)), wanted);
+        var down = existing ? cutOff(wanted, fleet) : List.<Host>of();
         var change = change(String.join(",", wanted), seen, cluster);
-        return Decision.change(reason.get(), Components.inTurn(UNFINISHED, change, seen, fleet, down));
+        return Decision.change(reason.get(), Components.inTurn(UNFINISHED, change, seen, fleet, down::contains));
+    }
+
+    /** The masters whose existing etcd has moved away from all addresses that they know. If one of them is ready, these addresses still work. */
+    private static List<Host> cutOff(List<String> wanted, Fleet fleet) {
+        var behind = Apiservers.existing(fleet).stream()
+                .filter(master -> Collections.disjoint(EtcdServersCheck.servers(fleet.seen(master)), wanted))
+                .toList();
+        return behind.stream().anyMatch(master -> fleet.seen(master)
+                        .get(ready(master, fleet.cluster()))
+                        .ok())
+                ? List.of()
+                : behind;
+    }
+
+    private static Read.Command ready(Host master, Cluster cluster) {
+        return new Read.Command(
+                Apiservers.get(Kubeconfig.ADMIN, Names.apiserver(master, cluster), "/readyz"),
+                Duration.ofSeconds(20),
+                true);
     }
 
     /** Gives a master's apiserver a list of members. {@link EtcdServersStored} then tells kubeadm. */
