@@ -237,7 +237,7 @@ public final class Kha implements AutoCloseable {
                     .network(Cni.bridge("10.244.0.0/16"))
                     .masters(Objects.requireNonNull(master, "master"))
                     .draft();
-            var found = new AdoptionRun(engine, new Cluster(entry, List.of())).run();
+            var found = new AdoptionRun(engine, resources.entry(new Cluster(entry, List.of()))).run();
             return new Cluster(found.cluster().draft, found.warnings());
         });
     }

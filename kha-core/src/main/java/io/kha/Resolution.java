@@ -6,6 +6,7 @@ import io.kha.internal.model.Validation;
 import io.kha.internal.util.Lists;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,6 +48,28 @@ final class Resolution {
         }
         InvalidClusterException.throwIfInvalid(title(cluster), problems);
         return with(cluster, addresses);
+    }
+
+    /**
+     * The same for the one master through which a cluster is adopted. The cluster's family is not known yet, and any address reaches the host.
+     *
+     * @throws KhaException if the name has no address
+     */
+    static Cluster entry(Cluster entry, Function<String, List<String>> resolver) {
+        var master = entry.masters().get(0);
+        if (!Ip.isDnsName(master.address())) {
+            return entry;
+        }
+        var address = resolver.apply(master.address()).stream()
+                .map(Ip::canonical)
+                .filter(answer -> Ip.trouble(answer).isEmpty())
+                .min(Comparator.comparing(answer -> answer.contains(":")))
+                .orElseThrow(
+                        () -> new KhaException(
+                                master.address()
+                                        + " does not resolve to the address of a host: correct the name or its record, or give the master's address"));
+        var resolved = new Host(master.name(), address, master.port());
+        return new Cluster(entry.draft.withHosts(host -> resolved), List.of(), Map.of(address, master.address()));
     }
 
     private static Optional<String> trouble(List<String> answers, List<String> usable, String family) {

@@ -19,12 +19,12 @@ final class Resources implements AutoCloseable {
     private final Engine engine;
     private final Restores restores;
     private final InventoryReader inventories;
-    private final Function<String, List<String>> resolver;
+    private final @Nullable Function<String, List<String>> resolver;
     private final @Nullable ExecutorService own;
 
     Resources(Transport transport, Kha.Builder options, @Nullable ClusterApi api) {
         this.transport = transport;
-        this.resolver = options.resolver != null ? options.resolver : transport::resolve;
+        this.resolver = options.resolver;
         this.inventories = options.fileCache == null ? new InventoryReader() : options.fileCache.reader();
         var executor = options.executor;
         if (executor == null) {
@@ -42,7 +42,12 @@ final class Resources implements AutoCloseable {
 
     /** The cluster with the addresses that its hosts' DNS names have now. */
     Cluster resolved(Cluster cluster) {
-        return Resolution.of(cluster, resolver);
+        return Resolution.of(cluster, resolver != null ? resolver : transport::resolve);
+    }
+
+    /** The way into a cluster that is adopted. Without a resolver the transport gets the name, which may be known only to a jump host. */
+    Cluster entry(Cluster entry) {
+        return resolver != null ? Resolution.entry(entry, resolver) : entry;
     }
 
     Engine engine() {

@@ -1,6 +1,7 @@
 package io.kha.k8s;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Backup;
@@ -10,11 +11,13 @@ import io.kha.Cni;
 import io.kha.Etcd;
 import io.kha.Host;
 import io.kha.Kha;
+import io.kha.KhaException;
 import io.kha.Plan;
 import io.kha.Programs;
 import io.kha.Rotation;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -110,6 +113,19 @@ class NamedHostsTest {
                     .orThrow();
             assertEquals(
                     404, fleet.ask("GET", "/api/v1/nodes/" + WORKER, "", "").status());
+        }
+    }
+
+    @Test
+    void adoptionAsksTheResolver() {
+        var fleet = Built.fleet(cluster(Layout.STACKED));
+        var master = Host.of(MASTER, fleet.host(MASTER).address());
+        var records = Map.of("entry.example.org", List.of("fd00::1", master.address()));
+        try (var kha = Kha.over(
+                fleet, o -> o.executor(Runnable::run).resolver(name -> records.getOrDefault(name, List.of())))) {
+            assertEquals(
+                    List.of(master), kha.adopt(Host.of("entry.example.org")).masters());
+            says(assertThrows(KhaException.class, () -> kha.adopt(Host.of(MASTER))), MASTER + " does not resolve");
         }
     }
 
