@@ -122,7 +122,7 @@ class CloudAndServiceProxyTest extends WithSnapshots {
         }
         cluster = cluster.with(c -> c.endpoint(Endpoint.vip("10.0.0.81"))
                 .kubeadm(k -> k.extraArgs(Kubeadm.Component.KUBELET, Map.of("v", "1"))));
-        apply(kha.plan(cluster));
+        Converged.stumbling(kha, fleet, kha.plan(cluster), () -> {});
         assertTrue(kha.plan(cluster).isUpToDate() && kha.verify(cluster).healthy());
         says("10.0.0.81:8443", get("/apis/apps/v1/namespaces/kube-system/daemonsets/cilium"));
         says("--provider-id=sim://10.0.0.6", host(5).text("/var/lib/kubelet/kubeadm-flags.env"));

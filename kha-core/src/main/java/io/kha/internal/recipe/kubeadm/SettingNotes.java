@@ -55,6 +55,11 @@ public final class SettingNotes {
         if (isNoted(group, seen)) {
             return Optional.of(seen.text(path(group)).lines().collect(Collectors.toSet()));
         }
+        return original(group, seen, fleet);
+    }
+
+    /** The lines before the first change. */
+    public static Optional<Set<String>> original(SettingGroup group, Seen seen, Fleet fleet) {
         return Settled.unlessPending(() -> document(group, seen, fleet))
                 .flatMap(text -> FleetCache.get(fleet, text, () -> SettingLines.in(text, fleet.cluster())))
                 .map(settings -> settings.lines(group));

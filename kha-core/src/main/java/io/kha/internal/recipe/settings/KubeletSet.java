@@ -62,7 +62,14 @@ public final class KubeletSet extends SettingsStep implements BatchedStep {
                 : cluster.masters().contains(seen.host()) ? "upload" : "download";
         var inForce =
                 SettingNotes.inForce(SettingGroup.KUBELET_FLAGS, seen, fleet).orElse(Set.of());
-        var former = inForce.stream().map(SettingLines::name).sorted().collect(Collectors.joining(" "));
+        // A run that stopped after its note repeats the call that a saved plan shows for a first change. The script has
+        // noted later names itself.
+        var repeats = due.contains(SettingGroup.KUBELET_FLAGS)
+                && inForce.equals(SettingNotes.wanted(SettingGroup.KUBELET_FLAGS, seen.host(), fleet));
+        var replaced = repeats
+                ? SettingNotes.original(SettingGroup.KUBELET_FLAGS, seen, fleet).orElse(inForce)
+                : inForce;
+        var former = replaced.stream().map(SettingLines::name).sorted().collect(Collectors.joining(" "));
         var flags = due.contains(SettingGroup.KUBELET_FLAGS) ? flags(seen.host(), cluster) : List.<String>of();
         var ops = new ArrayList<Op>();
         ops.add(script("set-kubelet", seen, cluster)
