@@ -2,7 +2,10 @@ package io.kha.internal.render;
 
 import io.kha.Host;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes the cluster's hosts into {@code /etc/hosts}, between two marker lines. All other lines stay unchanged. */
 public final class HostsFile {
@@ -18,13 +21,23 @@ public final class HostsFile {
 
     /** The addresses in kha's block. */
     public static List<String> addresses(String text) {
+        return entries(text).map(words -> words.get(0)).toList();
+    }
+
+    /** The addresses in kha's block by their hosts' names. */
+    public static Map<String, String> byName(String text) {
+        return entries(text)
+                .filter(words -> words.size() > 1)
+                .collect(Collectors.toMap(words -> words.get(1), words -> words.get(0), (first, later) -> first));
+    }
+
+    private static Stream<List<String>> entries(String text) {
         var others = Set.copyOf(KhaBlock.in(text).others());
         return text.lines()
                 .filter(line -> !others.contains(line)
                         && !others.contains(line + "\r")
                         && !line.isBlank()
                         && !line.startsWith("#"))
-                .map(line -> line.strip().replaceFirst("\\s.*", ""))
-                .toList();
+                .map(line -> List.of(line.strip().split("\\s+")));
     }
 }

@@ -2,7 +2,10 @@ package io.kha.internal.recipe.host;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.model.Ip;
 import io.kha.internal.model.IpFamily;
+import io.kha.internal.recipe.base.HostAddresses;
+import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Roles;
@@ -87,6 +90,39 @@ public final class Firewall extends NamedStep {
 
     public static boolean trusts(Seen seen, String source) {
         return seen.get(ZONES).out().contains("source address=\"" + source + "\"");
+    }
+
+    /**
+     * Ends the trust in the addresses that hosts have given up.
+     *
+     * @param known the addresses that this host has known so far, by the hosts' names
+     */
+    static List<Op> distrustFormer(Map<String, String> known, Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var former = fleet.answering(cluster.hosts()).stream()
+                .filter(host -> known.containsKey(host.name()))
+                .flatMap(host -> Stream.of(known.get(host.name())).filter(address -> hasGivenUp(host, address, fleet)))
+                .filter(address -> !cluster.system().isFirewallOff()
+                        && seen.unit(FIREWALLD).isActive()
+                        && trusts(seen, address)
+                        && !sources(fleet).contains(address))
+                .toList();
+        // ZONES stays settled: no later step asks for these addresses.
+        return former.isEmpty()
+                ? List.of()
+                : List.of(HostScript.of("distrust").with(former).attached(Duration.ofMinutes(10), Map.of()));
+    }
+
+    /** A host that has both addresses may go on sending from the former one. */
+    private static boolean hasGivenUp(Host host, String address, Fleet fleet) {
+        if (address.equals(host.address())) {
+            return false;
+        }
+        var answer = fleet.seen(host).get(HostAddresses.READ);
+        return answer.ok()
+                && Ip.address(address)
+                        .filter(ip -> !HostAddresses.of(answer).has(ip))
+                        .isPresent();
     }
 
     private static Set<String> sources(Fleet fleet) {

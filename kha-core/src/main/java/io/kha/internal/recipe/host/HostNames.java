@@ -23,7 +23,7 @@ import java.util.TreeSet;
 public final class HostNames extends NamedStep {
 
     /**
-     * The template from which cloud-init writes {@link #PATH} at each boot if {@code manage_etc_hosts} is true, which a comment in the file
+     * The template from which cloud-init writes {@link Names#ETC_HOSTS} at each boot if {@code manage_etc_hosts} is true, which a comment in the file
      * says.
      */
     public static final String TEMPLATE = "/etc/cloud/templates/hosts.debian.tmpl";
@@ -59,6 +59,8 @@ public final class HostNames extends NamedStep {
             if (!dropped.isEmpty()) {
                 ops.addAll(NeededOps.text(seen, Notes.DROPPED_HOSTS, String.join("\n", dropped) + "\n"));
             }
+            // First, because only the old file tells which addresses have changed.
+            ops.addAll(Firewall.distrustFormer(HostsFile.byName(now), seen, fleet));
             ops.add(NeededOps.written(Names.ETC_HOSTS, "0644", Content.of(wanted)));
         }
         var managed = now.contains(MANAGED);
