@@ -11,6 +11,7 @@ import io.kha.Host;
 import io.kha.Hostile;
 import io.kha.InvalidClusterException;
 import io.kha.Problem;
+import io.kha.internal.model.Ip;
 import io.kha.internal.shell.StubbedShell;
 import io.kha.transport.ContainerSpec;
 import io.kha.transport.Op;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullUnmarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,13 +62,16 @@ class InjectionTest {
             "[AptPrograms.key, AptPrograms.uri, AptPrograms.version, Binaries.dnsImage, Binaries.flanneld, Binaries.packages, Builder.controlPlane,"
                     + " Builder.controlPlane address, Builder.controlPlane name, Builder.dnsDomain, Builder.kubernetes, Builder.leaving, Builder.leaving address, Builder.leaving name,"
                     + " Builder.masters, Builder.masters address, Builder.masters name, Builder.serviceSubnet, Builder.workers,"
-                    + " Builder.workers address, Builder.workers name, Cluster.name, Cni.backend, Cni.bridge, Cni.flannel,"
+                    + " Builder.workers address, Builder.workers name, CloudProvider.controller, CloudProvider.providerId, Cluster.name, Cni.backend, Cni.bridge, Cni.flannel,"
                     + " Cni.image, Cni.manifest, Cni.none, Cni.pluginImage, Cni.podSubnet,"
                     + " DualStack.address, DualStack.of, DualStack.podSubnet, DualStack.serviceSubnet, Endpoint.existing, Endpoint.vip, Etcd.dataDir, Etcd.external, Etcd.extraArgs key,"
                     + " Etcd.extraArgs value, Etcd.image, Etcd.members, Etcd.members address, Etcd.members name,"
-                    + " Images.login, Images.mirror, Images.repository, Kubeadm.auditPolicy, Kubeadm.certSans, Kubeadm.extraArgs key, Kubeadm.extraArgs value,"
+                    + " ExistingEtcd.caFile, ExistingEtcd.certFile, ExistingEtcd.credentials, ExistingEtcd.endpoints, ExistingEtcd.keyFile,"
+                    + " Images.login, Images.mirror, Images.repository, Kubeadm.auditPolicy, Kubeadm.certSans, Kubeadm.certificatesDir, Kubeadm.extraArgs key, Kubeadm.extraArgs value,"
                     + " Kubeadm.ignorePreflight, Kubeadm.kubeProxy key, Kubeadm.kubeProxy value, Kubeadm.kubectlUsers, Kubeadm.kubelet key,"
-                    + " Kubeadm.kubelet value, Nginx.image, OperatingSystem.repository, Pki.clusterCa, Pki.etcdCa, Pki.frontProxyCa, Vip.on]";
+                    + " Kubeadm.kubelet value, Nginx.image, OperatingSystem.repository, Pki.clusterCa, Pki.etcdCa, Pki.frontProxyCa,"
+                    + " Pool.hosts, Pool.hosts address, Pool.hosts name, Pool.kubelet key, Pool.kubelet value, Pool.kubeletArgs key, Pool.kubeletArgs value,"
+                    + " Pool.labels key, Pool.labels value, Pool.maxUnavailable, Pool.named, Pool.taints, Vip.on]";
 
     /** Settings that take no text of these, hostile or harmless, or whose text goes into no file and no command, and why. */
     private static final Map<String, String> NOWHERE = Map.ofEntries(
@@ -168,6 +173,9 @@ class InjectionTest {
                 }
                 continue;
             }
+            if (!isLookedUp(cluster)) {
+                continue;
+            }
             taken.merge(place.name(), 1, Integer::sum);
             // A blank policy is none. A login arrives in base64, which no replacement matches; BehindProxyTest has
             // awkward ones.
@@ -210,13 +218,20 @@ class InjectionTest {
     private static String harmless(String base, Place place) throws Exception {
         for (var text : HARMLESS) {
             try {
-                place.cluster(base, text);
-                return text;
+                if (isLookedUp(place.cluster(base, text))) {
+                    return text;
+                }
             } catch (InvalidClusterException e) {
                 continue;
             }
         }
         return null;
+    }
+
+    /** Steps get only addresses. A DNS name goes to the resolver, and on as the host's name, which has places of its own. */
+    private static boolean isLookedUp(Cluster cluster) {
+        return Stream.concat(cluster.hosts().stream(), cluster.leaving().stream())
+                .allMatch(host -> Ip.address(host.address()).isPresent());
     }
 
     private static boolean named(Place place, InvalidClusterException e) {

@@ -26,6 +26,9 @@ public final class EndpointReached extends NamedCheck {
     /** A node's own proxy takes every connection, so only an answer shows that an apiserver is behind it. */
     private static final String ASK = "curl --disable -sSk --noproxy \"*\" --output /dev/null \"https://$0:$1/\"";
 
+    private static final String CONNECT_OR_SAY = orSay(CONNECT);
+    private static final String ASK_OR_SAY = orSay(ASK);
+
     public EndpointReached() {
         super("endpoint/reached");
     }
@@ -38,6 +41,10 @@ public final class EndpointReached extends NamedCheck {
     @Override
     public List<Read<?>> reads(Scope scope) {
         return List.of(connecting(scope.cluster()));
+    }
+
+    private static String orSay(String script) {
+        return "timeout 5 bash -c '" + script + "' \"$0\" \"$1\" || { echo \"$2\"; exit 1; }";
     }
 
     private static String script(Cluster cluster) {
@@ -65,7 +72,7 @@ public final class EndpointReached extends NamedCheck {
     public static Op.Await await(Cluster cluster) {
         var endpoint = cluster.endpoint();
         var words = "This host cannot reach the API at " + endpoint.hostPort() + ": " + remedy(cluster) + ".";
-        var orSay = "timeout 5 bash -c '" + script(cluster) + "' \"$0\" \"$1\" || { echo \"$2\"; exit 1; }";
+        var orSay = Balancer.onEveryNode(cluster) ? ASK_OR_SAY : CONNECT_OR_SAY;
         return new Op.Await(
                 "the host reaches the API at " + endpoint.hostPort(),
                 List.of("bash", "-c", orSay, endpoint.address(), String.valueOf(endpoint.port()), words),
