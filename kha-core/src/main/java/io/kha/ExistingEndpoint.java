@@ -5,10 +5,10 @@ import java.util.Locale;
 import java.util.Objects;
 
 /**
- * An address that does not move: a load balancer of the caller's, or the address of the only master. {@link NodeProxy} is a kind of it,
- * because the kinds of {@link Endpoint} are released and cannot grow.
+ * An endpoint whose address does not move between hosts: a load balancer of the caller's, the address of the only master, or a
+ * {@link NodeProxy}. Immutable. Create one with {@link Endpoint#existing}.
  */
-sealed class ExistingEndpoint implements Endpoint permits NodeProxy {
+public non-sealed class ExistingEndpoint implements Endpoint {
     private final String address;
     private final int port;
 

@@ -96,7 +96,7 @@ class HostileTextTest {
         assertEquals(
                 "[AptPrograms.key, AptPrograms.uri, AptPrograms.version, Binaries.dnsImage, Binaries.flanneld, Binaries.packages, Builder.controlPlane, Builder.dnsDomain,"
                         + " Builder.kubernetes, Builder.leaving, Builder.masters, Builder.serviceSubnet, Builder.workers, Cni.backend,"
-                        + " Cni.image, Cni.pluginImage, Cni.podSubnet, Etcd.dataDir, Etcd.image, Etcd.members, Images.repository, Kubeadm.auditPolicy, Kubeadm.certSans,"
+                        + " Cni.image, Cni.pluginImage, Cni.podSubnet, Etcd.dataDir, Etcd.image, Etcd.members, Images.repository, Kubeadm.auditPolicy, Kubeadm.certSans, Kubeadm.certificatesDir,"
                         + " Kubeadm.ignorePreflight, Kubeadm.kubectlUsers, Maintenance.hostUpdate, Maintenance.maxUnavailable, Nginx.image, Vip.on]",
                 names.toString());
     }

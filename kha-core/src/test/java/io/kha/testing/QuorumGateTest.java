@@ -129,7 +129,8 @@ class QuorumGateTest {
 
     private static Recipe etcdOnly() {
         return Recipe.of(Recipe.standard(null).placements().stream()
-                .filter(p -> p.step().id().matches("etcd/.*|stacked/flags.*|pki/(authorities|etcd-members)"))
+                .filter(p ->
+                        p.step().id().matches("(existing-)?etcd/.*|stacked/flags.*|pki/(authorities|etcd-members)"))
                 .toList());
     }
 
