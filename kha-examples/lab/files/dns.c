@@ -1,6 +1,6 @@
 /*
  * Stands in for CoreDNS and kube-dns, which no Debian package holds. It answers their health and readiness questions over
- * HTTP, and DNS over UDP and TCP: an A question for kubernetes.default.svc.<any domain> gets the API's service address, which every
+ * HTTP, and DNS over UDP and TCP: an A or AAAA question for kubernetes.default.svc.<any domain> gets the API's service address, which every
  * pod knows from its environment, and any other name does not exist.
  * Its arguments are ignored; DNS_PORTS and HTTP_PORTS in the environment say where to listen.
  */
@@ -51,18 +51,19 @@ static int answer(unsigned char *m, int length) {
     name[n] = 0;
     if (at + 5 > length) return 0;
     int type = m[at + 1] << 8 | m[at + 2], end = at + 5;
-    struct in_addr api;
+    unsigned char api[16];
     const char *host = getenv("KUBERNETES_SERVICE_HOST");
-    int known = !strncasecmp(name, "kubernetes.default.svc.", 23) && host && inet_pton(AF_INET, host, &api) == 1;
+    int six = host && strchr(host, ':'), size = six ? 16 : 4;
+    int known = !strncasecmp(name, "kubernetes.default.svc.", 23) && host && inet_pton(six ? AF_INET6 : AF_INET, host, api) == 1;
     m[2] = 0x84 | (m[2] & 1);
     m[3] = known ? 0x80 : 0x83;
     memset(m + 6, 0, 6);
-    if (known && type == 1) {
-        static const unsigned char record[] = {0xc0, 12, 0, 1, 0, 1, 0, 0, 0, 5, 0, 4};
+    if (known && type == (six ? 28 : 1)) {
+        const unsigned char record[] = {0xc0, 12, 0, type, 0, 1, 0, 0, 0, 5, 0, size};
         m[7] = 1;
         memcpy(m + end, record, sizeof record);
-        memcpy(m + end + sizeof record, &api, 4);
-        end += sizeof record + 4;
+        memcpy(m + end + sizeof record, api, size);
+        end += sizeof record + size;
     }
     return end;
 }
