@@ -51,6 +51,7 @@ class InjectionTest {
             "https://benign.example.org/",
             "https://benign.example.org:2379",
             "benign:NoSchedule",
+            "/etc/kubernetes/ssl",
             "vxlan",
             "1.36.2-1.1",
             "1.20.2-00",
