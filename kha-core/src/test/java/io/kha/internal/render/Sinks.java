@@ -75,7 +75,7 @@ final class Sinks {
     private Object operation(Op op) {
         var parts = new LinkedHashMap<String, Object>();
         if (op instanceof Op.WriteFile w) {
-            parts.put("file", w.path() + " " + w.mode() + " " + w.owner());
+            parts.put("file", undigested(w.path()) + " " + w.mode() + " " + w.owner());
             if (!(w.content() instanceof Content.Later)) {
                 parts.put("content", file(w.path(), new String(w.content().inline(), StandardCharsets.UTF_8)));
             }
@@ -94,14 +94,14 @@ final class Sinks {
         } else if (op instanceof Op.Install i) {
             parts.put("versions", i.versions());
         } else {
-            parts.put("operation", op.toString());
+            parts.put("operation", undigested(op.toString()));
         }
         return parts;
     }
 
     private Object file(String path, String text) {
-        var known = text.replaceAll("KHA_CONFIG=[0-9a-f]{16}\\b", "KHA_CONFIG=digest"); // of all the rest
-        if (path.endsWith(".yaml") || path.endsWith(".conflist")) {
+        var known = undigested(text).replaceAll("KHA_CONFIG=[0-9a-f]{16}\\b", "KHA_CONFIG=digest"); // of all the rest
+        if (path.endsWith(".yaml") || path.endsWith("/pool.conf") || path.endsWith(".conflist")) {
             return yaml(known);
         }
         int begin = known.indexOf("\nExecStart=");
@@ -126,8 +126,13 @@ final class Sinks {
                 : String.valueOf(node).contains(text);
     }
 
+    /** A pool's folder is named after the digest of its fields. */
+    private static String undigested(String text) {
+        return text.replaceAll("/pool-[0-9a-f]{12}", "/pool-digest");
+    }
+
     private Object yaml(String text) {
-        return read.computeIfAbsent(text, Sinks::parsed);
+        return read.computeIfAbsent(undigested(text), Sinks::parsed);
     }
 
     private static Object parsed(String text) {
