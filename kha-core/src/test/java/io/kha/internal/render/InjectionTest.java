@@ -94,6 +94,13 @@ class InjectionTest {
                     "a certificate and its key, which are taken together and as they are: PkiCheckTest"),
             Map.entry("Pki.etcdCa", "the same"),
             Map.entry("Pki.frontProxyCa", "the same"),
+            Map.entry("CloudProvider.controller", "a whole manifest, which only the API gets"),
+            Map.entry("ExistingEtcd.credentials", "certificates and a key, which are taken together and as they are"),
+            Map.entry("Pool.labels key", "only the API gets it, and it is checked as a label"),
+            Map.entry("Pool.labels value", "only the API gets it, and it is checked as a label"),
+            Map.entry("Pool.maxUnavailable", "a number or a share, for the order of work"),
+            Map.entry("Pool.named", "no file or command has the name of a pool"),
+            Map.entry("Pool.taints", "it is checked and written in three parts: PoolTest"),
             Map.entry("DualStack.address", "an address of the other family, which is checked as one: TwoFamiliesTest"),
             Map.entry("DualStack.of", "a network of the other family, which is checked as one: TwoFamiliesTest"),
             Map.entry("DualStack.podSubnet", "a network of the other family, which is checked as one: TwoFamiliesTest"),
@@ -178,9 +185,10 @@ class InjectionTest {
                 continue;
             }
             taken.merge(place.name(), 1, Integer::sum);
-            // A blank policy is none. A login arrives in base64, which no replacement matches; BehindProxyTest has
+            // A blank policy or folder is none. A login arrives in base64, which no replacement matches;
+            // BehindProxyTest has
             // awkward ones.
-            if ((place.name().equals("Kubeadm.auditPolicy")
+            if ((place.name().matches("Kubeadm.(auditPolicy|certificatesDir)")
                             && text.replace('\ufeff', ' ').isBlank())
                     || place.name().equals("Images.login")) {
                 continue;
