@@ -47,6 +47,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a rotation does in the API: it publishes the authorities and restarts workloads. */
+@OpensTunnels
 class RotatedObjectsTest {
     private static final String MERGE = "application/merge-patch+json";
     private static final String PODS = "/api/v1/namespaces/default/pods";
