@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the versions of the libraries that kha uses. A program's build may choose other versions than kha needs, or mix two versions. The
- * check runs when a {@link Kha} is created, so that an apply does not fail half-way.
+ * check runs when a {@code Kha} is created, so that an apply does not fail half-way.
  */
 public final class Libraries {
     private static final Pattern CLASS = Pattern.compile("\\b(?:\\w+[./])+[A-Z][\\w$]*");
