@@ -8,13 +8,13 @@ import io.kha.internal.model.Validation;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
@@ -28,8 +28,7 @@ public final class Cluster {
     private final List<Host> etcdMembers;
     private final List<Host> hosts;
     private final List<Host> workers;
-    private final NodeSettings withoutPool;
-    private final Map<Host, NodeSettings> pooled = new HashMap<>();
+    private final Function<Host, NodeSettings> nodes;
     private final List<Problem> warnings;
     private final Map<String, String> dnsNames; // by address
 
@@ -45,10 +44,7 @@ public final class Cluster {
         this.etcdMembers = draft.etcdMembers();
         this.hosts = draft.hosts();
         this.workers = draft.workers();
-        this.withoutPool = new NodeSettings(draft, null);
-        var byPool = new HashMap<String, NodeSettings>();
-        draft.pools().forEach(pool -> byPool.put(pool.name(), new NodeSettings(draft, pool)));
-        draft.poolsByHost().forEach((host, pool) -> pooled.put(host, byPool.get(pool.name())));
+        this.nodes = NodeSettings.byHost(draft);
         this.warnings = warnings;
     }
 
@@ -114,7 +110,7 @@ public final class Cluster {
 
     /** The settings of a host's node: the cluster's, with those of the host's pool on top. */
     public NodeSettings node(Host host) {
-        return pooled.getOrDefault(Objects.requireNonNull(host, "host"), withoutPool);
+        return nodes.apply(Objects.requireNonNull(host, "host"));
     }
 
     /** Whether the masters take ordinary pods. The default is false. */
@@ -268,10 +264,14 @@ public final class Cluster {
             values = new MutableDraft(draft);
         }
 
+        private Builder set(Consumer<MutableDraft> change) {
+            change.accept(values);
+            return this;
+        }
+
         /** Sets the Kubernetes version, such as {@code 1.36.2}. Required. */
         public Builder kubernetes(String version) {
-            values.kubernetes = Objects.requireNonNull(version, "kubernetes");
-            return this;
+            return set(v -> v.kubernetes = Objects.requireNonNull(version, "kubernetes"));
         }
 
         /** Sets the hosts of the control plane by their addresses or DNS names, after which they are named. At least one is required. */
@@ -286,8 +286,7 @@ public final class Cluster {
 
         /** Sets the hosts of the control plane. At least one is required. */
         public Builder masters(Collection<Host> hosts) {
-            values.masters = Given.list("masters", hosts);
-            return this;
+            return set(v -> v.masters = Given.list("masters", hosts));
         }
 
         /** The same as {@link #masters(String...)}. */
@@ -317,8 +316,7 @@ public final class Cluster {
 
         /** Sets the hosts that only run pods. */
         public Builder workers(Collection<Host> hosts) {
-            values.workers = Given.list("workers", hosts);
-            return this;
+            return set(v -> v.workers = Given.list("workers", hosts));
         }
 
         /** Sets the pools: nodes with labels, taints and kubelet settings of their own. */
@@ -328,14 +326,12 @@ public final class Cluster {
 
         /** Sets the pools: nodes with labels, taints and kubelet settings of their own. */
         public Builder pools(Collection<Pool> pools) {
-            values.pools = Given.list("pools", pools);
-            return this;
+            return set(v -> v.pools = Given.list("pools", pools));
         }
 
         /** Lets the masters take ordinary pods and the traffic of load balancers. If it is switched off again, their pods run on, and no new ones come. */
         public Builder mastersRunPods(boolean run) {
-            values.mastersRunPods = run;
-            return this;
+            return set(v -> v.mastersRunPods = run);
         }
 
         /** Sets hosts that an apply takes out of the cluster and resets, by their addresses. Dead hosts need not answer. */
@@ -345,86 +341,72 @@ public final class Cluster {
 
         /** The same for hosts that have names. */
         public Builder leaving(Collection<Host> hosts) {
-            values.leaving = Given.list("leaving", hosts);
-            return this;
+            return set(v -> v.leaving = Given.list("leaving", hosts));
         }
 
         /** Changes how nodes are taken out of service. The default is {@link Maintenance#defaults()}. */
         public Builder maintenance(UnaryOperator<Maintenance> change) {
-            values.maintenance = Objects.requireNonNull(change.apply(values.maintenance), "maintenance");
-            return this;
+            return set(v -> v.maintenance = Objects.requireNonNull(change.apply(v.maintenance), "maintenance"));
         }
 
         /** Builds the cluster from binaries as systemd units. By default, kubeadm makes the cluster. */
         public Builder binaries(Binaries binaries) {
-            values.binaries = Objects.requireNonNull(binaries, "binaries");
-            return this;
+            return set(v -> v.binaries = Objects.requireNonNull(binaries, "binaries"));
         }
 
         /** Sets how and where etcd runs. The default is {@link Etcd#external()}. */
         public Builder etcd(Etcd etcd) {
-            values.etcd = Objects.requireNonNull(etcd, "etcd");
-            return this;
+            return set(v -> v.etcd = Objects.requireNonNull(etcd, "etcd"));
         }
 
         /** Sets the address of the Kubernetes API. Required if there are several masters. The default is the only master's address. */
         public Builder endpoint(Endpoint endpoint) {
-            values.endpoint = Objects.requireNonNull(endpoint, "endpoint");
-            return this;
+            return set(v -> v.endpoint = Objects.requireNonNull(endpoint, "endpoint"));
         }
 
         /** Sets the pods' network. Required. */
         public Builder network(Cni network) {
-            values.network = Objects.requireNonNull(network, "network");
-            return this;
+            return set(v -> v.network = Objects.requireNonNull(network, "network"));
         }
 
         /** Sets the network of the services in CIDR form. The default is {@code 10.96.0.0/12}. */
         public Builder serviceSubnet(String cidr) {
-            values.serviceSubnet = Objects.requireNonNull(cidr, "serviceSubnet");
-            return this;
+            return set(v -> v.serviceSubnet = Objects.requireNonNull(cidr, "serviceSubnet"));
         }
 
         /** Sets what leads the addresses of Services to their pods. The default is {@link ServiceProxy#kubeProxy()}. */
         public Builder serviceProxy(ServiceProxy serviceProxy) {
-            values.serviceProxy = Objects.requireNonNull(serviceProxy, "serviceProxy");
-            return this;
+            return set(v -> v.serviceProxy = Objects.requireNonNull(serviceProxy, "serviceProxy"));
         }
 
         /** Sets the cloud whose controller initializes the nodes. The default is none. Nodes that have joined cannot change that. */
         public Builder cloudProvider(CloudProvider cloudProvider) {
-            values.cloudProvider = Objects.requireNonNull(cloudProvider, "cloudProvider");
-            return this;
+            return set(v -> v.cloudProvider = Objects.requireNonNull(cloudProvider, "cloudProvider"));
         }
 
         /** Gives the cluster a second family of addresses, so that it has both IPv4 and IPv6. A running cluster cannot get or lose it. */
         public Builder dualStack(DualStack dualStack) {
-            values.dualStack = Objects.requireNonNull(dualStack, "dualStack");
-            return this;
+            return set(v -> v.dualStack = Objects.requireNonNull(dualStack, "dualStack"));
         }
 
         /** Sets the DNS domain of the services. The default is {@code cluster.local}. */
         public Builder dnsDomain(String domain) {
-            values.dnsDomain = Objects.requireNonNull(domain, "dnsDomain");
-            return this;
+            return set(v -> v.dnsDomain = Objects.requireNonNull(domain, "dnsDomain"));
         }
 
         /** Sets the container runtime. The default is Docker before Kubernetes 1.24, and containerd from 1.24 on. */
         public Builder runtime(ContainerRuntime runtime) {
-            values.runtime = Objects.requireNonNull(runtime, "runtime");
-            return this;
+            return set(v -> v.runtime = Objects.requireNonNull(runtime, "runtime"));
         }
 
         /** Sets the source of the Kubernetes programs. The default is {@link Programs#apt()}. */
         public Builder programs(Programs programs) {
-            values.programs = Objects.requireNonNull(programs, "programs");
-            return this;
+            return set(v -> v.programs = Objects.requireNonNull(programs, "programs"));
         }
 
         /** Sets the source of the container images. The default is {@link Images#pulled()}. */
         public Builder images(Images images) {
-            values.images = Objects.requireNonNull(images, "images");
-            return this;
+            return set(v -> v.images = Objects.requireNonNull(images, "images"));
         }
 
         /** Changes the source of the container images. */
@@ -434,8 +416,7 @@ public final class Cluster {
 
         /** Sets the settings of Kubernetes' own programs. The default is {@link Kubeadm#defaults()}. */
         public Builder kubeadm(Kubeadm kubeadm) {
-            values.kubeadm = Objects.requireNonNull(kubeadm, "kubeadm");
-            return this;
+            return set(v -> v.kubeadm = Objects.requireNonNull(kubeadm, "kubeadm"));
         }
 
         /** Changes the settings of Kubernetes' own programs. */
@@ -445,8 +426,7 @@ public final class Cluster {
 
         /** Sets the certificate authorities and the validity of certificates. The default is {@link Pki#generated()}. */
         public Builder pki(Pki pki) {
-            values.pki = Objects.requireNonNull(pki, "pki");
-            return this;
+            return set(v -> v.pki = Objects.requireNonNull(pki, "pki"));
         }
 
         /** Changes the certificate authorities or the validity of certificates. */
@@ -456,8 +436,7 @@ public final class Cluster {
 
         /** Sets what is done with the hosts' operating system. The default is {@link OperatingSystem#asFound()}. */
         public Builder system(OperatingSystem system) {
-            values.system = Objects.requireNonNull(system, "system");
-            return this;
+            return set(v -> v.system = Objects.requireNonNull(system, "system"));
         }
 
         /** Changes what is done with the hosts' operating system. */

@@ -3,10 +3,12 @@ package io.kha;
 import io.kha.internal.model.Draft;
 import io.kha.internal.model.Given;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** What a definition says of a node: the cluster's settings, with those of the node's pool on top. Immutable. */
@@ -16,7 +18,7 @@ public final class NodeSettings {
     private final Map<String, String> kubeletArgs;
     private final String maxUnavailable;
 
-    NodeSettings(Draft draft, @Nullable Pool pool) {
+    private NodeSettings(Draft draft, @Nullable Pool pool) {
         this.pool = pool;
         var own = pool().orElse(Pool.named(""));
         var args = new TreeMap<>(draft.kubeadm().extraArgs(Kubeadm.Component.KUBELET));
@@ -24,6 +26,16 @@ public final class NodeSettings {
         this.kubeletArgs = Collections.unmodifiableMap(args);
         this.kubelet = Given.tree("kubelet", merged(draft.kubeadm().kubelet(), own.kubelet()));
         this.maxUnavailable = own.maxUnavailable().orElse(draft.maintenance().maxUnavailable());
+    }
+
+    /** The nodes of a pool share one instance. */
+    static Function<Host, NodeSettings> byHost(Draft draft) {
+        var byPool = new HashMap<String, NodeSettings>();
+        draft.pools().forEach(pool -> byPool.put(pool.name(), new NodeSettings(draft, pool)));
+        var pooled = new HashMap<Host, NodeSettings>();
+        draft.poolsByHost().forEach((host, pool) -> pooled.put(host, byPool.get(pool.name())));
+        var withoutPool = new NodeSettings(draft, null);
+        return host -> pooled.getOrDefault(host, withoutPool);
     }
 
     private static Map<String, Object> merged(Map<?, ?> under, Map<?, ?> over) {
