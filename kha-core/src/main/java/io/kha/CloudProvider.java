@@ -16,9 +16,11 @@ import java.util.TreeMap;
  */
 public final class CloudProvider {
     private final Optional<GivenManifest> controller;
+    private final Optional<Chart> chart;
     private final Map<String, String> providerIds;
 
-    private CloudProvider(Optional<GivenManifest> controller, Map<String, String> providerIds) {
+    private CloudProvider(Optional<GivenManifest> controller, Optional<Chart> chart, Map<String, String> providerIds) {
+        this.chart = chart;
         this.controller = controller;
         this.providerIds = providerIds;
     }
@@ -28,7 +30,7 @@ public final class CloudProvider {
      * apply then does not wait for it or for the cluster's DNS, and {@link Kha#verify} lists the nodes that are not initialized.
      */
     public static CloudProvider external() {
-        return new CloudProvider(Optional.empty(), Map.of());
+        return new CloudProvider(Optional.empty(), Optional.empty(), Map.of());
     }
 
     /**
@@ -36,17 +38,22 @@ public final class CloudProvider {
      * building the cluster fails with the reason.
      */
     public CloudProvider controller(Path manifest) {
-        return new CloudProvider(Optional.of(GivenManifest.read(manifest)), providerIds);
+        return new CloudProvider(Optional.of(GivenManifest.read(manifest)), Optional.empty(), providerIds);
     }
 
     /** The same with a manifest that is downloaded now, to this machine, from an http or https URL. */
     public CloudProvider controller(URI manifest) {
-        return new CloudProvider(Optional.of(GivenManifest.download(manifest)), providerIds);
+        return new CloudProvider(Optional.of(GivenManifest.download(manifest)), Optional.empty(), providerIds);
     }
 
     /** The same with the text of a manifest. */
     public CloudProvider controller(String manifest) {
-        return new CloudProvider(Optional.of(GivenManifest.of(manifest)), providerIds);
+        return new CloudProvider(Optional.of(GivenManifest.of(manifest)), Optional.empty(), providerIds);
+    }
+
+    /** The same with a chart in place of a manifest. The cluster needs {@link Addons#helm(Path)}. */
+    public CloudProvider controller(Chart chart) {
+        return new CloudProvider(Optional.empty(), Optional.of(Objects.requireNonNull(chart, "chart")), providerIds);
     }
 
     /**
@@ -58,12 +65,17 @@ public final class CloudProvider {
     public CloudProvider providerId(String host, String id) {
         var all = new TreeMap<>(providerIds);
         all.put(Given.word("host", host), Given.word("providerId", id));
-        return new CloudProvider(controller, Collections.unmodifiableMap(all));
+        return new CloudProvider(controller, chart, Collections.unmodifiableMap(all));
     }
 
-    /** The text of the controller's manifest; empty if the caller installs the controller. */
+    /** The text of the controller's manifest; empty if the controller is a chart, or if the caller installs it. */
     public Optional<String> controller() {
         return controller.map(GivenManifest::text);
+    }
+
+    /** The controller's chart; empty if there is none. */
+    public Optional<Chart> controllerChart() {
+        return chart;
     }
 
     /** The file or the URL that the controller's manifest was read from; empty if there is none. */
@@ -83,12 +95,12 @@ public final class CloudProvider {
 
     @Override
     public boolean equals(Object o) {
-        return o instanceof CloudProvider c && controller.equals(c.controller) && providerIds.equals(c.providerIds);
+        return o instanceof CloudProvider c && controller.equals(c.controller) && chart.equals(c.chart) && providerIds.equals(c.providerIds);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(controller, providerIds);
+        return Objects.hash(controller, chart, providerIds);
     }
 
     @Override

@@ -235,6 +235,11 @@ public final class Cluster {
         return Optional.ofNullable(draft.cloudProvider());
     }
 
+    /** The charts and manifests that run in the cluster. The default is {@link Addons#none()}. */
+    public Addons addons() {
+        return draft.addons();
+    }
+
     /** Doubtful settings, each with its remedy. */
     public List<Problem> warnings() {
         return warnings;
@@ -382,6 +387,11 @@ public final class Cluster {
         /** Sets the cloud whose controller initializes the nodes. The default is none. Nodes that have joined cannot change that. */
         public Builder cloudProvider(CloudProvider cloudProvider) {
             return set(v -> v.cloudProvider = Objects.requireNonNull(cloudProvider, "cloudProvider"));
+        }
+
+        /** Sets the charts and manifests that run in the cluster. The default is {@link Addons#none()}. */
+        public Builder addons(Addons addons) {
+            return set(v -> v.addons = Objects.requireNonNull(addons, "addons"));
         }
 
         /** Gives the cluster a second family of addresses, so that it has both IPv4 and IPv6. A running cluster cannot get or lose it. */

@@ -18,7 +18,7 @@ public final class Cni {
         BRIDGE,
         /** flannel. */
         FLANNEL,
-        /** No network of kha's own: the caller installs one, or gives its manifest. */
+        /** No network of kha's own: the caller installs one, or gives its manifest or its chart. */
         NONE
     }
 
@@ -29,6 +29,7 @@ public final class Cni {
     private final Optional<String> pluginImage;
     private final String backend;
     private final Optional<GivenManifest> manifest;
+    private final Optional<Chart> chart;
 
     private Cni(
             Kind kind,
@@ -37,7 +38,8 @@ public final class Cni {
             Optional<String> image,
             Optional<String> pluginImage,
             String backend,
-            Optional<GivenManifest> manifest) {
+            Optional<GivenManifest> manifest,
+            Optional<Chart> chart) {
         this.kind = kind;
         this.podSubnet = podSubnet.strip();
         this.nodePrefix = nodePrefix;
@@ -45,6 +47,7 @@ public final class Cni {
         this.pluginImage = pluginImage;
         this.backend = backend;
         this.manifest = manifest;
+        this.chart = chart;
     }
 
     private static Cni of(Kind kind, String podSubnet) {
@@ -56,10 +59,14 @@ public final class Cni {
                 Optional.empty(),
                 Optional.empty(),
                 "vxlan",
-                Optional.empty());
+                Optional.empty(), Optional.empty());
     }
 
     private static Cni of(String podSubnet, GivenManifest manifest) {
+        return of(podSubnet, Optional.of(manifest), Optional.empty());
+    }
+
+    private static Cni of(String podSubnet, Optional<GivenManifest> manifest, Optional<Chart> chart) {
         var none = of(Kind.NONE, podSubnet);
         return new Cni(
                 none.kind,
@@ -68,7 +75,7 @@ public final class Cni {
                 none.image,
                 none.pluginImage,
                 none.backend,
-                Optional.of(manifest));
+                manifest, chart);
     }
 
     /**
@@ -128,16 +135,26 @@ public final class Cni {
         return of(podSubnet, GivenManifest.of(manifest));
     }
 
+    /**
+     * Installs the network of a chart, such as Cilium's, and waits until the nodes are Ready. Write {@code {podSubnet}} where the chart's
+     * values name the pods' network. The cluster needs {@link Addons#helm(Path)}. The {@link #kind()} is {@link Kind#NONE}.
+     *
+     * @param podSubnet the network of the pods in CIDR form
+     */
+    public static Cni chart(String podSubnet, Chart chart) {
+        return of(podSubnet, Optional.empty(), Optional.of(Objects.requireNonNull(chart, "chart")));
+    }
+
     /** Sets the network of the pods in CIDR form. */
     public Cni podSubnet(String podSubnet) {
         Objects.requireNonNull(podSubnet, "podSubnet");
-        return new Cni(kind, Ip.canonicalNetwork(podSubnet), nodePrefix, image, pluginImage, backend, manifest);
+        return new Cni(kind, Ip.canonicalNetwork(podSubnet), nodePrefix, image, pluginImage, backend, manifest, chart);
     }
 
     /** Sets the image of flannel, a full name with a tag. Only for {@link #flannel}. */
     public Cni image(String image) {
         return new Cni(
-                kind, podSubnet, nodePrefix, Optional.of(Given.word("image", image)), pluginImage, backend, manifest);
+                kind, podSubnet, nodePrefix, Optional.of(Given.word("image", image)), pluginImage, backend, manifest, chart);
     }
 
     /**
@@ -153,18 +170,18 @@ public final class Cni {
                 image,
                 Optional.of(Given.word("pluginImage", pluginImage)),
                 backend,
-                manifest);
+                manifest, chart);
     }
 
     /** Sets flannel's backend: {@code vxlan} (the default) or {@code host-gw}. Only for {@link #flannel}. */
     public Cni backend(String backend) {
         return new Cni(
-                kind, podSubnet, nodePrefix, image, pluginImage, Objects.requireNonNull(backend, "backend"), manifest);
+                kind, podSubnet, nodePrefix, image, pluginImage, Objects.requireNonNull(backend, "backend"), manifest, chart);
     }
 
     /** Sets the prefix length of each node's part of the pods' network. */
     public Cni nodePrefix(int nodePrefix) {
-        return new Cni(kind, podSubnet, OptionalInt.of(nodePrefix), image, pluginImage, backend, manifest);
+        return new Cni(kind, podSubnet, OptionalInt.of(nodePrefix), image, pluginImage, backend, manifest, chart);
     }
 
     /** The kind of network. */
@@ -202,6 +219,11 @@ public final class Cni {
         return manifest.map(GivenManifest::text);
     }
 
+    /** The chart of the network; empty if the network is not a chart's. */
+    public Optional<Chart> chart() {
+        return chart;
+    }
+
     /** The file or the URL that the manifest was read from; empty if there is none. */
     public String manifestSource() {
         return manifest.map(GivenManifest::source).orElse("");
@@ -221,16 +243,16 @@ public final class Cni {
                 && image.equals(c.image)
                 && pluginImage.equals(c.pluginImage)
                 && backend.equals(c.backend)
-                && manifest.equals(c.manifest);
+                && manifest.equals(c.manifest) && chart.equals(c.chart);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(kind, podSubnet, nodePrefix(), image, pluginImage, backend, manifest);
+        return Objects.hash(kind, podSubnet, nodePrefix(), image, pluginImage, backend, manifest, chart);
     }
 
     @Override
     public String toString() {
-        return (manifest.isPresent() ? "manifest" : kind.name().toLowerCase(Locale.ROOT)) + " " + podSubnet;
+        return (manifest.isPresent() ? "manifest" : chart.isPresent() ? "chart" : kind.name().toLowerCase(Locale.ROOT)) + " " + podSubnet;
     }
 }

@@ -30,6 +30,15 @@ public final class Loss {
     /** A node is drained or removed, and the plan cannot tell which pods and volumes it has. The name is the host's. */
     public static final String UNKNOWN = "unknown";
 
+    /** An add-on that the definition has dropped is removed with its objects. The name is the add-on's. */
+    public static final String ADDON = "add-on";
+
+    /**
+     * An object is deleted from the Kubernetes API, with all that belongs to it, such as the data of a volume claim. The name is {@code
+     * Kind/name} or {@code namespace/Kind/name}.
+     */
+    public static final String OBJECT = "object";
+
     private final String kind;
     private final String host;
     private final String name;

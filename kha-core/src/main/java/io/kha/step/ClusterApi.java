@@ -2,6 +2,7 @@ package io.kha.step;
 
 import io.kha.CloudProvider;
 import io.kha.Cluster;
+import io.kha.Manifests;
 import io.kha.Secret;
 import io.kha.internal.model.EndpointPlaced;
 import io.kha.internal.model.KubeProxyFlags;
@@ -74,6 +75,14 @@ public interface ClusterApi {
      * The API steps of the standard recipe, in order. They start when the cluster has a control plane, or after the steps that they name.
      */
     List<Placement> placements();
+
+    /**
+     * The steps on the API that install an add-on's manifests and wait until they serve, in order. They run in the add-on's turn, as {@link
+     * io.kha.Addons} describes it. Their ids must contain the add-on's name. The default is none; a plan then refuses the add-on.
+     */
+    default List<Step> steps(Manifests addon) {
+        return List.of();
+    }
 
     /** The checks that {@link io.kha.Kha#verify} makes through the API. */
     List<Check> checks();

@@ -17,6 +17,13 @@ final class CloudSettings {
                     ManifestCodec.CONTROLLER,
                     cloud -> cloud.controller().map(text -> cloud),
                     (none, given) -> given)
+            .optional(
+                    "chart",
+                    "{name: hccm, namespace: kube-system, chart: hcloud-cloud-controller-manager-1.26.0.tgz}",
+                    "The Helm chart of the cloud-controller-manager, in place of controller, with the same keys as a chart among the add-ons.",
+                    AddonSettings.CHART,
+                    CloudProvider::controllerChart,
+                    CloudProvider::controller)
             .key(
                     "providerId",
                     "{worker-1: \"hcloud://4711\"}",

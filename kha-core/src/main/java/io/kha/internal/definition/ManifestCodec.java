@@ -3,6 +3,7 @@ package io.kha.internal.definition;
 import io.kha.CloudProvider;
 import io.kha.Cni;
 import io.kha.KhaException;
+import io.kha.Manifests;
 import io.kha.internal.model.GivenManifest;
 import io.kha.internal.model.ManifestSecrets;
 import io.kha.internal.model.Shown;
@@ -39,6 +40,13 @@ record ManifestCodec<T>(
             CloudProvider.external()::controller,
             cloud -> new GivenManifest(
                     cloud.controllerSource(), cloud.controller().orElse(""), cloud.trouble()));
+
+    static final Codec<Manifests> ADDON = new ManifestCodec<>(
+            "Manifests.of",
+            text -> Manifests.of("", text),
+            url -> Manifests.of("", url),
+            path -> Manifests.of("", path),
+            addon -> new GivenManifest(addon.source(), addon.text(), addon.trouble()));
 
     @Override
     public Optional<T> read(Value value, String example, ReadContext context) {

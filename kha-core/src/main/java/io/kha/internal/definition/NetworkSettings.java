@@ -32,6 +32,23 @@ final class NetworkSettings {
                             Cni::podSubnet,
                             Cni::podSubnet));
 
+    private static final Section<Cni, Cni> CHART =
+            withNodePrefix(new Section<Cni, Cni>(() -> Cni.none(""), cni -> Cni.none(cni.podSubnet()))
+                    .required(
+                            "chart",
+                            "{name: cilium, namespace: kube-system, chart: cilium-1.18.2.tgz}",
+                            "The Helm chart of a network, such as Cilium's, with the same keys as a chart among the add-ons.",
+                            AddonSettings.CHART,
+                            cni -> cni.chart().orElse(null),
+                            (none, chart) -> Cni.chart("", chart))
+                    .required(
+                            "podSubnet",
+                            "10.244.0.0/16",
+                            "The pods' network in CIDR form. It is put in place of {podSubnet} in the chart's values.",
+                            TEXT,
+                            Cni::podSubnet,
+                            Cni::podSubnet));
+
     static final ChoiceCodec<Cni> NETWORK = ChoiceCodec.<Cni>correcting(NetworkSettings::meant)
             .or(
                     of("flannel", "flannel, with this network for the pods in CIDR form.", Cni::flannel)
@@ -64,6 +81,7 @@ final class NetworkSettings {
                             Cni::bridge),
                     is(Cni.Kind.BRIDGE))
             .or(MANIFEST, cni -> Optional.of(cni).filter(c -> c.manifest().isPresent()))
+            .or(CHART, cni -> Optional.of(cni).filter(c -> c.chart().isPresent()))
             .or(
                     of(
                             "none",

@@ -159,6 +159,13 @@ final class Settings {
                     Draft::cloudProvider,
                     Cluster.Builder::cloudProvider)
             .key(
+                    "addons",
+                    "{install: [{name: shop, manifests: shop.yaml}]}",
+                    "Helm charts and manifests that run in the cluster. Default: none.",
+                    new SectionCodec<>(AddonSettings.ADDONS),
+                    Draft::addons,
+                    Cluster.Builder::addons)
+            .key(
                     "runtime",
                     "containerd",
                     "The container runtime. Default: docker before Kubernetes 1.24, and containerd from 1.24 on.",

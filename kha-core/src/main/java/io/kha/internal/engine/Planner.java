@@ -6,6 +6,7 @@ import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.model.ReadName;
+import io.kha.internal.step.StepSeries;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;
@@ -49,8 +50,8 @@ final class Planner {
     Planner(Cluster cluster, Job job, Recipe recipe, Facts facts, Survey survey, Instant now) {
         this.cluster = cluster;
         this.job = job;
-        this.recipe = recipe;
-        this.graph = new Graph(cluster, recipe);
+        this.recipe = StepSeries.expanded(recipe, cluster);
+        this.graph = new Graph(cluster, this.recipe);
         this.facts = facts;
         this.survey = survey;
         this.now = now;

@@ -14,6 +14,7 @@ import io.kha.ExistingEtcd;
 import io.kha.Finding;
 import io.kha.Problem;
 import io.kha.Secret;
+import io.kha.internal.model.Charts;
 import io.kha.internal.model.Logins;
 import io.kha.internal.model.ManifestSecrets;
 import io.kha.internal.model.Shown;
@@ -94,6 +95,7 @@ public final class Redactor {
                 .forEach(this::password);
         cluster.kubeadm().encryptionKeys().forEach(this::learn);
         cluster.etcd().existing().flatMap(ExistingEtcd::credentials).ifPresent(given -> learn(given.key()));
+        Charts.of(cluster).forEach(chart -> chart.secretValues().values().forEach(it -> password(it.revealText())));
         var pki = cluster.pki();
         Stream.of(pki.clusterCa(), pki.etcdCa(), pki.frontProxyCa())
                 .flatMap(Optional::stream)

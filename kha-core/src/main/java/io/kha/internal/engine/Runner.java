@@ -5,6 +5,7 @@ import io.kha.Host;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.internal.model.ReadName;
+import io.kha.internal.step.StepSeries;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -61,7 +62,7 @@ final class Runner {
             Cancellation cancellation) {
         this.plan = plan;
         this.job = job;
-        this.graph = new Graph(plan.cluster(), SkippedSteps.onlyPlanned(job.recipe(), plan));
+        this.graph = new Graph(plan.cluster(), SkippedSteps.onlyPlanned(StepSeries.expanded(job.recipe(), plan.cluster()), plan));
         this.connections = connections;
         this.facts = facts;
         this.survey = survey;

@@ -1,5 +1,6 @@
 package io.kha.internal.model;
 
+import io.kha.Addons;
 import io.kha.Binaries;
 import io.kha.CloudProvider;
 import io.kha.Cni;
@@ -44,6 +45,7 @@ public record Draft(
         @Nullable ContainerRuntime runtime,
         ServiceProxy serviceProxy,
         @Nullable CloudProvider cloudProvider,
+        Addons addons,
         Programs programs,
         Images images,
         Kubeadm kubeadm,
@@ -71,6 +73,7 @@ public record Draft(
                 null,
                 ServiceProxy.kubeProxy(),
                 null,
+                Addons.none(),
                 Programs.apt(),
                 Images.pulled(),
                 Kubeadm.defaults(),
@@ -111,6 +114,7 @@ public record Draft(
                 runtime,
                 serviceProxy,
                 cloudProvider,
+                addons,
                 programs,
                 images,
                 kubeadm,

@@ -66,7 +66,7 @@ public final class Given {
         return Collections.unmodifiableMap(copy);
     }
 
-    private static Object node(String name, Object value) {
+    static Object node(String name, Object value) {
         Objects.requireNonNull(value, name);
         if (value instanceof String || value instanceof Boolean) {
             return value;

@@ -3,6 +3,7 @@ package io.kha.internal.model;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,6 +32,31 @@ public record GivenManifest(String source, String text, String trouble) {
     public static GivenManifest read(Path file) {
         var given = GivenFile.read(Objects.requireNonNull(file, "manifest"), LIMIT);
         return of(file.toAbsolutePath().toString(), given.bytes(), given.trouble());
+    }
+
+    /** Reads a file, or the manifests in a folder in the order of their names, but not those in its folders. */
+    public static GivenManifest readAll(Path path) {
+        if (!Files.isDirectory(Objects.requireNonNull(path, "manifests"))) {
+            return read(path);
+        }
+        var source = path.toAbsolutePath().toString();
+        var text = new StringBuilder();
+        try (var files = Files.list(path)) {
+            for (var file : files.sorted().toList()) {
+                if (file.getFileName().toString().matches("[^.].*\\.(ya?ml|json)") && !Files.isDirectory(file)) {
+                    var one = read(file);
+                    if (!one.trouble().isEmpty()) {
+                        return new GivenManifest(source, "", file.getFileName() + ": " + one.trouble());
+                    }
+                    text.append("---\n").append(one.text()).append('\n');
+                }
+            }
+        } catch (IOException e) {
+            return new GivenManifest(source, "", "the folder cannot be read: " + path + " (" + e + ")");
+        }
+        return text.isEmpty()
+                ? new GivenManifest(source, "", "the folder has no file that ends in .yaml, .yml or .json: " + path)
+                : checked(source, text.toString());
     }
 
     /** Downloads one by http or https. */

@@ -1,5 +1,6 @@
 package io.kha.internal.model;
 
+import io.kha.Addons;
 import io.kha.Binaries;
 import io.kha.CloudProvider;
 import io.kha.Cni;
@@ -36,6 +37,7 @@ public final class MutableDraft {
     public @Nullable DualStack dualStack;
     public String dnsDomain;
     public @Nullable ContainerRuntime runtime;
+    public Addons addons;
     public Programs programs;
     public Images images;
     public Kubeadm kubeadm;
@@ -61,6 +63,7 @@ public final class MutableDraft {
         dualStack = draft.dualStack();
         dnsDomain = draft.dnsDomain();
         runtime = draft.runtime();
+        addons = draft.addons();
         programs = draft.programs();
         images = draft.images();
         kubeadm = draft.kubeadm();
@@ -88,6 +91,7 @@ public final class MutableDraft {
                         runtime,
                         serviceProxy,
                         cloudProvider,
+                        addons,
                         programs,
                         images,
                         kubeadm,

@@ -8,6 +8,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Balancer;
 import io.kha.internal.model.Release;
+import io.kha.internal.recipe.addons.AddonRecipe;
 import io.kha.internal.recipe.backup.SnapshotBefore;
 import io.kha.internal.recipe.backup.SnapshotOccasion;
 import io.kha.internal.recipe.base.Names;
@@ -369,8 +370,8 @@ public final class StandardRecipe {
             inTurn(List.of(and(SETTINGS, Names.JOIN_MASTER_STEP, "kubeadm/join", api == null ? "leaving/drained" : "leaving/nodes")), List.of(
                 oneAtATime(SettingNotes.on(MASTERS), new AddonsSet()),
                 oneAtATime(MASTERS, new VipReleased()))),
-            // Last come the steps on the API, which kha-k8s brings.
-            Stream.ofNullable(api).flatMap(provider -> provider.placements().stream()).map(StandardRecipe::afterHosts).toList(),
+            // Last come the steps on the API, which kha-k8s brings, and the add-ons.
+            AddonRecipe.around(api).stream().map(StandardRecipe::afterHosts).toList(),
             List.of(on(theApi, ended(DRAINS)).after(NODES_CHANGED).after(RUNTIME.id())))
         .flatMap(List::stream).toList();
     }

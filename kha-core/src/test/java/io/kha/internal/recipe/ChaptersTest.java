@@ -45,6 +45,7 @@ class ChaptersTest {
             "removal",
             "rotation",
             "restore",
+            "addons",
             "diagnosis",
             "");
 

@@ -1,0 +1,12 @@
+package io.kha;
+
+/** Something that runs in the cluster and belongs to its definition: a {@link Chart} or {@link Manifests}. See {@link Addons}. */
+public abstract class Addon {
+    Addon() {}
+
+    /** The name by which plans and the cluster know the add-on. An add-on that gets another name is removed and installed again. */
+    public abstract String name();
+
+    /** Why a file of the add-on could not be read; empty if all could, and always empty in a {@link Cluster}. */
+    public abstract String trouble();
+}

@@ -1,0 +1,93 @@
+package io.kha;
+
+import io.kha.internal.model.Given;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The add-ons of a cluster. An apply installs them in their order, after the nodes and the cluster's DNS are ready, and waits until each
+ * one serves before it begins the next. It removes those that the definition had and has no more, which a plan lists in {@link
+ * Plan#destroys()}. Immutable: every setter returns a new value. Values are checked when a {@link Cluster} is built.
+ */
+public final class Addons {
+    private static final Addons NONE = new Addons(List.of(), Optional.empty(), List.of());
+
+    private final List<Addon> install;
+    private final Optional<Path> helm;
+    private final List<String> purge;
+
+    private Addons(List<Addon> install, Optional<Path> helm, List<String> purge) {
+        this.install = install;
+        this.helm = helm;
+        this.purge = purge;
+    }
+
+    /** No add-ons. */
+    public static Addons none() {
+        return NONE;
+    }
+
+    /** These add-ons, in this order. */
+    public static Addons of(Addon... addons) {
+        return NONE.install(Arrays.asList(Objects.requireNonNull(addons, "addons")));
+    }
+
+    /** Sets the add-ons, in their order. */
+    public Addons install(Collection<? extends Addon> addons) {
+        return new Addons(Given.list("install", addons), helm, purge);
+    }
+
+    /**
+     * Sets the Helm program, version 3.17 or later, which kha sends to the masters. Required if the cluster has a chart.
+     *
+     * @param program a file on this machine, built for the masters; {@code {arch}} in its path stands for {@code amd64}, {@code arm64} and so on
+     */
+    public Addons helm(Path program) {
+        return new Addons(install, Optional.of(Objects.requireNonNull(program, "helm")), purge);
+    }
+
+    /**
+     * Names dropped add-ons whose CustomResourceDefinitions, namespaces and volume claims are deleted with them, and so all objects and data
+     * in these. By default they stay.
+     */
+    public Addons purge(String... names) {
+        return new Addons(install, helm, Given.list("purge", Arrays.asList(Objects.requireNonNull(names, "purge"))));
+    }
+
+    /** The add-ons, in their order. The charts of the pods' network and of a cloud's controller are not among them. */
+    public List<Addon> all() {
+        return install;
+    }
+
+    /** The Helm program on this machine; empty if none was set. */
+    public Optional<Path> helm() {
+        return helm;
+    }
+
+    /** The names of the add-ons that are {@linkplain #purge purged}. The default is none. */
+    public List<String> purged() {
+        return purge;
+    }
+
+    @Override
+    public boolean equals(Object o) {
+        return o instanceof Addons a
+                && install.equals(a.install)
+                && helm.map(Path::toAbsolutePath).equals(a.helm.map(Path::toAbsolutePath))
+                && purge.equals(a.purge);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(install, helm.map(Path::toAbsolutePath), purge);
+    }
+
+    @Override
+    public String toString() {
+        return install.toString();
+    }
+}

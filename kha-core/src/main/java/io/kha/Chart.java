@@ -1,0 +1,214 @@
+package io.kha;
+
+import io.kha.internal.model.Given;
+import io.kha.internal.model.GivenValues;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * An add-on that Helm installs: a release of a chart. The {@linkplain Addons#helm(Path) Helm program} runs on a master. Immutable: every
+ * setter returns a new value. Values are checked when a {@link Cluster} is built.
+ */
+public final class Chart extends Addon {
+    private record Source(Optional<Path> path, String repository, String chart, String version) {}
+
+    private final String name;
+    private final Source source;
+    private final String namespace;
+    private final GivenValues values;
+    private final Map<String, Secret> secretValues;
+    private final Duration timeout;
+    private final boolean takeOver;
+
+    private Chart(
+            String name,
+            Source source,
+            String namespace,
+            GivenValues values,
+            Map<String, Secret> secretValues,
+            Duration timeout,
+            boolean takeOver) {
+        this.name = Given.word("name", name);
+        this.source = source;
+        this.namespace = Given.word("namespace", namespace);
+        this.values = values;
+        this.secretValues = secretValues;
+        this.timeout = Objects.requireNonNull(timeout, "timeout");
+        this.takeOver = takeOver;
+    }
+
+    private static Chart of(String name, Source source) {
+        return new Chart(name, source, "default", GivenValues.NONE, Map.of(), Duration.ofMinutes(10), false);
+    }
+
+    /**
+     * A chart on this machine, which kha sends to a master.
+     *
+     * @param name the name of the release, an RFC 1123 label of at most 53 characters
+     * @param archiveOrFolder an archive from {@code helm package} or {@code helm pull}, or a folder with {@code Chart.yaml}
+     */
+    public static Chart of(String name, Path archiveOrFolder) {
+        var path = Objects.requireNonNull(archiveOrFolder, "chart").toAbsolutePath();
+        return of(name, new Source(Optional.of(path), "", "", ""));
+    }
+
+    /**
+     * A chart that Helm downloads on a master.
+     *
+     * @param name the name of the release, an RFC 1123 label of at most 53 characters
+     * @param repository an http, https or oci URL that needs no login, without the chart's name
+     * @param chart the chart's name in the repository
+     * @param version the chart's exact version, such as {@code 1.18.2}
+     */
+    public static Chart of(String name, String repository, String chart, String version) {
+        return of(
+                name,
+                new Source(
+                        Optional.empty(),
+                        Given.path("repository", repository),
+                        Given.word("chart", chart),
+                        Given.word("version", version)));
+    }
+
+    /** Sets the name of the release. */
+    public Chart name(String name) {
+        return new Chart(name, source, namespace, values, secretValues, timeout, takeOver);
+    }
+
+    /** Sets the namespace of the release, which is created if it is missing. The default is {@code default}. */
+    public Chart namespace(String namespace) {
+        return new Chart(name, source, namespace, values, secretValues, timeout, takeOver);
+    }
+
+    /**
+     * Sets the values, as maps, lists, strings, numbers and booleans; null removes a default of the chart. In strings, kha replaces {@code
+     * {podSubnet}}, {@code {endpointHost}} and {@code {endpointPort}}. Plans show these values; see {@link #secretValue}.
+     *
+     * @throws IllegalArgumentException for a value of another type
+     */
+    public Chart values(Map<String, ?> values) {
+        return with(GivenValues.of(values));
+    }
+
+    /** The same with the text of a values file. */
+    public Chart values(String yaml) {
+        return with(GivenValues.of(yaml));
+    }
+
+    /** The same with a values file, which is read now; if it cannot be read, building the cluster fails with the reason. */
+    public Chart values(Path file) {
+        return with(GivenValues.read(file));
+    }
+
+    private Chart with(GivenValues given) {
+        return new Chart(name, source, namespace, given, secretValues, timeout, takeOver);
+    }
+
+    /**
+     * Adds a value that no plan, log or process list shows. The chart gets it as a string.
+     *
+     * @param key the keys that lead to the value, such as {@code auth.password}; write a dot within a key as {@code \.}
+     */
+    public Chart secretValue(String key, Secret value) {
+        var all = new TreeMap<>(secretValues);
+        all.put(Given.word("key", key), Objects.requireNonNull(value, "secretValue"));
+        return new Chart(name, source, namespace, values, Collections.unmodifiableMap(all), timeout, takeOver);
+    }
+
+    /** Sets how long an apply waits for the chart's hooks, and then for its workloads. The default is 10 minutes. */
+    public Chart timeout(Duration timeout) {
+        return new Chart(name, source, namespace, values, secretValues, timeout, takeOver);
+    }
+
+    /** Lets kha take over a release of this name that it has not installed. The release then has only the definition's values. */
+    public Chart takeOver(boolean takeOver) {
+        return new Chart(name, source, namespace, values, secretValues, timeout, takeOver);
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    /** The archive or the folder on this machine; empty for a chart from a repository. */
+    public Optional<Path> path() {
+        return source.path();
+    }
+
+    /** The URL of the repository; empty for a chart on this machine. */
+    public String repository() {
+        return source.repository();
+    }
+
+    /** The chart's name in the repository; empty for a chart on this machine. */
+    public String chart() {
+        return source.chart();
+    }
+
+    /** The chart's version in the repository; empty for a chart on this machine. */
+    public String version() {
+        return source.version();
+    }
+
+    /** The namespace of the release. */
+    public String namespace() {
+        return namespace;
+    }
+
+    /** The values without the secret ones. A value can be null. */
+    public Map<String, Object> values() {
+        return values.tree();
+    }
+
+    /** The file that the values were read from; empty if there is none. */
+    public String valuesSource() {
+        return values.source();
+    }
+
+    /** The secret values by their keys. */
+    public Map<String, Secret> secretValues() {
+        return secretValues;
+    }
+
+    /** How long an apply waits for the chart's hooks, and then for its workloads. */
+    public Duration timeout() {
+        return timeout;
+    }
+
+    /** Whether kha may take over a release that it has not installed. The default is false. */
+    public boolean takesOver() {
+        return takeOver;
+    }
+
+    @Override
+    public String trouble() {
+        return values.trouble();
+    }
+
+    @Override
+    public boolean equals(Object o) {
+        return o instanceof Chart c
+                && name.equals(c.name)
+                && source.equals(c.source)
+                && namespace.equals(c.namespace)
+                && values.equals(c.values)
+                && secretValues.equals(c.secretValues)
+                && timeout.equals(c.timeout)
+                && takeOver == c.takeOver;
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(name, source, namespace, values, secretValues, timeout, takeOver);
+    }
+
+    @Override
+    public String toString() {
+        return "chart " + name;
+    }
+}

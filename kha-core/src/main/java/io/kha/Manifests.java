@@ -1,0 +1,78 @@
+package io.kha;
+
+import io.kha.internal.model.Given;
+import io.kha.internal.model.GivenManifest;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Objects;
+
+/** An add-on that consists of Kubernetes objects in YAML or JSON. Immutable. Values are checked when a {@link Cluster} is built. */
+public final class Manifests extends Addon {
+    private final String name;
+    private final GivenManifest given;
+
+    private Manifests(String name, GivenManifest given) {
+        this.name = Given.word("name", name);
+        this.given = given;
+    }
+
+    /**
+     * The objects of a file, or of a folder's files that end in {@code .yaml}, {@code .yml} or {@code .json}, in the order of their names.
+     * They are read now; if they cannot be read, building the cluster fails with the reason.
+     *
+     * @param name an RFC 1123 label of at most 53 characters
+     */
+    public static Manifests of(String name, Path fileOrFolder) {
+        return new Manifests(name, GivenManifest.readAll(fileOrFolder));
+    }
+
+    /** The same with a manifest that is downloaded now, to this machine, from an http or https URL. */
+    public static Manifests of(String name, URI manifest) {
+        return new Manifests(name, GivenManifest.download(manifest));
+    }
+
+    /** The same with the text of a manifest. */
+    public static Manifests of(String name, String manifest) {
+        return new Manifests(name, GivenManifest.of(manifest));
+    }
+
+    /** Sets the name. */
+    public Manifests name(String name) {
+        return new Manifests(name, given);
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    /** The objects as YAML documents. */
+    public String text() {
+        return given.text();
+    }
+
+    /** The file, the folder or the URL that the objects were read from; empty for a given text. */
+    public String source() {
+        return given.source();
+    }
+
+    @Override
+    public String trouble() {
+        return given.trouble();
+    }
+
+    @Override
+    public boolean equals(Object o) {
+        return o instanceof Manifests m && name.equals(m.name) && given.equals(m.given);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(name, given);
+    }
+
+    @Override
+    public String toString() {
+        return "manifests " + name;
+    }
+}

@@ -1,0 +1,151 @@
+package io.kha.internal.definition;
+
+import static io.kha.internal.definition.Scalars.PATH;
+import static io.kha.internal.definition.Scalars.TEXT;
+
+import io.kha.Addon;
+import io.kha.Addons;
+import io.kha.Chart;
+import io.kha.Manifests;
+import io.kha.Secret;
+import io.kha.internal.model.GivenText;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** The keys for add-ons. */
+final class AddonSettings {
+    /** The line end that editors and `echo` leave in a file is no part of a value of one line. */
+    private static final Codec<Secret> SECRET = new ContentCodec<>(
+            true,
+            bytes -> Secret.of(GivenText.of(bytes).replaceFirst("^(.*)\\R\\z", "$1")),
+            secret -> "",
+            ContentCodec.Flaw::ofText);
+
+    /** The keys that say where a chart is come first, because their values replace the chart. */
+    private static final Section<Chart, Chart> LOCAL = withSettings(Section.<Chart, Path>by(
+            Path.of(""),
+            "chart",
+            "cert-manager-v1.18.2.tgz",
+            "A Helm chart on the machine that runs kha: an archive, or a folder with Chart.yaml.",
+            PATH,
+            chart -> chart.path().orElseThrow(),
+            path -> Chart.of("", path)));
+
+    private static final Section<Chart, Chart> REMOTE = withSettings(Section.<Chart, String>by(
+                    "",
+                    "repository",
+                    "https://charts.example.org",
+                    "The repository from which a master downloads a Helm chart: an http, https or oci URL that needs no login.",
+                    TEXT,
+                    Chart::repository,
+                    url -> Chart.of("", url, "", ""))
+            .required(
+                    "chart",
+                    "cert-manager",
+                    "The chart's name in the repository.",
+                    TEXT,
+                    Chart::chart,
+                    (chart, name) -> Chart.of("", chart.repository(), name, ""))
+            .required(
+                    "version",
+                    "1.18.2",
+                    "The chart's exact version.",
+                    TEXT,
+                    Chart::version,
+                    (chart, version) -> Chart.of("", chart.repository(), chart.chart(), version)));
+
+    private static final Section<Manifests, Manifests> MANIFESTS = Section.<Manifests, Manifests>by(
+                    Manifests.of("", ""),
+                    "manifests",
+                    "shop.yaml",
+                    "Kubernetes objects: a file or a folder on the machine that runs kha, an http or https URL, or their text.",
+                    ManifestCodec.ADDON,
+                    addon -> addon,
+                    addon -> addon)
+            .required("name", "shop", "The name of the add-on.", TEXT, Manifests::name, Manifests::name);
+
+    private static final KindsCodec.Kind<Chart> FROM_REPOSITORY =
+            new KindsCodec.Kind<>(Chart.class, REMOTE, chart -> chart.path().isEmpty());
+
+    private static final KindsCodec.Kind<Chart> FROM_PATH = new KindsCodec.Kind<>(Chart.class, LOCAL, chart -> true);
+
+    static final Codec<Chart> CHART = new KindsCodec<>(List.of(FROM_REPOSITORY, FROM_PATH));
+
+    private static final Codec<Addon> ADDON = new KindsCodec<>(
+            List.of(new KindsCodec.Kind<>(Manifests.class, MANIFESTS, addon -> true), FROM_REPOSITORY, FROM_PATH));
+
+    static final Section<Addons, Addons> ADDONS = Section.of(Addons::none)
+            .optional(
+                    "helm",
+                    "linux-amd64/helm",
+                    "The Helm program on the machine that runs kha, which kha sends to the masters; {arch} in its path stands for their"
+                            + " architecture. Required if the cluster has a chart.",
+                    PATH,
+                    Addons::helm,
+                    Addons::helm)
+            .key(
+                    "install",
+                    "[{name: shop, manifests: shop.yaml}]",
+                    "The add-ons, in the order of their installation. An apply removes those that are dropped from the list.",
+                    new ListCodec<>(ADDON),
+                    Addons::all,
+                    Addons::install)
+            .key(
+                    "purge",
+                    "[cert-manager]",
+                    "The names of dropped add-ons whose CustomResourceDefinitions, namespaces and volume claims are deleted with them."
+                            + " Default: these stay.",
+                    new ListCodec<>(TEXT),
+                    Addons::purged,
+                    (addons, names) -> addons.purge(names.toArray(String[]::new)));
+
+    private AddonSettings() {}
+
+    private static Section<Chart, Chart> withSettings(Section<Chart, Chart> source) {
+        return source.required("name", "cert-manager", "The name of the release.", TEXT, Chart::name, Chart::name)
+                .key(
+                        "namespace",
+                        "cert-manager",
+                        "The namespace of the release, which is created if it is missing. Default: default.",
+                        TEXT,
+                        Chart::namespace,
+                        Chart::namespace)
+                .optional(
+                        "values",
+                        "{replicaCount: 2}",
+                        "The chart's values: a mapping, a file on the machine that runs kha, or the text of such a file. Plans show them.",
+                        new ValuesCodec(),
+                        ValuesCodec::of,
+                        ValuesCodec::with)
+                .key(
+                        "secretValue",
+                        "{auth.password: {file: password}}",
+                        "Values that no plan or log shows, by the keys that lead to them, with dots between the keys.",
+                        new MapCodec<>(SECRET, key -> key + ": {file: password}"),
+                        Chart::secretValues,
+                        AddonSettings::withSecrets)
+                .key(
+                        "timeout",
+                        "20m",
+                        "How long an apply waits for the chart's hooks, and then for its workloads. Default: 10m.",
+                        Scalars.TIME_SPAN,
+                        Chart::timeout,
+                        Chart::timeout)
+                .key(
+                        "takeOver",
+                        "true",
+                        "Whether kha may take over a release of this name that it has not installed. Default: false.",
+                        Scalars.SWITCH,
+                        Chart::takesOver,
+                        Chart::takeOver);
+    }
+
+    private static Chart withSecrets(Chart chart, Map<String, Secret> secrets) {
+        var with = chart;
+        for (var secret : secrets.entrySet()) {
+            with = with.secretValue(secret.getKey(), secret.getValue());
+        }
+        return with;
+    }
+}

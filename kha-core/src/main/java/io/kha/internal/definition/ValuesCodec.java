@@ -1,0 +1,62 @@
+package io.kha.internal.definition;
+
+import io.kha.Chart;
+import io.kha.internal.model.ChartValues;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and writes the values of a chart: a mapping, a file, or the text of a file. Only a file or a text can have null. */
+final class ValuesCodec implements Codec<ValuesCodec.Values> {
+    /** One of the three forms. */
+    record Values(Map<String, Object> mapping, Optional<Path> file, Optional<String> text) {}
+
+    static Optional<Values> of(Chart chart) {
+        if (!chart.valuesSource().isEmpty()) {
+            return Optional.of(new Values(Map.of(), Optional.of(Path.of(chart.valuesSource())), Optional.empty()));
+        }
+        var text = Optional.of(chart.values())
+                .filter(ValuesCodec::hasNull)
+                .map(values -> ChartValues.json(values) + "\n");
+        return Optional.of(new Values(chart.values(), Optional.empty(), text));
+    }
+
+    static Chart with(Chart chart, Values values) {
+        return values.file()
+                .map(chart::values)
+                .or(() -> values.text().map(chart::values))
+                .orElseGet(() -> chart.values(values.mapping()));
+    }
+
+    private static boolean hasNull(@Nullable Object value) {
+        var parts = value instanceof Map<?, ?> map ? map.values() : value;
+        return parts == null || (parts instanceof Collection<?> all && all.stream().anyMatch(ValuesCodec::hasNull));
+    }
+
+    @Override
+    public Optional<Values> read(Value value, String example, ReadContext context) {
+        if (!(value instanceof Value.Scalar scalar) || value.isEmpty()) {
+            return FieldsCodec.CODEC
+                    .read(value, example, context)
+                    .map(mapping -> new Values(mapping, Optional.empty(), Optional.empty()));
+        }
+        return scalar.text().contains("\n")
+                ? Optional.of(new Values(Map.of(), Optional.empty(), Optional.of(scalar.text())))
+                : Scalars.PATH
+                        .read(value, example, context)
+                        .map(file -> new Values(Map.of(), Optional.of(file), Optional.empty()));
+    }
+
+    @Override
+    public Object write(Values values, String where, SecretReferences references) {
+        return values.file().<Object>map(Path::toString).or(values::text).orElse(values.mapping());
+    }
+
+    @Override
+    public Map<String, Object> schema() {
+        return Schema.of("type", List.of("object", "string", "null"));
+    }
+}

@@ -1,0 +1,31 @@
+package io.kha.internal.model;
+
+import io.kha.Chart;
+import io.kha.CloudProvider;
+import io.kha.Cluster;
+import io.kha.internal.util.Lists;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The charts of a definition, wherever it has them. */
+public final class Charts {
+    private Charts() {}
+
+    /** The charts without which nodes do not become ready: the cloud's controller, and the pods' network. */
+    public static List<Chart> beforeNodes(Cluster cluster) {
+        return Stream.concat(
+                        cluster.cloudProvider().flatMap(CloudProvider::controllerChart).stream(),
+                        cluster.network().chart().stream())
+                .toList();
+    }
+
+    /** All charts, in the order of their installation. */
+    public static List<Chart> of(Cluster cluster) {
+        return Lists.concat(
+                beforeNodes(cluster),
+                cluster.addons().all().stream()
+                        .filter(Chart.class::isInstance)
+                        .map(Chart.class::cast)
+                        .toList());
+    }
+}

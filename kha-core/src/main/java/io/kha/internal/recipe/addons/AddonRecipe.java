@@ -1,0 +1,89 @@
+package io.kha.internal.recipe.addons;
+
+import io.kha.Addon;
+import io.kha.Chart;
+import io.kha.Cluster;
+import io.kha.Manifests;
+import io.kha.internal.model.Charts;
+import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepSeries;
+import io.kha.step.ClusterApi;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Placement;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Puts the add-ons among the steps on the API, in this order:
+ *
+ * <ol>
+ *   <li>the steps on the API before {@code nodes/ready}. Dropped manifests go here, while the operators of charts still run
+ *   <li>dropped charts are uninstalled, so that other add-ons can have their objects
+ *   <li>the charts of a cloud's controller and of the pods' network, without waiting for their pods
+ *   <li>{@code nodes/ready} and the other steps on the API
+ *   <li>the add-ons in the definition's order, each with its wait: a chart on a master, manifests by {@link ClusterApi#steps}
+ * </ol>
+ */
+public final class AddonRecipe {
+    private static final String[] JOINED = {"kubeadm/join-control-plane", "kubeadm/join"};
+
+    private AddonRecipe() {}
+
+    /** The provider's steps on the API with those of the add-ons. */
+    public static List<Placement> around(@Nullable ClusterApi api) {
+        var all = new ArrayList<>(api == null ? List.<Placement>of() : api.placements());
+        int nodes = (int) all.stream()
+                .takeWhile(placement -> !placement.step().id().equals("nodes/ready"))
+                .count();
+        all.add(
+                nodes,
+                StepSeries.of("addons/before-nodes", "the charts that nodes need", cluster -> beforeNodes(cluster, api))
+                        .after(JOINED));
+        all.add(StepSeries.of("addons/installed", "the add-ons", cluster -> listed(cluster, api))
+                .after(JOINED));
+        return all;
+    }
+
+    private static List<Placement> beforeNodes(Cluster cluster, @Nullable ClusterApi api) {
+        return Charts.beforeNodes(cluster).stream()
+                .flatMap(chart -> steps(chart, api))
+                .toList();
+    }
+
+    private static List<Placement> listed(Cluster cluster, @Nullable ClusterApi api) {
+        return cluster.addons().all().stream().flatMap(addon -> steps(addon, api)).toList();
+    }
+
+    private static Stream<Placement> steps(Addon addon, @Nullable ClusterApi api) {
+        if (api != null && addon instanceof Manifests manifests && !api.steps(manifests).isEmpty()) {
+            return api.steps(manifests).stream().map(Placement::onApi);
+        }
+        return Stream.of(Placement.on(Cluster::masters, new Impossible(addon)));
+    }
+
+    /** Refuses an add-on that the recipe has no steps for. */
+    private static final class Impossible extends NamedStep {
+        Impossible(Addon addon) {
+            super((addon instanceof Chart ? "chart/" : "manifests/") + addon.name(), addon.toString());
+        }
+
+        @Override
+        public List<Read<?>> reads(Scope scope) {
+            return List.of();
+        }
+
+        @Override
+        public Decision decide(Seen seen, Fleet fleet) {
+            return Decision.refused(
+                    "addons",
+                    "the recipe has no client for the Kubernetes API that can install the " + title(),
+                    "add the module kha-k8s, or drop the add-on");
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package io.kha.internal.step;
+
+import io.kha.Cluster;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Placement;
+import io.kha.step.Recipe;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * The place in a recipe of steps that depend on the definition, such as those of its add-ons. They run one after the other, on hosts or on
+ * the API, and in the API's turn: after the earlier steps on the API, and before the later ones. The series itself does nothing.
+ */
+public final class StepSeries extends NamedStep implements MaintenanceStep {
+    private final Function<Cluster, List<Placement>> members;
+
+    private StepSeries(String id, String title, Function<Cluster, List<Placement>> members) {
+        super(id, title);
+        this.members = members;
+    }
+
+    /** Places a series. What the placement waits for, its members wait for. */
+    public static Placement of(String id, String title, Function<Cluster, List<Placement>> members) {
+        return Placement.on(cluster -> List.of(), new StepSeries(id, title, members));
+    }
+
+    /** The recipe with the members that its series have in a cluster. */
+    public static Recipe expanded(Recipe recipe, Cluster cluster) {
+        if (recipe.placements().stream().allMatch(placement -> members(placement, cluster).isEmpty())) {
+            return recipe;
+        }
+        var all = new ArrayList<Placement>();
+        var onApi = new ArrayList<String>();
+        var members = new ArrayList<String>();
+        var series = new ArrayList<String>();
+        for (var placement : recipe.placements()) {
+            for (var member : members(placement, cluster)) {
+                all.add(after(after(after(member, List.copyOf(placement.after())), onApi), members));
+                members.add(member.step().id());
+                series.add(placement.step().id());
+            }
+            boolean api = placement.where().apply(cluster).contains(Fleet.API);
+            all.add(api || series.stream().anyMatch(placement.after()::contains) ? after(placement, members) : placement);
+            if (api) {
+                onApi.add(placement.step().id());
+            }
+        }
+        return Recipe.of(all);
+    }
+
+    private static List<Placement> members(Placement placement, Cluster cluster) {
+        return placement.step() instanceof StepSeries series ? series.members.apply(cluster) : List.of();
+    }
+
+    private static Placement after(Placement placement, List<String> ids) {
+        return placement.after(ids.toArray(String[]::new));
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of();
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        return Decision.satisfied();
+    }
+}
