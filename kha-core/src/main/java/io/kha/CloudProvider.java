@@ -95,7 +95,10 @@ public final class CloudProvider {
 
     @Override
     public boolean equals(Object o) {
-        return o instanceof CloudProvider c && controller.equals(c.controller) && chart.equals(c.chart) && providerIds.equals(c.providerIds);
+        return o instanceof CloudProvider c
+                && controller.equals(c.controller)
+                && chart.equals(c.chart)
+                && providerIds.equals(c.providerIds);
     }
 
     @Override

@@ -59,7 +59,8 @@ public final class Cni {
                 Optional.empty(),
                 Optional.empty(),
                 "vxlan",
-                Optional.empty(), Optional.empty());
+                Optional.empty(),
+                Optional.empty());
     }
 
     private static Cni of(String podSubnet, GivenManifest manifest) {
@@ -75,7 +76,8 @@ public final class Cni {
                 none.image,
                 none.pluginImage,
                 none.backend,
-                manifest, chart);
+                manifest,
+                chart);
     }
 
     /**
@@ -154,7 +156,14 @@ public final class Cni {
     /** Sets the image of flannel, a full name with a tag. Only for {@link #flannel}. */
     public Cni image(String image) {
         return new Cni(
-                kind, podSubnet, nodePrefix, Optional.of(Given.word("image", image)), pluginImage, backend, manifest, chart);
+                kind,
+                podSubnet,
+                nodePrefix,
+                Optional.of(Given.word("image", image)),
+                pluginImage,
+                backend,
+                manifest,
+                chart);
     }
 
     /**
@@ -170,13 +179,21 @@ public final class Cni {
                 image,
                 Optional.of(Given.word("pluginImage", pluginImage)),
                 backend,
-                manifest, chart);
+                manifest,
+                chart);
     }
 
     /** Sets flannel's backend: {@code vxlan} (the default) or {@code host-gw}. Only for {@link #flannel}. */
     public Cni backend(String backend) {
         return new Cni(
-                kind, podSubnet, nodePrefix, image, pluginImage, Objects.requireNonNull(backend, "backend"), manifest, chart);
+                kind,
+                podSubnet,
+                nodePrefix,
+                image,
+                pluginImage,
+                Objects.requireNonNull(backend, "backend"),
+                manifest,
+                chart);
     }
 
     /** Sets the prefix length of each node's part of the pods' network. */
@@ -243,7 +260,8 @@ public final class Cni {
                 && image.equals(c.image)
                 && pluginImage.equals(c.pluginImage)
                 && backend.equals(c.backend)
-                && manifest.equals(c.manifest) && chart.equals(c.chart);
+                && manifest.equals(c.manifest)
+                && chart.equals(c.chart);
     }
 
     @Override
@@ -253,6 +271,8 @@ public final class Cni {
 
     @Override
     public String toString() {
-        return (manifest.isPresent() ? "manifest" : chart.isPresent() ? "chart" : kind.name().toLowerCase(Locale.ROOT)) + " " + podSubnet;
+        return (manifest.isPresent()
+                        ? "manifest"
+                        : chart.isPresent() ? "chart" : kind.name().toLowerCase(Locale.ROOT)) + " " + podSubnet;
     }
 }

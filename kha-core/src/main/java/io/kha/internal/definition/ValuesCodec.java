@@ -18,9 +18,8 @@ final class ValuesCodec implements Codec<ValuesCodec.Values> {
         if (!chart.valuesSource().isEmpty()) {
             return Optional.of(new Values(Map.of(), Optional.of(Path.of(chart.valuesSource())), Optional.empty()));
         }
-        var text = Optional.of(chart.values())
-                .filter(ValuesCodec::hasNull)
-                .map(values -> ChartValues.json(values) + "\n");
+        var text =
+                Optional.of(chart.values()).filter(ValuesCodec::hasNull).map(values -> ChartValues.json(values) + "\n");
         return Optional.of(new Values(chart.values(), Optional.empty(), text));
     }
 
@@ -33,7 +32,8 @@ final class ValuesCodec implements Codec<ValuesCodec.Values> {
 
     private static boolean hasNull(@Nullable Object value) {
         var parts = value instanceof Map<?, ?> map ? map.values() : value;
-        return parts == null || (parts instanceof Collection<?> all && all.stream().anyMatch(ValuesCodec::hasNull));
+        return parts == null
+                || (parts instanceof Collection<?> all && all.stream().anyMatch(ValuesCodec::hasNull));
     }
 
     @Override

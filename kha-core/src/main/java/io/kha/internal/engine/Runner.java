@@ -62,7 +62,8 @@ final class Runner {
             Cancellation cancellation) {
         this.plan = plan;
         this.job = job;
-        this.graph = new Graph(plan.cluster(), SkippedSteps.onlyPlanned(StepSeries.expanded(job.recipe(), plan.cluster()), plan));
+        this.graph = new Graph(
+                plan.cluster(), SkippedSteps.onlyPlanned(StepSeries.expanded(job.recipe(), plan.cluster()), plan));
         this.connections = connections;
         this.facts = facts;
         this.survey = survey;

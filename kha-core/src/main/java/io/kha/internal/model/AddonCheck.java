@@ -2,8 +2,8 @@ package io.kha.internal.model;
 
 import io.kha.Addon;
 import io.kha.Chart;
-import io.kha.Cni;
 import io.kha.CloudProvider;
+import io.kha.Cni;
 import io.kha.Manifests;
 import java.nio.file.Files;
 import java.util.HashSet;
@@ -90,7 +90,8 @@ final class AddonCheck implements Check {
                     "addons.helm",
                     "the cluster has a chart, but no Helm program is given",
                     "download Helm for the masters from https://helm.sh, and name its file: "
-                            + findings.syntax("Addons.helm(Path.of(\"linux-amd64/helm\"))", "addons: {helm: linux-amd64/helm}"));
+                            + findings.syntax(
+                                    "Addons.helm(Path.of(\"linux-amd64/helm\"))", "addons: {helm: linux-amd64/helm}"));
         }
         helm.filter(path -> !Architecture.all(path).stream().allMatch(Files::isRegularFile))
                 .ifPresent(path -> findings.error(

@@ -17,15 +17,19 @@ final class ChartCheck {
     private ChartCheck() {}
 
     static void check(String where, Chart chart, Findings findings) {
-        chart.path().ifPresentOrElse(path -> local(where + ".chart", path, findings), () -> remote(where, chart, findings));
+        chart.path()
+                .ifPresentOrElse(path -> local(where + ".chart", path, findings), () -> remote(where, chart, findings));
         if (!NameForms.label(chart.namespace())) {
             findings.error(
-                    where + ".namespace", Shown.quoted(chart.namespace()) + " is not a namespace", NameForms.LABEL_REMEDY);
+                    where + ".namespace",
+                    Shown.quoted(chart.namespace()) + " is not a namespace",
+                    NameForms.LABEL_REMEDY);
         }
         if (!chart.trouble().isEmpty()) {
             findings.error(where + ".values", Shown.plain(chart.trouble()), "give the values as one mapping in YAML");
         }
-        if (chart.timeout().compareTo(Duration.ofSeconds(1)) < 0 || chart.timeout().toHours() >= 24) {
+        if (chart.timeout().compareTo(Duration.ofSeconds(1)) < 0
+                || chart.timeout().toHours() >= 24) {
             findings.error(
                     where + ".timeout",
                     "the timeout is shorter than a second, or a day or longer",
@@ -81,7 +85,8 @@ final class ChartCheck {
                     "write keys with dots between them, such as auth.password; an item of a list cannot be a secret value");
         } else if (isTaken(keys, chart.values())
                 || chart.secretValues().keySet().stream().anyMatch(other -> other.startsWith(path + "."))) {
-            findings.error(where, Shown.quoted(path) + " would replace another value of the chart", "remove one of the two");
+            findings.error(
+                    where, Shown.quoted(path) + " would replace another value of the chart", "remove one of the two");
         }
     }
 

@@ -54,10 +54,13 @@ public final class ChartValues {
     /** Values as JSON that parsers of YAML read too: these refuse some characters, and fold others, unless they are escaped. */
     public static String json(Object values) {
         var text = new StringBuilder();
-        JSON.valueToTree(values).toString().chars().forEach(c -> text.append(
-                (c >= 0x7f && c <= 0x9f) || c == 0x2028 || c == 0x2029 || c == 0xfeff || c >= 0xfffe
-                        ? "\\u%04x".formatted(c)
-                        : String.valueOf((char) c)));
+        JSON.valueToTree(values)
+                .toString()
+                .chars()
+                .forEach(c -> text.append(
+                        (c >= 0x7f && c <= 0x9f) || c == 0x2028 || c == 0x2029 || c == 0xfeff || c >= 0xfffe
+                                ? "\\u%04x".formatted(c)
+                                : String.valueOf((char) c)));
         return text.toString();
     }
 }

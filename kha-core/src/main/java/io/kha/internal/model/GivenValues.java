@@ -11,13 +11,13 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.composer.Composer;
+import org.yaml.snakeyaml.constructor.AbstractConstruct;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.Tag;
-import org.yaml.snakeyaml.constructor.AbstractConstruct;
 import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.resolver.Resolver;
 
@@ -61,7 +61,9 @@ public record GivenValues(String source, Map<String, Object> tree, String troubl
                     ? new GivenValues(source, read == null ? Map.of() : mapping("values", (Map<?, ?>) read), "")
                     : new GivenValues(source, Map.of(), "the values are not a mapping");
         } catch (MarkedYAMLException e) {
-            var line = e.getProblemMark() == null ? "" : "line " + (e.getProblemMark().getLine() + 1) + ": ";
+            var line = e.getProblemMark() == null
+                    ? ""
+                    : "line " + (e.getProblemMark().getLine() + 1) + ": ";
             return new GivenValues(source, Map.of(), "the values cannot be read: " + line + e.getProblem());
         } catch (YAMLException | IllegalArgumentException e) {
             return new GivenValues(source, Map.of(), "the values cannot be read: " + e.getMessage());
@@ -89,7 +91,8 @@ public record GivenValues(String source, Map<String, Object> tree, String troubl
         protected void addImplicitResolvers() {
             addImplicitResolver(Tag.BOOL, BOOL, "yYnNtTfFoO");
             addImplicitResolver(Tag.BOOL, Pattern.compile("[yYnN]"), "yYnN");
-            addImplicitResolver(Tag.INT, Pattern.compile("[-+]?(0b[01_]+|0x[0-9a-fA-F_]+|0[0-7_]*|[1-9][0-9_]*)"), DIGITS);
+            addImplicitResolver(
+                    Tag.INT, Pattern.compile("[-+]?(0b[01_]+|0x[0-9a-fA-F_]+|0[0-7_]*|[1-9][0-9_]*)"), DIGITS);
             addImplicitResolver(
                     Tag.FLOAT, Pattern.compile("[-+]?(\\.[0-9]+|[0-9][0-9_]*(\\.[0-9_]*)?)([eE][-+]?[0-9]+)?"), DIGITS);
             addImplicitResolver(Tag.MERGE, MERGE, "<");

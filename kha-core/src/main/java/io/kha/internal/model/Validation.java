@@ -33,7 +33,7 @@ public final class Validation {
                 new NetworkCheck(),
                 new ServiceProxyCheck(),
                 new CloudCheck(),
- new AddonCheck(),
+                new AddonCheck(),
                 new DualStackCheck(),
                 new ProgramCheck(),
                 new SystemCheck(),

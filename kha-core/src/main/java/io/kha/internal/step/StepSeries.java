@@ -31,7 +31,8 @@ public final class StepSeries extends NamedStep implements MaintenanceStep {
 
     /** The recipe with the members that its series have in a cluster. */
     public static Recipe expanded(Recipe recipe, Cluster cluster) {
-        if (recipe.placements().stream().allMatch(placement -> members(placement, cluster).isEmpty())) {
+        if (recipe.placements().stream()
+                .allMatch(placement -> members(placement, cluster).isEmpty())) {
             return recipe;
         }
         var all = new ArrayList<Placement>();
@@ -45,7 +46,10 @@ public final class StepSeries extends NamedStep implements MaintenanceStep {
                 series.add(placement.step().id());
             }
             boolean api = placement.where().apply(cluster).contains(Fleet.API);
-            all.add(api || series.stream().anyMatch(placement.after()::contains) ? after(placement, members) : placement);
+            all.add(
+                    api || series.stream().anyMatch(placement.after()::contains)
+                            ? after(placement, members)
+                            : placement);
             if (api) {
                 onApi.add(placement.step().id());
             }

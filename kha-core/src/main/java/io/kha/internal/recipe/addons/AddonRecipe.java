@@ -57,11 +57,15 @@ public final class AddonRecipe {
     }
 
     private static List<Placement> listed(Cluster cluster, @Nullable ClusterApi api) {
-        return cluster.addons().all().stream().flatMap(addon -> steps(addon, api)).toList();
+        return cluster.addons().all().stream()
+                .flatMap(addon -> steps(addon, api))
+                .toList();
     }
 
     private static Stream<Placement> steps(Addon addon, @Nullable ClusterApi api) {
-        if (api != null && addon instanceof Manifests manifests && !api.steps(manifests).isEmpty()) {
+        if (api != null
+                && addon instanceof Manifests manifests
+                && !api.steps(manifests).isEmpty()) {
             return api.steps(manifests).stream().map(Placement::onApi);
         }
         return Stream.of(Placement.on(Cluster::masters, new Impossible(addon)));

@@ -53,7 +53,10 @@ public final class ApiRecipe {
 
     /** Without a network of kha's nodes and DNS become Ready when the caller has brought one, which nobody here knows of. */
     private static List<Host> withNetwork(Cluster cluster) {
-        return cluster.network().kind() == Cni.Kind.NONE && cluster.network().chart().isEmpty() ? withManifest(cluster) : List.of(Fleet.API);
+        return cluster.network().kind() == Cni.Kind.NONE
+                        && cluster.network().chart().isEmpty()
+                ? withManifest(cluster)
+                : List.of(Fleet.API);
     }
 
     private static Function<Cluster, List<Host>> kubeadm(Function<Cluster, List<Host>> where) {
@@ -79,7 +82,9 @@ public final class ApiRecipe {
     /** A controller need not run on nodes that are not Ready. */
     private static List<Host> withCloudAndNetwork(Cluster cluster) {
         return cluster.cloudProvider().flatMap(CloudProvider::controllerChart).isPresent()
-                        || !withCloudController(cluster).isEmpty() ? withNetwork(cluster) : List.of();
+                        || !withCloudController(cluster).isEmpty()
+                ? withNetwork(cluster)
+                : List.of();
     }
 
     private static List<Host> withDns(Cluster cluster) {

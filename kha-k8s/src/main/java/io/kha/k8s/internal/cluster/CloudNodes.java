@@ -33,7 +33,8 @@ final class CloudNodes extends ApiCheck {
                         host.name(),
                         "no cloud-controller-manager has initialized the node, so it has the taint "
                                 + CloudInitialized.TAINT + " and takes no ordinary pods",
-                        (cloud.controller().isPresent() || cloud.controllerChart().isPresent()
+                        (cloud.controller().isPresent()
+                                                || cloud.controllerChart().isPresent()
                                         ? "apply the cluster; if the controller runs,"
                                         : "install the cloud's controller, or give its manifest to the definition's cloudProvider; if it runs,")
                                 + " its log says why it does not find the machine");
