@@ -88,6 +88,7 @@ class PkiCheckTest {
                                 null,
                                 ServiceProxy.kubeProxy(),
                                 null,
+                                draft.addons(),
                                 draft.programs(),
                                 draft.images(),
                                 draft.kubeadm(),
