@@ -432,8 +432,8 @@ public final class Kha implements AutoCloseable {
      * Creates a token in the cluster, and returns the command with which hosts that kha does not reach join as workers.
      *
      * @param life how long hosts can join with the command
-     * @throws KhaException if no master that answers has a control plane, the token cannot be created, or the endpoint is a
-     *     {@link NodeProxy}
+     * @throws KhaException if no master that answers has a control plane, the token cannot be created, the endpoint is a
+     *     {@link NodeProxy}, or kubelets need {@linkplain Pki#kubeletServingCertificates serving certificates}
      */
     public synchronized JoinCommand joinCommand(Cluster cluster, Duration life) {
         var resolved = resources.resolved(cluster);

@@ -17,6 +17,7 @@ public final class Pki {
     private final Duration leafValidity;
     private final Duration caValidity;
     private final Duration renewBefore;
+    private final boolean kubeletServing;
 
     private Pki(
             Optional<Authority> clusterCa,
@@ -24,13 +25,15 @@ public final class Pki {
             Optional<Authority> frontProxyCa,
             Duration leafValidity,
             Duration caValidity,
-            Duration renewBefore) {
+            Duration renewBefore,
+            boolean kubeletServing) {
         this.clusterCa = clusterCa;
         this.etcdCa = etcdCa;
         this.frontProxyCa = frontProxyCa;
         this.leafValidity = leafValidity;
         this.caValidity = caValidity;
         this.renewBefore = renewBefore;
+        this.kubeletServing = kubeletServing;
     }
 
     /** Lets kha create all authorities. The default. */
@@ -41,7 +44,7 @@ public final class Pki {
                 Optional.empty(),
                 Duration.ofDays(365),
                 Duration.ofDays(3650),
-                Duration.ofDays(30));
+                Duration.ofDays(30), false);
     }
 
     /** Returns the default settings with changes. */
@@ -63,7 +66,7 @@ public final class Pki {
     }
 
     private Pki clusterCa(Authority ca) {
-        return new Pki(Optional.of(ca), etcdCa, frontProxyCa, leafValidity, caValidity, renewBefore);
+        return new Pki(Optional.of(ca), etcdCa, frontProxyCa, leafValidity, caValidity, renewBefore, kubeletServing);
     }
 
     /**
@@ -80,7 +83,7 @@ public final class Pki {
     }
 
     private Pki etcdCa(Authority ca) {
-        return new Pki(clusterCa, Optional.of(ca), frontProxyCa, leafValidity, caValidity, renewBefore);
+        return new Pki(clusterCa, Optional.of(ca), frontProxyCa, leafValidity, caValidity, renewBefore, kubeletServing);
     }
 
     /**
@@ -97,7 +100,7 @@ public final class Pki {
     }
 
     private Pki frontProxyCa(Authority ca) {
-        return new Pki(clusterCa, etcdCa, Optional.of(ca), leafValidity, caValidity, renewBefore);
+        return new Pki(clusterCa, etcdCa, Optional.of(ca), leafValidity, caValidity, renewBefore, kubeletServing);
     }
 
     /** Sets how long the certificates that kha issues are valid. The default is 365 days. */
@@ -108,7 +111,7 @@ public final class Pki {
                 frontProxyCa,
                 Objects.requireNonNull(validity, "leafValidity"),
                 caValidity,
-                renewBefore);
+                renewBefore, kubeletServing);
     }
 
     /** Sets how long the authorities that kha creates are valid. The default is 3650 days. */
@@ -119,7 +122,7 @@ public final class Pki {
                 frontProxyCa,
                 leafValidity,
                 Objects.requireNonNull(validity, "caValidity"),
-                renewBefore);
+                renewBefore, kubeletServing);
     }
 
     /** Sets how long before its expiry a certificate is renewed. The default is 30 days. */
@@ -130,7 +133,15 @@ public final class Pki {
                 frontProxyCa,
                 leafValidity,
                 caValidity,
-                Objects.requireNonNull(before, "renewBefore"));
+                Objects.requireNonNull(before, "renewBefore"), kubeletServing);
+    }
+
+    /**
+     * Sets whether each kubelet serves with a certificate of the cluster's authority, which the apiservers then check. The default is
+     * false: a kubelet of kubeadm signs its own. Kubelets from {@link Binaries} always have such a certificate.
+     */
+    public Pki kubeletServingCertificates(boolean signed) {
+        return new Pki(clusterCa, etcdCa, frontProxyCa, leafValidity, caValidity, renewBefore, signed);
     }
 
     /** The cluster's authority; empty if none was given. */
@@ -163,6 +174,11 @@ public final class Pki {
         return renewBefore;
     }
 
+    /** Whether serving certificates for kubelets were asked for here. The default is false. */
+    public boolean hasKubeletServingCertificates() {
+        return kubeletServing;
+    }
+
     @Override
     public boolean equals(Object o) {
         return o instanceof Pki p
@@ -171,12 +187,12 @@ public final class Pki {
                 && frontProxyCa.equals(p.frontProxyCa)
                 && leafValidity.equals(p.leafValidity)
                 && caValidity.equals(p.caValidity)
-                && renewBefore.equals(p.renewBefore);
+                && renewBefore.equals(p.renewBefore) && kubeletServing == p.kubeletServing;
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(clusterCa, etcdCa, frontProxyCa, leafValidity, caValidity, renewBefore);
+        return Objects.hash(clusterCa, etcdCa, frontProxyCa, leafValidity, caValidity, renewBefore, kubeletServing);
     }
 
     @Override

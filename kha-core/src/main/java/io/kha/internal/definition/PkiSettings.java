@@ -70,7 +70,10 @@ final class PkiSettings {
                     "How long before its expiry a certificate is renewed. Default: 30d.",
                     TIME_SPAN,
                     Pki::renewBefore,
-                    Pki::renewBefore);
+                    Pki::renewBefore)
+            .key("kubeletServingCertificates", "true",
+            "Whether kubelets serve with certificates of the cluster's authority, which the apiservers check. Default: false.",
+            Scalars.SWITCH, Pki::hasKubeletServingCertificates, Pki::kubeletServingCertificates);
 
     private PkiSettings() {}
 }

@@ -10,6 +10,7 @@ import io.kha.KhaException;
 import io.kha.Secret;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.model.Balancer;
+import io.kha.internal.model.KubeletServing;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.binaries.RequestsMade;
@@ -143,6 +144,10 @@ public record Credentials(Engine engine, Cluster cluster) {
         if (cluster.cloudProvider().isPresent()) {
             throw new KhaException(
                     "the cluster has a cloudProvider, and a host that joins by a command would lack the kubelet's flags for it: add the host to the definition's workers");
+        }
+        if (KubeletServing.isOn(cluster)) {
+            throw new KhaException(
+                    "the cluster's kubelets need serving certificates from kha, and a host that joins by a command would have none: add the host to the definition's workers");
         }
         var token = JoinToken.create(engine.source(), life);
         var recipe = Recipe.of(List.of(Placement.onApi(token)));

@@ -3,6 +3,7 @@ package io.kha.internal.render;
 import io.kha.Cluster;
 import io.kha.Kubeadm.Component;
 import io.kha.Kubeadm.Volume;
+import io.kha.internal.model.KubeletServing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,9 @@ final class Extras {
         var flags = new TreeMap<String, String>();
         if (component == Component.APISERVER) {
             flags.putAll(AuditLog.flags(cluster));
+            if (KubeletServing.isAdded(cluster)) {
+                flags.put(KubeletServing.FLAG, KubeletServing.AUTHORITY);
+            }
             if (!cluster.kubeadm().encryptionKeys().isEmpty()) {
                 flags.put(EncryptionConfig.FLAG, EncryptionConfig.PATH);
             }

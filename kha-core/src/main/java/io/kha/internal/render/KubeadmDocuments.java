@@ -5,6 +5,7 @@ import io.kha.ExistingEtcd;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
 import io.kha.internal.model.IpFamily;
+import io.kha.internal.model.KubeletServing;
 import io.kha.internal.model.Release;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -202,6 +203,7 @@ public final class KubeadmDocuments {
     private static Tree kubelet(Cluster cluster, String cgroupDriver) {
         return Tree.of("kubelet.config.k8s.io/v1beta1", "KubeletConfiguration")
                 .over(KubeadmDefaults.kubelet(cluster, cgroupDriver))
+                .over(KubeletServing.isAdded(cluster) ? KubeletServing.fields() : Map.of())
                 .over(cluster.kubeadm().kubelet());
     }
 

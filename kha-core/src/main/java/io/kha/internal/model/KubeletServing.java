@@ -1,0 +1,53 @@
+package io.kha.internal.model;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.util.Lists;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Whether kubelets serve with certificates of the cluster's authority, and the settings that follow from that. */
+public final class KubeletServing {
+    public static final String SETTING = "pki.kubeletServingCertificates";
+
+    /** Certificate and key in one file, so that a renewal replaces both or neither. */
+    public static final String FILE = "/var/lib/kubelet/pki/kubelet-serving.pem";
+
+    /** The apiserver's flag, and its value. */
+    public static final String FLAG = "kubelet-certificate-authority";
+
+    public static final String AUTHORITY = "/etc/kubernetes/pki/ca.crt";
+
+    private KubeletServing() {}
+
+    /** Whether the definition asks for the certificates. */
+    public static boolean isOn(Cluster cluster) {
+        return cluster.pki().hasKubeletServingCertificates();
+    }
+
+    /** The same before the definition is checked. */
+    static boolean isOn(Draft draft) {
+        return draft.pki().hasKubeletServingCertificates();
+    }
+
+    /** Whether kha has to add anything for it. A cluster from binaries always has such certificates. */
+    public static boolean isAdded(Cluster cluster) {
+        return isOn(cluster) && cluster.binaries().isEmpty();
+    }
+
+    /** The fields of the KubeletConfiguration. */
+    public static Map<String, Object> fields() {
+        return new TreeMap<>(Map.of("tlsCertFile", FILE, "tlsPrivateKeyFile", FILE));
+    }
+
+    /** The addresses and the name under which the definition has a kubelet reached. */
+    public static List<String> names(Cluster cluster, Host node) {
+        var given = Stream.of(cluster.node(node).kubeletArgs().getOrDefault("node-ip", "").split(","))
+                .filter(address -> Ip.address(address).isPresent())
+                .map(Ip::canonical)
+                .toList();
+        return Lists.concat(IpFamily.addresses(cluster, node), given, List.of(node.name()));
+    }
+}
