@@ -44,7 +44,8 @@ public final class Pki {
                 Optional.empty(),
                 Duration.ofDays(365),
                 Duration.ofDays(3650),
-                Duration.ofDays(30), false);
+                Duration.ofDays(30),
+                false);
     }
 
     /** Returns the default settings with changes. */
@@ -111,7 +112,8 @@ public final class Pki {
                 frontProxyCa,
                 Objects.requireNonNull(validity, "leafValidity"),
                 caValidity,
-                renewBefore, kubeletServing);
+                renewBefore,
+                kubeletServing);
     }
 
     /** Sets how long the authorities that kha creates are valid. The default is 3650 days. */
@@ -122,7 +124,8 @@ public final class Pki {
                 frontProxyCa,
                 leafValidity,
                 Objects.requireNonNull(validity, "caValidity"),
-                renewBefore, kubeletServing);
+                renewBefore,
+                kubeletServing);
     }
 
     /** Sets how long before its expiry a certificate is renewed. The default is 30 days. */
@@ -133,7 +136,8 @@ public final class Pki {
                 frontProxyCa,
                 leafValidity,
                 caValidity,
-                Objects.requireNonNull(before, "renewBefore"), kubeletServing);
+                Objects.requireNonNull(before, "renewBefore"),
+                kubeletServing);
     }
 
     /**
@@ -187,7 +191,8 @@ public final class Pki {
                 && frontProxyCa.equals(p.frontProxyCa)
                 && leafValidity.equals(p.leafValidity)
                 && caValidity.equals(p.caValidity)
-                && renewBefore.equals(p.renewBefore) && kubeletServing == p.kubeletServing;
+                && renewBefore.equals(p.renewBefore)
+                && kubeletServing == p.kubeletServing;
     }
 
     @Override

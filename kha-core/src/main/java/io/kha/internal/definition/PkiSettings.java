@@ -71,9 +71,13 @@ final class PkiSettings {
                     TIME_SPAN,
                     Pki::renewBefore,
                     Pki::renewBefore)
-            .key("kubeletServingCertificates", "true",
-            "Whether kubelets serve with certificates of the cluster's authority, which the apiservers check. Default: false.",
-            Scalars.SWITCH, Pki::hasKubeletServingCertificates, Pki::kubeletServingCertificates);
+            .key(
+                    "kubeletServingCertificates",
+                    "true",
+                    "Whether kubelets serve with certificates of the cluster's authority, which the apiservers check. Default: false.",
+                    Scalars.SWITCH,
+                    Pki::hasKubeletServingCertificates,
+                    Pki::kubeletServingCertificates);
 
     private PkiSettings() {}
 }

@@ -44,7 +44,10 @@ public final class KubeletServing {
 
     /** The addresses and the name under which the definition has a kubelet reached. */
     public static List<String> names(Cluster cluster, Host node) {
-        var given = Stream.of(cluster.node(node).kubeletArgs().getOrDefault("node-ip", "").split(","))
+        var given = Stream.of(cluster.node(node)
+                        .kubeletArgs()
+                        .getOrDefault("node-ip", "")
+                        .split(","))
                 .filter(address -> Ip.address(address).isPresent())
                 .map(Ip::canonical)
                 .toList();

@@ -43,7 +43,8 @@ final class KubeletServingCheck implements Check {
     private static void flags(String where, Map<String, String> flags, Findings findings) {
         others(where, flags, List.of("tls-cert-file", "tls-private-key-file"), "rotate-server-certificates", findings);
         Stream.of(flags.getOrDefault("node-ip", "").split(","))
-                .filter(word -> Ip.address(word).filter(address -> address.isZero()).isPresent())
+                .filter(word ->
+                        Ip.address(word).filter(address -> address.isZero()).isPresent())
                 .forEach(word -> findings.error(
                         where + ".node-ip",
                         KHAS + "cannot know the address that a kubelet chooses for " + word,
@@ -54,7 +55,9 @@ final class KubeletServingCheck implements Check {
             String where, Map<String, ?> given, List<String> files, String requests, Findings findings) {
         Stream.concat(
                         files.stream().filter(given::containsKey),
-                        Stream.of(requests).filter(name -> String.valueOf(given.get(name)).equals("true")))
-                .forEach(name -> findings.error(where + "." + name, KHAS + "this setting would replace them", "remove it"));
+                        Stream.of(requests)
+                                .filter(name -> String.valueOf(given.get(name)).equals("true")))
+                .forEach(name ->
+                        findings.error(where + "." + name, KHAS + "this setting would replace them", "remove it"));
     }
 }

@@ -45,7 +45,7 @@ public final class Validation {
                 new ApiserverCheck(),
                 new BinariesCheck(),
                 new PkiCheck(now),
-new KubeletServingCheck(),
+                new KubeletServingCheck(),
                 new PortCheck());
         checks.forEach(c -> c.check(draft, findings));
         return findings.all();
