@@ -82,6 +82,7 @@ class OtherInstallersTest {
                         .filter(path -> host.file(path).exists())
                         .forEach(path -> host.write(path, host.text(path).replace("10.0.0.1:", "127.0.0.1:")));
             }
+            made.host(HOSTS.get(0).name()).write("/etc/kubernetes/super-admin.conf", "kind: Config\n");
             made.host(HOSTS.get(2).name()).write("/etc/kubernetes/manifests/nginx-proxy.yml", "kind: Pod\n");
             patch(
                     made,
@@ -121,7 +122,7 @@ class OtherInstallersTest {
         assertEquals(MADE.kubeadm().kubelet(), found.kubeadm().kubelet());
         assertEquals(found, Definition.parse(Definition.toYaml(found)));
         says(found.warnings(), "another installer's unit", "kubelet-config.yaml differs", "maxPods");
-        assertEquals(List.of("adopt/kube-proxy", "adopt/node", "host/identity"), ids(Converged.to(kha, found)));
+        assertEquals(List.of("adopt/kube-proxy", "adopt/node", "host/identity", "kubeadm/init"), ids(Converged.to(kha, found)));
         assertEquals(3, kha.plan(found).executions());
 
         says(

@@ -73,10 +73,16 @@ public final class OtherInstallers {
         }
     }
 
+    /** On a node that exists, init and join remove no more than credentials that kubeadm has left. */
+    private static boolean onlyCleansUp(PlannedStep step) {
+        return step.id().startsWith("kubeadm/")
+                && step.ops().stream().allMatch(op -> op.kind().equals("remove"));
+    }
+
     /** The nodes with one of these steps for which a test holds. A recipe without adopt/node has not read what the tests need. */
     private static List<Host> hosts(Fleet fleet, List<PlannedStep> steps, String ids, Predicate<Host> test) {
         Set<String> names = steps.stream()
-                .filter(step -> step.id().matches(ids))
+                .filter(step -> step.id().matches(ids) && !onlyCleansUp(step))
                 .map(PlannedStep::host)
                 .collect(Collectors.toSet());
         return Where.adoptable(Where::nodes).apply(fleet.cluster()).stream()
