@@ -122,7 +122,9 @@ class OtherInstallersTest {
         assertEquals(MADE.kubeadm().kubelet(), found.kubeadm().kubelet());
         assertEquals(found, Definition.parse(Definition.toYaml(found)));
         says(found.warnings(), "another installer's unit", "kubelet-config.yaml differs", "maxPods");
-        assertEquals(List.of("adopt/kube-proxy", "adopt/node", "host/identity", "kubeadm/init"), ids(Converged.to(kha, found)));
+        assertEquals(
+                List.of("adopt/kube-proxy", "adopt/node", "host/identity", "kubeadm/init"),
+                ids(Converged.to(kha, found)));
         assertEquals(3, kha.plan(found).executions());
 
         says(

@@ -17,6 +17,7 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Pool;
+import io.kha.Problem;
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.util.Lists;
@@ -105,11 +106,6 @@ class PoolsTest {
     private void addTaint(Host node, String key) {
         var others = get(node, "").at("/spec/taints").toString().replaceFirst("^\\[(.*)]$", "$1,");
         patch(node, "{spec: {taints: [" + others + " {key: " + key + ", effect: NoSchedule}]}}");
-    }
-
-    /** As kubeadm does on every master. */
-    private void keepBalancersAway() {
-        patch(MASTER, "{metadata: {labels: {" + NodeRoles.NO_BALANCERS + ": ''}}}");
     }
 
     private void isGpu(Host node) {
@@ -232,9 +228,7 @@ class PoolsTest {
     @EnumSource(names = {"STACKED", "BINARIES"})
     void mastersAreOpenedAndClosed(Layout layout) {
         var closed = given(small(layout));
-        if (layout != Layout.BINARIES) {
-            keepBalancersAway();
-        }
+        if (layout != Layout.BINARIES) {}
         var before = labels(MASTER);
         addTaint(MASTER, "foreign");
         Converged.to(kha, closed.with(c -> c.mastersRunPods(true)));
@@ -297,6 +291,16 @@ class PoolsTest {
     }
 
     @Test
+    void adoptionReadsTheFieldsThatKhaGaveAPool() {
+        given(small(Layout.STACKED));
+        var found = kha.adopt(MASTER);
+        assertEquals(GPUS.kubelet(), found.node(GPU).kubelet());
+        assertEquals(Map.of(), found.node(PLAIN).kubelet());
+        assertEquals(
+                List.of("prod"), found.warnings().stream().map(Problem::where).toList());
+    }
+
+    @Test
     void adoptionReadsPoolsAndItsFirstApplyRestartsNothing() {
         var made = given(small(Layout.STACKED));
         Converged.to(kha, made.with(c -> c.pools()));
@@ -304,7 +308,6 @@ class PoolsTest {
                         "/var/lib/kha", "/etc/kubernetes/kha-init.yaml", "/etc/kubernetes/kha-join.yaml")
                 .forEach(host::delete));
         patch(MASTER, "{spec: {taints: null}}");
-        keepBalancersAway();
         patch(
                 GPU,
                 "{metadata: {labels: {example.org/gpu: a100, feature.node.kubernetes.io/cpu: x}}, spec: {taints: ["

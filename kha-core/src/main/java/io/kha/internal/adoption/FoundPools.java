@@ -115,12 +115,14 @@ public final class FoundPools {
     /** What a pool cannot say is left to {@link Losses}. */
     private static Pool kubelet(Pool pool, NodeFiles node, FoundCluster found, Cluster plain) {
         var flags = node.kubeletFlags();
-        var ownDropIns = flags.containsKey(PoolKubelet.DROP_INS);
+        var ownDropIns =
+                flags.containsKey(PoolKubelet.DROP_INS) && node.poolFile().isEmpty();
         flags.entrySet()
                 .removeAll(plain.kubeadm().extraArgs(Kubeadm.Component.KUBELET).entrySet());
         flags.values().removeIf(value -> value.startsWith(PoolKubelet.FOLDER));
         var fields = node.kubeletFields();
         fields.entrySet().removeAll(found.kubeletFields().entrySet());
+        fields.putAll(node.poolFields());
         for (var settings : List.<Map<String, ?>>of(flags, fields)) {
             settings.keySet().removeIf(name -> OF_ONE_HOST.contains(name) || KubeletFields.isCommon(name));
         }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Warns of what a cluster has and its definition has not. Names settings without their values, which may be secret. */
 public final class Losses {
@@ -132,6 +133,7 @@ public final class Losses {
         var own = node.kubeletFlags();
         own.remove("node-ip", IpFamily.nodeIp(cluster, node.seen().host()));
         own.entrySet().removeAll(CloudFlags.of(cluster, node.seen().host()).entrySet());
+        node.poolFile().ifPresent(file -> own.remove(PoolKubelet.DROP_INS));
         var flags = Documents.differences(own, settings.kubeletArgs());
         warn(
                 name,
@@ -150,6 +152,8 @@ public final class Losses {
         settings.pool().ifPresent(pool -> pool.kubelet()
                 .keySet()
                 .forEach(field -> kept.put(field, settings.kubelet().get(field))));
+        Stream.of(fields, kept)
+                .forEach(each -> each.keySet().removeAll(node.poolFields().keySet()));
         warn(
                 name,
                 file.path()

@@ -74,6 +74,21 @@ public record NodeFiles(Seen seen) {
         return chosenFields(Documents.first(seen.text(KUBELET.path())));
     }
 
+    /** The file with the fields that kha has given the kubelet for its pool, if the kubelet has one. */
+    public Optional<Read.File> poolFile() {
+        return Optional.ofNullable(kubeletFlags().get(PoolKubelet.DROP_INS))
+                .filter(folder -> folder.startsWith(PoolKubelet.FOLDER))
+                .map(folder -> Read.text(PoolKubelet.file(folder)));
+    }
+
+    /** The fields in that file. */
+    Map<String, Object> poolFields() {
+        return poolFile()
+                .map(file -> Documents.without(
+                        Documents.first(seen.text(file.path())), (path, value) -> path.matches("apiVersion|kind")))
+                .orElse(Map.of());
+    }
+
     static Map<String, Object> chosenFields(JsonNode document) {
         var fields = KubeadmsOwn.chosen("KubeletConfiguration", document);
         fields.remove("resolvConf", "/run/systemd/resolve/resolv.conf"); // kubeadm decides that on each host

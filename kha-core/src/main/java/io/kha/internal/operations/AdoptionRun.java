@@ -18,8 +18,10 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
+import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -59,13 +61,22 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         var masters = withPort(found.hosts(true));
         var workers = withPort(found.hosts(false));
         var hosts = Lists.concat(masters, workers);
-        var fleet = engine.read(entry, hosts, host -> NodeFiles.reads(masters.contains(host)));
+        Function<Host, List<Read<?>>> usual = host -> NodeFiles.reads(masters.contains(host));
+        var once = engine.read(entry, hosts, usual);
+        // Only a kubelet's flags tell where the file of its pool is.
+        Function<Host, List<Read<?>>> reads = host -> Lists.concat(
+                usual.apply(host),
+                Ownership.ifKnown(() -> new NodeFiles(once.seen(host)).poolFile()).stream()
+                        .toList());
+        var fleet = hosts.stream().allMatch(host -> reads.apply(host).equals(usual.apply(host)))
+                ? once
+                : engine.read(entry, hosts, reads);
         var nodes = new ArrayList<NodeFiles>();
         var obstacles = new ArrayList<Problem>();
         var losses = new ArrayList<Problem>();
         for (var host : hosts) {
             try {
-                NodeFiles.reads(masters.contains(host)).forEach(fleet.seen(host)::get);
+                reads.apply(host).forEach(fleet.seen(host)::get);
                 nodes.add(new NodeFiles(fleet.seen(host)));
             } catch (UnknownRead u) {
                 if (masters.contains(host)) {
