@@ -16,6 +16,8 @@ import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The definition of pools, and the texts that they change. */
 class PoolTest {
@@ -104,6 +106,36 @@ class PoolTest {
         var warnings =
                 PLAIN.with(c -> c.pools(Pool.masters(), Pool.named("workers"))).warnings();
         assertEquals(List.of("pools[1]"), warnings.stream().map(Problem::where).toList());
+    }
+
+    @Test
+    void theShortNameOfAWorkerGetsAWarning() {
+        var dotted = PLAIN.with(
+                c -> c.workers(Host.of("w1.example.org", "10.0.0.11")).pools(GPU));
+        assertTrue(
+                dotted.warnings().toString().contains("w1 is a further worker, and not w1.example.org"),
+                dotted.warnings()::toString);
+    }
+
+    @Test
+    void etcdNamesItsMembersAsAPoolDoes() {
+        assertEquals(
+                List.of(WORKER), PLAIN.with(c -> c.etcd(Etcd.external("w1"))).etcdMembers());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            pools: [{name: a, hosts: [w1], taints: [{key: a, value: b, effect: NoExecute}]}] | write "a=b:NoExecute"
+            pools: [{name: a, hosts: [w1], taints: [a: NoSchedule]}] | without a space after the colon
+            kubeProxy: false | write serviceProxy: none
+            kubeadm: {kubeProxy: false} | write serviceProxy: none
+            endpoint: {nodeProxy: true} | write endpoint: nodeProxy
+            """)
+    void whatOtherToolsWriteIsAnsweredWithKhasWords(String line, String remedy) {
+        var refusal = assertThrows(
+                InvalidClusterException.class, () -> Definition.parse(Definition.toYaml(PLAIN) + line + "\n"));
+        assertEquals(1, refusal.problems().size(), refusal::getMessage);
+        assertTrue(refusal.getMessage().contains(remedy), refusal::getMessage);
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.kha.Nginx;
 import io.kha.NodeProxy;
 import io.kha.Vip;
 import io.kha.internal.model.Ip;
+import io.kha.internal.model.YesNo;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -79,7 +80,7 @@ final class EndpointSettings {
                     "nodeProxy",
                     "8443",
                     "The port at 127.0.0.1 of a proxy that kha runs on every node. The word nodeProxy alone means 8443.",
-                    NUMBER,
+                    new AdvisingCodec<>(NUMBER, "this key takes the proxy's port", EndpointSettings::switched),
                     NodeProxy::port,
                     port -> Endpoint.nodeProxy().port(port))
             .key(
@@ -113,6 +114,13 @@ final class EndpointSettings {
             .or("nodeProxy", Endpoint.nodeProxy());
 
     private EndpointSettings() {}
+
+    private static Optional<String> switched(Value value) {
+        var text = Meant.text(value);
+        return (value.isEmpty() || YesNo.isYes(text)) && Meant.number(text).isEmpty()
+                ? Optional.of("write endpoint: nodeProxy, or nodeProxy: 8443 beside other keys")
+                : Optional.empty();
+    }
 
     /** An address may be either kind; a name can only be a load balancer's. */
     private static Optional<String> meant(String text) {

@@ -88,7 +88,10 @@ final class KubeadmSettings {
                     "kubeProxy",
                     "{mode: ipvs}",
                     "Fields of the KubeProxyConfiguration that override kha's own.",
-                    FieldsCodec.CODEC,
+                    new AdvisingCodec<>(
+                            FieldsCodec.CODEC,
+                            "this key has kube-proxy's settings, and cannot switch it off",
+                            Meant::noKubeProxy),
                     Kubeadm::kubeProxy,
                     Kubeadm::kubeProxy)
             .key(

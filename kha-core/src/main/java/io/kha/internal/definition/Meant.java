@@ -54,6 +54,13 @@ final class Meant {
         return "write " + (!key.isEmpty() && value.where().endsWith(key) ? key + ": " : "") + instead;
     }
 
+    /** Other installers switch kube-proxy off by its name. */
+    static Optional<String> noKubeProxy(Value value) {
+        return declines(value)
+                ? Optional.of("remove the key, and write serviceProxy: none at the top level")
+                : Optional.empty();
+    }
+
     static Optional<String> truth(String text) {
         return YesNo.isYes(text) || YesNo.isNo(text)
                 ? Optional.of(String.valueOf(YesNo.isYes(text)))

@@ -5,6 +5,8 @@ import static io.kha.internal.definition.Scalars.TEXT;
 import io.kha.Pool;
 import io.kha.Taint;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** The keys for a pool of nodes. */
 final class PoolSettings {
@@ -34,7 +36,8 @@ final class PoolSettings {
                     "taints",
                     "[\"example.org/gpu=true:NoSchedule\"]",
                     "The taints of the nodes, each as key=value:Effect or key:Effect.",
-                    new ListCodec<>(TEXT),
+                    new ListCodec<>(
+                            new AdvisingCodec<>(TEXT, "a taint is one text, not a mapping", PoolSettings::asText)),
                     pool -> pool.taints().stream().map(Taint::toString).toList(),
                     (pool, taints) -> pool.taints(taints.toArray(String[]::new)))
             .key(
@@ -62,4 +65,19 @@ final class PoolSettings {
     static final Codec<List<Pool>> POOLS = new ListCodec<>(new SectionCodec<>(POOL));
 
     private PoolSettings() {}
+
+    /** Kubernetes' own objects have a taint as key, value and effect. */
+    private static Optional<String> asText(Value taint) {
+        if (!(taint instanceof Value.Fields given)) {
+            return Optional.empty();
+        }
+        UnaryOperator<String> field = name ->
+                Optional.ofNullable(given.fields().get(name)).map(Meant::text).orElse("");
+        var value = field.apply("value");
+        return Optional.of(
+                field.apply("key").isEmpty() || field.apply("effect").isEmpty()
+                        ? "write \"key=value:Effect\" or \"key:Effect\", without a space after the colon"
+                        : "write \"" + field.apply("key") + (value.isEmpty() ? "" : "=" + value) + ":"
+                                + field.apply("effect") + "\"");
+    }
 }

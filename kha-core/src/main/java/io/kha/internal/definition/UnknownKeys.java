@@ -46,7 +46,10 @@ final class UnknownKeys {
         near.ifPresent(key -> context.markInvalid(Value.beneath(given.where(), key)));
         var remedies = new ArrayList<String>();
         near.ifPresent(key -> remedies.add("write " + key));
-        parent(name, given).ifPresent(remedies::add);
+        Meant.noKubeProxy(value)
+                .filter(remedy -> name.equals("kubeProxy"))
+                .or(() -> parent(name, given))
+                .ifPresent(remedies::add);
         context.error(
                 value.position(),
                 given.where(),

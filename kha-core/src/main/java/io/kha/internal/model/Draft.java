@@ -173,16 +173,18 @@ public record Draft(
 
     /** The hosts that each pool names. One given by a word alone is the master or listed worker with that address or name. */
     List<List<Host>> poolHosts() {
-        Map<String, Host> known = new LinkedHashMap<>();
-        for (var host : Lists.concat(masters, listedWorkers)) {
-            known.putIfAbsent(host.address(), host);
-            known.putIfAbsent(host.name(), host);
-        }
+        var known = among(Lists.concat(masters, listedWorkers));
         return pools.stream()
-                .map(pool -> pool.hosts().stream()
-                        .map(h -> h.equals(Host.of(h.address())) ? known.getOrDefault(h.address(), h) : h)
-                        .toList())
+                .map(pool -> pool.hosts().stream().map(known).toList())
                 .toList();
+    }
+
+    /** Replaces a host that is given by a word alone with the one of these that has this address or name. */
+    private static UnaryOperator<Host> among(List<Host> hosts) {
+        Map<String, Host> known = new LinkedHashMap<>();
+        hosts.forEach(host -> known.putIfAbsent(host.address(), host));
+        hosts.forEach(host -> known.putIfAbsent(host.name(), host));
+        return host -> host.equals(Host.of(host.address())) ? known.getOrDefault(host.address(), host) : host;
     }
 
     /** The pool of each host that is in one. */
@@ -198,16 +200,13 @@ public record Draft(
         return all;
     }
 
-    /** etcd's members; the masters by default. A member given by address alone is the master or worker with that address. */
+    /** etcd's members; the masters by default. One given by a word alone is the master or worker with that address or name. */
     public List<Host> etcdMembers() {
         if (etcd.members().isEmpty()) {
             return etcd.existing().isPresent() ? List.of() : masters;
         }
-        Map<String, Host> known = new LinkedHashMap<>();
-        masters.forEach(h -> known.putIfAbsent(h.address(), h));
-        workers().forEach(h -> known.putIfAbsent(h.address(), h));
         return etcd.members().stream()
-                .map(h -> h.equals(Host.of(h.address())) ? known.getOrDefault(h.address(), h) : h)
+                .map(among(Lists.concat(masters, workers())))
                 .toList();
     }
 

@@ -30,6 +30,10 @@ final class PoolCheck implements Check {
         var names = new HashSet<String>();
         var places = new HashMap<Host, String>();
         var members = draft.poolHosts();
+        var byFirstLabel = new HashMap<String, Host>();
+        var listed = Lists.concat(draft.masters(), draft.listedWorkers());
+        listed.forEach(host -> byFirstLabel.putIfAbsent(host.name().replaceFirst("\\..*", ""), host));
+        listed.forEach(host -> byFirstLabel.remove(host.name()));
         for (int i = 0; i < draft.pools().size(); i++) {
             var pool = draft.pools().get(i);
             var where = "pools[" + i + "]";
@@ -42,6 +46,7 @@ final class PoolCheck implements Check {
                 findings.error(where + ".name", "two pools are named " + pool.name(), "give each pool its own name");
             }
             hosts(where + ".hosts", pool, members.get(i), places, findings);
+            shortNames(where + ".hosts", members.get(i), byFirstLabel, findings);
             reach(
                     where,
                     pool,
@@ -81,6 +86,19 @@ final class PoolCheck implements Check {
                         where + "[" + i + "]",
                         Shown.plain(hosts.get(i).name()) + " is already in the pool " + Shown.plain(other),
                         "list each host once, in one pool");
+            }
+        }
+    }
+
+    private static void shortNames(String where, List<Host> hosts, Map<String, Host> byFirstLabel, Findings findings) {
+        for (int i = 0; i < hosts.size(); i++) {
+            var meant = byFirstLabel.get(hosts.get(i).address());
+            if (meant != null) {
+                findings.warning(
+                        where + "[" + i + "]",
+                        Shown.plain(hosts.get(i).address()) + " is a further worker, and not "
+                                + Shown.plain(meant.name()),
+                        "write the whole name if you mean that host");
             }
         }
     }
