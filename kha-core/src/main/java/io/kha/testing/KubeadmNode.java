@@ -170,7 +170,7 @@ final class KubeadmNode {
         if (minor < 24) {
             labels.put("node-role.kubernetes.io/master", "");
         }
-        if (minor >= 21 && registration.has("taints")) { // modelled only where kha has to remove it
+        if (minor >= 21) {
             labels.put(NodeRoles.NO_BALANCERS, "");
         }
         var keys = minor == 24

@@ -118,11 +118,18 @@ absent_data() {
   done < <(grep -v '^[[:space:]]*#' /etc/fstab)
 }
 
+# goes FOLDER: whether the reset deletes this folder, whose path has no links.
+goes() {
+  local each
+  for each in "${files[@]}"; do [ -L "$each" ] || ! inside "$1" "$(realpath -m "$each")" || return 0; done
+  return 1
+}
+
 # Prints the links to folders that go, while the folders stay.
 links_that_go() {
   local each
   for each in "${files[@]}"; do
-    if [ -L "$each" ] && [ -d "$each" ]; then tell link "$each"; fi
+    if [ -L "$each" ] && [ -d "$each" ] && ! goes "$(realpath "$each")"; then tell link "$each"; fi
   done
 }
 
