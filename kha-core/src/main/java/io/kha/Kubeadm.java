@@ -2,6 +2,7 @@ package io.kha;
 
 import io.kha.internal.model.Given;
 import io.kha.internal.model.GivenText;
+import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.PkiFiles;
 import java.util.Arrays;
 import java.util.Collections;
@@ -142,10 +143,76 @@ public final class Kubeadm {
      * @param policy a {@code Policy} of {@code audit.k8s.io} as YAML or JSON; empty for no audit log
      */
     public Kubeadm auditPolicy(String policy) {
-        var text = GivenText.unmarked(Objects.requireNonNull(policy, "auditPolicy"))
+        return with(v -> v.auditPolicy = document("auditPolicy", policy));
+    }
+
+    private static String document(String name, String given) {
+        var text = GivenText.unmarked(Objects.requireNonNull(given, name))
                 .replace("\r\n", "\n")
                 .stripTrailing();
-        return with(v -> v.auditPolicy = text.isEmpty() ? "" : text + "\n");
+        return text.isEmpty() ? "" : text + "\n";
+    }
+
+    /**
+     * Gives a program of the control plane a file, on all masters. Flags and other files name it by {@link #path}. A change restarts that
+     * program, one master at a time. Replaces the program's earlier file of this name.
+     *
+     * @param name the name of the file, without a folder
+     */
+    public Kubeadm file(Component component, String name, ConfigFile file) {
+        var own = new TreeMap<>(files(Objects.requireNonNull(component, "component")));
+        own.put(Given.word("name", name), Objects.requireNonNull(file, "file"));
+        var all = new EnumMap<Component, Map<String, ConfigFile>>(Component.class);
+        all.putAll(values.files);
+        all.put(component, Collections.unmodifiableMap(own));
+        return with(v -> v.files = Collections.unmodifiableMap(all));
+    }
+
+    /** Returns the path by which flags and files name a {@link #file} of a program, such as {@code /etc/kubernetes/files/apiserver/NAME}. */
+    public static String path(Component component, String name) {
+        return ControlPlaneFiles.seenAt(component) + "/" + Objects.requireNonNull(name, "name");
+    }
+
+    /** Lets people log in with the tokens of an OpenID Connect issuer. RBAC decides what they may do. */
+    public Kubeadm oidc(Oidc issuer) {
+        return with(v -> v.oidc = Optional.of(Objects.requireNonNull(issuer, "oidc")));
+    }
+
+    /**
+     * Sets the apiservers' issuers of tokens, and what they answer without a login. Needs Kubernetes 1.30, and excludes {@link #oidc(Oidc)}.
+     *
+     * @param configuration an {@code AuthenticationConfiguration} as YAML or JSON; empty for none
+     */
+    public Kubeadm authenticationConfig(String configuration) {
+        return with(v -> v.authenticationConfig = document("authenticationConfig", configuration));
+    }
+
+    /**
+     * Configures the apiservers' admission plugins, for example the defaults of {@code PodSecurity}. It enables no plugin.
+     *
+     * @param configuration an {@code AdmissionConfiguration} as YAML or JSON; empty for none
+     */
+    public Kubeadm admissionConfig(String configuration) {
+        return with(v -> v.admissionConfig = document("admissionConfig", configuration));
+    }
+
+    /**
+     * Configures the schedulers. kha adds their kubeconfig, unless the configuration names one. Needs Kubernetes 1.19.
+     *
+     * @param configuration a {@code KubeSchedulerConfiguration} as YAML or JSON; empty for none
+     */
+    public Kubeadm schedulerConfig(String configuration) {
+        return with(v -> v.schedulerConfig = document("schedulerConfig", configuration));
+    }
+
+    /**
+     * Sets kubeadm's patches of the control plane's static pods, as YAML or JSON. Each has the name of its file for kubeadm, such as {@code
+     * kube-apiserver.yaml} or {@code etcd+json.yaml}. A change restarts the patched program, one master at a time. Needs Kubernetes 1.22.
+     */
+    public Kubeadm patches(Map<String, String> patches) {
+        var all = new TreeMap<>(Given.strings("patches", patches));
+        all.replaceAll((name, text) -> document("patches", text));
+        return with(v -> v.patches = Collections.unmodifiableMap(all));
     }
 
     /**
@@ -168,6 +235,36 @@ public final class Kubeadm {
     /** The audit policy. The default is an empty text: no audit log. */
     public String auditPolicy() {
         return values.auditPolicy;
+    }
+
+    /** The files of a program of the control plane, by their names. The default is none. */
+    public Map<String, ConfigFile> files(Component component) {
+        return values.files.getOrDefault(component, Map.of());
+    }
+
+    /** The issuer whose tokens log people in. The default is none. */
+    public Optional<Oidc> oidc() {
+        return values.oidc;
+    }
+
+    /** The apiservers' AuthenticationConfiguration. The default is an empty text: none. */
+    public String authenticationConfig() {
+        return values.authenticationConfig;
+    }
+
+    /** The apiservers' AdmissionConfiguration. The default is an empty text: none. */
+    public String admissionConfig() {
+        return values.admissionConfig;
+    }
+
+    /** The KubeSchedulerConfiguration. The default is an empty text: none. */
+    public String schedulerConfig() {
+        return values.schedulerConfig;
+    }
+
+    /** kubeadm's patches, by their names. The default is none. */
+    public Map<String, String> patches() {
+        return values.patches;
     }
 
     /** The keys for Secrets in etcd. The default is none: Secrets are stored as they are. */

@@ -2,6 +2,7 @@ package io.kha;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The values of a {@link Kubeadm}, with their defaults. Only a new copy is ever changed. */
 final class KubeadmValues {
@@ -16,6 +17,12 @@ final class KubeadmValues {
     List<String> kubectlUsers = List.of();
     String auditPolicy = "";
     List<Secret> encryptionKeys = List.of();
+    Map<Kubeadm.Component, Map<String, ConfigFile>> files = Map.of();
+    Map<String, String> patches = Map.of();
+    Optional<Oidc> oidc = Optional.empty();
+    String authenticationConfig = "";
+    String admissionConfig = "";
+    String schedulerConfig = "";
 
     KubeadmValues copy() {
         var copy = new KubeadmValues();
@@ -30,6 +37,12 @@ final class KubeadmValues {
         copy.kubectlUsers = kubectlUsers;
         copy.auditPolicy = auditPolicy;
         copy.encryptionKeys = encryptionKeys;
+        copy.files = files;
+        copy.patches = patches;
+        copy.oidc = oidc;
+        copy.authenticationConfig = authenticationConfig;
+        copy.admissionConfig = admissionConfig;
+        copy.schedulerConfig = schedulerConfig;
         return copy;
     }
 
@@ -45,6 +58,12 @@ final class KubeadmValues {
                 kubeProxy,
                 kubectlUsers,
                 auditPolicy,
+                files,
+                patches,
+                oidc,
+                authenticationConfig,
+                admissionConfig,
+                schedulerConfig,
                 encryptionKeys);
     }
 }

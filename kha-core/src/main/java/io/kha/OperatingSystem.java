@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.model.Given;
 import io.kha.internal.model.GivenFile;
 import io.kha.internal.model.GivenText;
 import java.nio.file.Path;
@@ -8,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * What kha does with the hosts' operating system beyond what Kubernetes needs. Immutable: every setter returns a new value. Values are
@@ -15,7 +17,7 @@ import java.util.Optional;
  */
 public final class OperatingSystem {
     private static final OperatingSystem AS_FOUND =
-            new OperatingSystem(Map.of(), "", false, false, false, Optional.empty());
+            new OperatingSystem(Map.of(), "", false, false, false, Optional.empty(), Map.of());
 
     private final Map<String, String> repositories;
     private final String trouble;
@@ -23,6 +25,7 @@ public final class OperatingSystem {
     private final boolean selinuxPermissive;
     private final boolean firewallOff;
     private final Optional<HttpProxy> proxy;
+    private final Map<String, ConfigFile> files;
 
     private OperatingSystem(
             Map<String, String> repositories,
@@ -30,13 +33,15 @@ public final class OperatingSystem {
             boolean updated,
             boolean selinuxPermissive,
             boolean firewallOff,
-            Optional<HttpProxy> proxy) {
+            Optional<HttpProxy> proxy,
+            Map<String, ConfigFile> files) {
         this.repositories = Collections.unmodifiableMap(repositories);
         this.trouble = trouble;
         this.updated = updated;
         this.selinuxPermissive = selinuxPermissive;
         this.firewallOff = firewallOff;
         this.proxy = proxy;
+        this.files = Collections.unmodifiableMap(files);
     }
 
     /** Leaves SELinux, the firewall, the package repositories and the installed packages as they are. The default. */
@@ -73,22 +78,22 @@ public final class OperatingSystem {
     private OperatingSystem repository(String name, String text, String trouble) {
         var all = new LinkedHashMap<>(repositories);
         all.put(name.strip(), text.isEmpty() || text.endsWith("\n") ? text : text + "\n");
-        return new OperatingSystem(all, trouble, updated, selinuxPermissive, firewallOff, proxy);
+        return new OperatingSystem(all, trouble, updated, selinuxPermissive, firewallOff, proxy, files);
     }
 
     /** Updates all packages of a host once, before the host becomes part of the cluster. */
     public OperatingSystem update() {
-        return new OperatingSystem(repositories, trouble, true, selinuxPermissive, firewallOff, proxy);
+        return new OperatingSystem(repositories, trouble, true, selinuxPermissive, firewallOff, proxy, files);
     }
 
     /** Makes SELinux permissive: violations are logged, not refused. By default SELinux stays as it is. */
     public OperatingSystem selinuxPermissive() {
-        return new OperatingSystem(repositories, trouble, updated, true, firewallOff, proxy);
+        return new OperatingSystem(repositories, trouble, updated, true, firewallOff, proxy, files);
     }
 
     /** Switches firewalld and ufw off. By default a running firewalld lets in what the cluster needs. */
     public OperatingSystem firewallOff() {
-        return new OperatingSystem(repositories, trouble, updated, selinuxPermissive, true, proxy);
+        return new OperatingSystem(repositories, trouble, updated, selinuxPermissive, true, proxy, files);
     }
 
     /** Sets the proxy for the packages that kha installs and for the container runtime. A change restarts the runtimes, host by host. */
@@ -99,7 +104,26 @@ public final class OperatingSystem {
                 updated,
                 selinuxPermissive,
                 firewallOff,
-                Optional.of(Objects.requireNonNull(proxy, "proxy")));
+                Optional.of(Objects.requireNonNull(proxy, "proxy")),
+                files);
+    }
+
+    /**
+     * Gives all hosts a file, before packages are installed. kha does not replace a file with other content that it has not written. It
+     * removes the file when the definition drops it, and in a reset. A change restarts those of Kubernetes' programs whose flags, fields or
+     * volumes name the file, and nothing else.
+     *
+     * @param path the absolute path on the hosts
+     */
+    public OperatingSystem file(String path, ConfigFile file) {
+        var all = new TreeMap<>(files);
+        all.put(Given.word("path", path), Objects.requireNonNull(file, "file"));
+        return new OperatingSystem(repositories, trouble, updated, selinuxPermissive, firewallOff, proxy, all);
+    }
+
+    /** The files that all hosts get, by their paths. The default is none. */
+    public Map<String, ConfigFile> files() {
+        return files;
     }
 
     /** The proxy; empty if kha sets none. */
@@ -140,12 +164,13 @@ public final class OperatingSystem {
                 && updated == s.updated
                 && selinuxPermissive == s.selinuxPermissive
                 && firewallOff == s.firewallOff
-                && proxy.equals(s.proxy);
+                && proxy.equals(s.proxy)
+                && files.equals(s.files);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(repositories, trouble, updated, selinuxPermissive, firewallOff, proxy);
+        return Objects.hash(repositories, trouble, updated, selinuxPermissive, firewallOff, proxy, files);
     }
 
     @Override

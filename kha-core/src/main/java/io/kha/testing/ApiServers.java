@@ -1,5 +1,6 @@
 package io.kha.testing;
 
+import io.kha.internal.render.ControlPlaneFiles;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -102,6 +103,12 @@ final class ApiServers {
         var port = launch.flag("secure-port");
         var client = launch.flag("etcd-certfile");
         if (!client.isEmpty() && !host.file(client).isFile()) {
+            return Optional.empty();
+        }
+        if (launch.argv().stream()
+                .map(word -> word.substring(word.indexOf('=') + 1))
+                .anyMatch(path -> path.startsWith(ControlPlaneFiles.FOLDER)
+                        && !host.file(launch.onHost(path)).exists())) {
             return Optional.empty();
         }
         var own = launch.flag("tls-cert-file");

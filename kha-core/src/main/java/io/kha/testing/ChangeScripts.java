@@ -82,6 +82,13 @@ record ChangeScripts(SimulatedHost host) {
         var node = new KubeadmNode(host, "init", document(script, "ClusterConfiguration"));
         var local = document(script, "InitConfiguration").withObject("/localAPIEndpoint");
         programs.forEach(program -> node.manifest(program, local));
+        KubeadmPatches.of(host, document(script, "InitConfiguration")).apply(programs);
+        host.parts().files.flush();
+    }
+
+    void patchEtcd(byte[] script) {
+        new KubeadmEtcd(host, document(script, "ClusterConfiguration")).found();
+        KubeadmPatches.of(host, document(script, "InitConfiguration")).apply(List.of("etcd"));
         host.parts().files.flush();
     }
 

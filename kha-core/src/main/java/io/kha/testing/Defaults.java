@@ -34,6 +34,14 @@ final class Defaults {
             host.link(argv.get(3), argv.get(2));
             return Program.ok("");
         });
+        fleet.program("rm", (host, argv, input) -> {
+            if (argv.size() != 3 || !argv.get(1).equals("-rf")) {
+                return unknown(argv);
+            }
+            host.delete(argv.get(2));
+            return Program.ok("");
+        });
+        fleet.program("curl", Defaults::curl);
         fleet.program("systemctl", Defaults::systemctl);
         fleet.program("swapoff", (host, argv, input) -> {
             host.write(
@@ -42,6 +50,18 @@ final class Defaults {
         });
         fleet.program("apt-cache", Defaults::aptCache);
         fleet.programWhenInstalled("containerd", Defaults::containerd);
+    }
+
+    /** Every issuer of tokens answers. */
+    private static CommandAnswer curl(SimulatedHost host, List<String> argv, byte[] input) {
+        if (!host.installed("curl").installed()) {
+            return Program.failed(CommandAnswer.NO_PROGRAM, "curl: command not found\n");
+        }
+        var url = argv.get(argv.size() - 1);
+        int end = url.indexOf("/.well-known/openid-configuration");
+        return end < 0
+                ? Program.failed(6, "curl: (6) Could not resolve host\n")
+                : Program.ok(Json.object().put("issuer", url.substring(0, end)).toString());
     }
 
     private static CommandAnswer df(SimulatedHost host, List<String> argv, byte[] input) {

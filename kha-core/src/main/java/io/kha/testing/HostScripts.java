@@ -78,6 +78,7 @@ final class HostScripts implements Program {
             case "reboot-if-needed" -> reboot(host);
             case "reset" -> ResetScript.run(host, arguments);
             case "etcd-flags" -> new ChangeScripts(host).manifest(input, "etcd");
+            case "etcd-patches" -> new ChangeScripts(host).patchEtcd(input);
             case "pull-etcd" -> EtcdReleases.pull(host, arguments);
             case "etcd-space" -> {
                 return EtcdSpace.makeRoom(host, arguments);

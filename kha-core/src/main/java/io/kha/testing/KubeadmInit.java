@@ -27,6 +27,7 @@ final class KubeadmInit implements Program {
         }
         new KubeadmEtcd(host, cluster).found();
         node.controlPlane((ObjectNode) init.path("localAPIEndpoint"));
+        KubeadmPatches.of(host, init).apply();
         if (KubernetesPrograms.kubeadm(host) > 11) {
             node.phase("kubelet-start");
             node.startKubelet(init.withObject("/nodeRegistration"), kubeletSettings(config, cluster));

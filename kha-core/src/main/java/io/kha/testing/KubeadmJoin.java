@@ -45,6 +45,7 @@ final class KubeadmJoin implements Program {
         node.phase("control-plane-join");
         if (master) {
             new KubeadmEtcd(host, cluster).join(api.etcd());
+            KubeadmPatches.of(host, join).apply();
             if (host.fleet().world().apis.all().stream().noneMatch(s -> s.host() == host)) {
                 throw node.timedOut("the control plane is not healthy");
             }

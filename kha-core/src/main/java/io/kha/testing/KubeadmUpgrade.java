@@ -23,6 +23,8 @@ record KubeadmUpgrade(SimulatedHost host) {
             host.fleet().phase(host, "upgrade/" + pod);
             edit(pod, "(image: \\S+:)v\\S+", "$1" + version);
         }
+        new KubeadmPatches(host, Flags.value(arguments, "--patches")).apply();
+        host.parts().files.flush();
         KubeadmCertificates.renew(host, List.of("renew", "all"));
         host.fleet().phase(host, "upgrade/upload-config");
         configure(cluster -> cluster.put("kubernetesVersion", version));

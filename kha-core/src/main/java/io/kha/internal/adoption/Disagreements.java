@@ -156,9 +156,16 @@ public final class Disagreements {
                 kubeadm.auditPolicy(),
                 "kubeadm.encryptionKeys",
                 kubeadm.encryptionKeys().size()));
+        all.putAll(Map.of(
+                "kubeadm.oidc", kubeadm.oidc(),
+                "kubeadm.authenticationConfig", kubeadm.authenticationConfig(),
+                "kubeadm.admissionConfig", kubeadm.admissionConfig(),
+                "kubeadm.schedulerConfig", kubeadm.schedulerConfig(),
+                "kubeadm.patches", kubeadm.patches().keySet()));
         for (var component : List.of(Component.APISERVER, Component.CONTROLLER_MANAGER, Component.SCHEDULER)) {
             var name = component.name().toLowerCase(Locale.ROOT);
             all.put("kubeadm.extraArgs." + name, kubeadm.extraArgs(component));
+            all.put("kubeadm.files." + name, kubeadm.files(component).keySet());
             all.put("kubeadm.extraVolumes." + name, kubeadm.extraVolumes(component));
         }
         return all;

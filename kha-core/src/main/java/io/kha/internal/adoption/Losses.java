@@ -97,7 +97,7 @@ public final class Losses {
                 "kha does not give kubeadm the patches in " + NodeFiles.PATCHES.path()
                         + ", so the next upgrade or change of settings takes them back on",
                 names(nodes, node -> node.seen().get(NodeFiles.PATCHES).exists()),
-                "put what should stay into the ConfigMaps, then adopt again");
+                "after the adoption, put what should stay into kubeadm.patches, and apply that first");
         warn(
                 "workers",
                 "a machine-controller makes and replaces these nodes, so they are not in the definition",

@@ -6,6 +6,7 @@ import static io.kha.internal.definition.Scalars.TEXT;
 import io.kha.Kubeadm;
 import io.kha.Kubeadm.Component;
 import io.kha.Secret;
+import io.kha.internal.model.Shown;
 
 /** The keys for the settings of Kubernetes' own programs. */
 final class KubeadmSettings {
@@ -70,6 +71,48 @@ final class KubeadmSettings {
                     new DocumentCodec(),
                     Kubeadm::auditPolicy,
                     Kubeadm::auditPolicy)
+            .key(
+                    "files",
+                    "{apiserver: {webhook.yaml: {file: webhook.yaml}}}",
+                    "Files for the programs of the control plane.",
+                    new SectionCodec<>(FileSettings.OF_PROGRAMS),
+                    kubeadm -> FileSettings.copied(kubeadm, Kubeadm.defaults()),
+                    (kubeadm, files) -> FileSettings.copied(files, kubeadm))
+            .optional(
+                    "oidc",
+                    "{issuer: \"https://login.example.org\", clientId: kubernetes}",
+                    "An OpenID Connect issuer whose tokens log people in.",
+                    new SectionCodec<>(FileSettings.OIDC),
+                    Kubeadm::oidc,
+                    Kubeadm::oidc)
+            .key(
+                    "authenticationConfig",
+                    "{file: authentication.yaml}",
+                    "The apiservers' AuthenticationConfiguration, in place of oidc.",
+                    new DocumentCodec(),
+                    Kubeadm::authenticationConfig,
+                    Kubeadm::authenticationConfig)
+            .key(
+                    "admissionConfig",
+                    "{file: admission.yaml}",
+                    "The apiservers' AdmissionConfiguration.",
+                    new DocumentCodec(),
+                    Kubeadm::admissionConfig,
+                    Kubeadm::admissionConfig)
+            .key(
+                    "schedulerConfig",
+                    "{file: scheduler.yaml}",
+                    "The KubeSchedulerConfiguration. kha adds the scheduler's kubeconfig.",
+                    new DocumentCodec(),
+                    Kubeadm::schedulerConfig,
+                    Kubeadm::schedulerConfig)
+            .key(
+                    "patches",
+                    "{kube-apiserver.yaml: {file: kube-apiserver.yaml}}",
+                    "kubeadm's patches of the control plane's static pods, by the names of their files: TARGET[SUFFIX][+strategic|+merge|+json].yaml.",
+                    new MapCodec<>(new DocumentCodec(), name -> Shown.plain(name) + ": {file: PATH}"),
+                    Kubeadm::patches,
+                    Kubeadm::patches)
             .key(
                     "encryptionKeys",
                     "[{file: secrets.key}]",

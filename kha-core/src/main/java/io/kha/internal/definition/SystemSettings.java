@@ -22,6 +22,14 @@ final class SystemSettings {
                         return all;
                     })
             .key(
+                    "files",
+                    "{/etc/sysctl.d/90-own.conf: {file: sysctl.conf}}",
+                    "Files that all hosts get, by their paths there.",
+                    FileSettings.FILES,
+                    OperatingSystem::files,
+                    (system, files) ->
+                            FileSettings.added(system, files, (to, file) -> to.file(file.getKey(), file.getValue())))
+            .key(
                     "update",
                     "true",
                     "Whether all packages of a host are updated once, before the host becomes part of the cluster. Default: false.",

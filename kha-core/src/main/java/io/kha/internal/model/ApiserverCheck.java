@@ -1,7 +1,6 @@
 package io.kha.internal.model;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.kha.Kubeadm;
 import io.kha.Kubeadm.Component;
 import io.kha.Secret;
@@ -10,8 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.yaml.snakeyaml.error.MarkedYAMLException;
-import org.yaml.snakeyaml.error.YAMLException;
 
 /** Checks the audit policy, the keys for Secrets, and the volumes of the control plane. */
 final class ApiserverCheck implements Check {
@@ -37,7 +34,7 @@ final class ApiserverCheck implements Check {
                 .forEach(component -> volumes(component, draft, findings));
     }
 
-    private static void offered(String where, Draft draft, Findings findings) {
+    static void offered(String where, Draft draft, Findings findings) {
         if (draft.version()
                 .filter(version -> !new Release(version).isMaintained())
                 .isPresent()) {
@@ -45,7 +42,7 @@ final class ApiserverCheck implements Check {
         }
     }
 
-    private static void replaces(String where, String flag, Kubeadm kubeadm, Findings findings) {
+    static void replaces(String where, String flag, Kubeadm kubeadm, Findings findings) {
         if (kubeadm.extraArgs(Component.APISERVER).containsKey(flag)) {
             findings.error(
                     where,
@@ -55,8 +52,8 @@ final class ApiserverCheck implements Check {
     }
 
     private static void policy(String text, Findings findings) {
-        try {
-            var policy = new YAMLMapper().readTree(Tabs.blanked(text, scalar -> true));
+        GivenDocuments.all(POLICY, "policy", text, findings).ifPresent(documents -> {
+            var policy = documents.isEmpty() ? MissingNode.getInstance() : documents.get(0);
             var rules = policy.path("rules");
             if (!policy.path("kind").asText().equals("Policy")
                     || !policy.path("apiVersion").asText().equals("audit.k8s.io/v1")
@@ -75,17 +72,7 @@ final class ApiserverCheck implements Check {
                             "use one of " + String.join(", ", LEVELS));
                 }
             }
-        } catch (JsonProcessingException e) {
-            notYaml(e.getLocation() == null ? 0 : e.getLocation().getLineNr(), findings);
-        } catch (YAMLException e) {
-            var mark = e instanceof MarkedYAMLException marked ? marked.getProblemMark() : null;
-            notYaml(mark == null ? 0 : mark.getLine() + 1, findings);
-        }
-    }
-
-    private static void notYaml(int line, Findings findings) {
-        findings.error(
-                POLICY, "the text is not YAML", "correct the policy" + (line < 1 ? "" : " near its line " + line));
+        });
     }
 
     private static void keys(List<Secret> keys, Findings findings) {

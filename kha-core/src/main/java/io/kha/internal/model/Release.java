@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * What differs between releases of Kubernetes on hosts and for kubeadm. Each line names the minor version that changed something, so "what
@@ -162,6 +163,11 @@ public record Release(Version version) {
         return since(20);
     }
 
+    /** Whether kubeadm's documents and its upgrades take a folder of patches. */
+    public boolean takesPatches() {
+        return since(22);
+    }
+
     // Keeping a cluster
 
     /** Whether kha drains and upgrades nodes and renews kubeadm's certificates. Before, kubeadm has no command for further masters. */
@@ -300,6 +306,52 @@ public record Release(Version version) {
         return since(11)
                 ? Map.of()
                 : since(9) ? Map.of("endpoint-reconciler-type", "lease") : Map.of("etcd-quorum-read", "true");
+    }
+
+    /** The versions of an AuthenticationConfiguration that an apiserver reads without a feature gate, the newest first. */
+    public List<String> authenticationConfigs() {
+        var versions = since(34) ? "v1 v1beta1 v1alpha1" : since(30) ? "v1beta1 v1alpha1" : "";
+        return inGroup("apiserver.config.k8s.io", versions);
+    }
+
+    /** Whether an AuthenticationConfiguration can limit anonymous requests to some paths. */
+    public boolean limitsAnonymous() {
+        return since(32);
+    }
+
+    /** The versions of an AdmissionConfiguration, the newest first. */
+    public List<String> admissionConfigs() {
+        var first = "apiserver.k8s.io/v1alpha1";
+        return since(17) ? List.of("apiserver.config.k8s.io/v1", first) : List.of(first);
+    }
+
+    /** The versions of a KubeSchedulerConfiguration, the newest first. None before it was beta. */
+    public List<String> schedulerConfigs() {
+        var versions = new TreeMap<>(Map.of(
+                0,
+                "",
+                19,
+                "v1beta1",
+                22,
+                "v1beta2 v1beta1",
+                23,
+                "v1beta3 v1beta2",
+                25,
+                "v1 v1beta3 v1beta2",
+                28,
+                "v1 v1beta3",
+                29,
+                "v1"));
+        return inGroup(
+                "kubescheduler.config.k8s.io",
+                versions.floorEntry(version.minor()).getValue());
+    }
+
+    private static List<String> inGroup(String group, String versions) {
+        return Stream.of(versions.split(" "))
+                .filter(each -> !each.isEmpty())
+                .map((group + "/")::concat)
+                .toList();
     }
 
     /** The path at which an apiserver tells whether it is ready. */

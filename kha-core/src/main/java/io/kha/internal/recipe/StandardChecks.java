@@ -22,6 +22,8 @@ import io.kha.internal.recipe.node.KubeletCheck;
 import io.kha.internal.recipe.node.SigningKeys;
 import io.kha.internal.recipe.restore.RestoreFinished;
 import io.kha.internal.recipe.rotation.RotationCheck;
+import io.kha.internal.recipe.settings.DefinedFilesCheck;
+import io.kha.internal.recipe.settings.IssuersCheck;
 import io.kha.step.Check;
 import io.kha.step.StatusPart;
 import java.util.List;
@@ -48,6 +50,8 @@ public final class StandardChecks {
                 new UnitsCheck(),
                 new ControllerManagerCheck(),
                 new FlannelLeasesCheck(),
+                new DefinedFilesCheck(),
+                new IssuersCheck(),
                 new CertificatesCheck(),
                 new SigningKeys(),
                 new RotationCheck());

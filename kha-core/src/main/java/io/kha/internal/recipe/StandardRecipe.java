@@ -66,6 +66,7 @@ import io.kha.internal.recipe.host.Firewall;
 import io.kha.internal.recipe.host.HostAddress;
 import io.kha.internal.recipe.host.HostClaim;
 import io.kha.internal.recipe.host.HostFacts;
+import io.kha.internal.recipe.host.HostFilesPlaced;
 import io.kha.internal.recipe.host.HostNames;
 import io.kha.internal.recipe.host.HostPackages;
 import io.kha.internal.recipe.host.KernelModules;
@@ -120,6 +121,7 @@ import io.kha.internal.recipe.runtime.MirrorsUsed;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.settings.AddonsSet;
 import io.kha.internal.recipe.settings.ControlPlaneSet;
+import io.kha.internal.recipe.settings.DroppedFilesRemoved;
 import io.kha.internal.recipe.settings.EncryptionStage;
 import io.kha.internal.recipe.settings.EndpointMoved;
 import io.kha.internal.recipe.settings.EtcdServersListed;
@@ -223,6 +225,7 @@ public final class StandardRecipe {
             // The identity comes after the snapshot, whose plan could not know a new one.
             List.of(
                 on(HOSTS, new HostIdentity(ClusterIdentity.NONE)),
+                on(HostFilesPlaced::hosts, new HostFilesPlaced()),
                 on(HOSTS, new ProxyPlaced()),
                 on(HOSTS, new RepositoriesPlaced()),
                 on(Where.when(OutsideAuthority::outside, HOSTS), new SignedCertificatesChecked()),
@@ -370,6 +373,7 @@ public final class StandardRecipe {
             inTurn(List.of(and(SETTINGS, Names.JOIN_MASTER_STEP, "kubeadm/join", api == null ? "leaving/drained" : "leaving/nodes")), List.of(
                 oneAtATime(SettingNotes.on(MASTERS), new AddonsSet()),
                 oneAtATime(MASTERS, new VipReleased()))),
+            List.of(on(HOSTS, new DroppedFilesRemoved()).after(and(and(CONTROL_PLANE, NODES_CHANGED), "stacked/flags", "binaries/control-plane-set"))),
             // Last come the steps on the API, which kha-k8s brings, and the add-ons.
             AddonRecipe.around(api).stream().map(StandardRecipe::afterHosts).toList(),
             List.of(on(theApi, ended(DRAINS)).after(NODES_CHANGED).after(RUNTIME.id())))

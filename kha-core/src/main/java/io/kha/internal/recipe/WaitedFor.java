@@ -60,7 +60,7 @@ public final class WaitedFor {
             case "renew" -> argv.contains(StaticPods.AT_ONCE) ? List.of() : all;
             case "restart-pod", "rotate-control-plane", "set-control-plane" -> Lists.concat(given, node);
             case "etcd-servers", "set-endpoint" -> Lists.concat(api, node);
-            case "etcd-flags" -> Lists.with(node, ETCD);
+            case "etcd-flags", "etcd-patches" -> Lists.with(node, ETCD);
             case "rotate-etcd" -> argv.contains("issue-new") ? List.of() : Lists.with(node, ETCD);
             case "rotate-kubelet" -> node;
             case "set-dns", "set-kube-proxy", "upgrade-addons", "rotate-tokens" -> api;

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The flags and volumes that the definition gives a program, by name or through its audit policy and encryption keys. */
+/** The flags and volumes that the definition gives a program, by name or through other settings. {@link ControlPlaneFiles} has its files. */
 final class Extras {
     private Extras() {}
 
     static Map<String, String> flags(Cluster cluster, Component component) {
-        var flags = new TreeMap<String, String>();
+        var flags = new TreeMap<>(ControlPlaneFiles.flags(cluster, component));
         if (component == Component.APISERVER) {
             flags.putAll(AuditLog.flags(cluster));
             if (KubeletServing.isAdded(cluster)) {
@@ -25,6 +25,7 @@ final class Extras {
             }
         }
         flags.putAll(cluster.kubeadm().extraArgs(component));
+        flags.replaceAll((flag, value) -> ControlPlaneFiles.resolved(value, cluster, component));
         return flags;
     }
 
@@ -40,6 +41,11 @@ final class Extras {
                 .ifPresent(folder -> all.add(tree("audit-log", new Volume(folder, folder, false))
                         .set("pathType", "DirectoryOrCreate")
                         .fields()));
+        ControlPlaneFiles.folder(cluster, component)
+                .ifPresent(folder ->
+                        all.add(tree("kha-files", new Volume(folder, ControlPlaneFiles.seenAt(component), true))
+                                .set("pathType", "Directory")
+                                .fields()));
         return all;
     }
 

@@ -37,7 +37,8 @@ public final class KubeadmDocuments {
         var init = api.document("InitConfiguration")
                 .set("bootstrapTokens", List.of(spentToken().fields()))
                 .set("localAPIEndpoint", localEndpoint(cluster, master))
-                .set("nodeRegistration", node(cluster, master, api));
+                .set("nodeRegistration", node(cluster, master, api))
+                .set("patches", patches(cluster));
         var settings = clusterConfiguration(cluster, master, api, running);
         var kubelet = kubelet(cluster, cgroupDriver);
         return KubeadmDefaults.note(cluster, master)
@@ -70,9 +71,14 @@ public final class KubeadmDocuments {
                 .set("discovery", new Tree().set("file", new Tree().set("kubeConfigPath", discovery)))
                 .set("nodeRegistration", node(cluster, host, api));
         if (cluster.masters().contains(host)) {
-            join.set("controlPlane", new Tree().set("localAPIEndpoint", localEndpoint(cluster, host)));
+            join.set("controlPlane", new Tree().set("localAPIEndpoint", localEndpoint(cluster, host)))
+                    .set("patches", patches(cluster));
         }
         return KubeadmDefaults.note(cluster, host) + Yaml.write(join);
+    }
+
+    private static Optional<Tree> patches(Cluster cluster) {
+        return Patches.folder(cluster).map(folder -> new Tree().set("directory", folder));
     }
 
     /**

@@ -113,8 +113,9 @@ public final class SettingLines {
 
     private Stream<String> program(Component component, String path) {
         var volumes = at(CLUSTER, path + "/extraVolumes").findParents("mountPath").stream()
-                .filter(volume ->
-                        volume.path("name").asText().matches("extra-\\d+|audit-log")) // others were added by hand
+                .filter(volume -> volume.path("name")
+                        .asText()
+                        .matches("extra-\\d+|audit-log|kha-files")) // others were added by hand
                 .map(volume -> "volume " + volume.path("mountPath").asText() + "="
                         + volume.path("hostPath").asText()
                         + (volume.path("readOnly").asBoolean() ? " read-only" : ""));

@@ -18,8 +18,10 @@ import io.kha.internal.recipe.pki.EncryptionFile;
 import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.recipe.state.RunningSettings;
+import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
@@ -56,7 +58,8 @@ public record BackupContents(
     public static List<String> paths(Cluster cluster) {
         var encryption = cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER).entrySet().stream()
                 .filter(flag -> flag.getKey().endsWith("encryption-provider-config")
-                        && flag.getValue().startsWith("/"))
+                        && flag.getValue().startsWith("/")
+                        && !ControlPlaneFiles.has(cluster, Kubeadm.Component.APISERVER, flag.getValue()))
                 .map(flag -> onHost(flag.getValue(), cluster));
         return Stream.concat(
                         PATHS.stream().filter(path -> !OutsideAuthority.outside(cluster) || !path.endsWith("ca.key")),
@@ -84,7 +87,7 @@ public record BackupContents(
         var reads = new ArrayList<>(RunningSettings.reads());
         reads.addAll(
                 List.of(Ownership.CLAIM, Read.secret(EncryptionConfig.PATH), EncryptionFile.READ, RotationNote.READ));
-        Stream.concat(PATHS.stream(), paths(cluster).stream())
+        Lists.concat(PATHS, paths(cluster), ControlPlaneFiles.all(cluster).keySet()).stream()
                 .distinct()
                 .map(Read::secret)
                 .forEach(reads::add);
@@ -112,7 +115,11 @@ public record BackupContents(
 
     /** The files that a backup takes if the master has them. Those of the definition are there for a restore with that definition. */
     static List<String> files(Seen master, Cluster cluster) {
-        return Stream.of(PATHS.stream(), paths(cluster).stream(), needed(master, cluster))
+        return Stream.of(
+                        PATHS.stream(),
+                        paths(cluster).stream(),
+                        needed(master, cluster),
+                        ControlPlaneFiles.all(cluster).keySet().stream())
                 .flatMap(each -> each)
                 .filter(path -> path.startsWith("/"))
                 .distinct()

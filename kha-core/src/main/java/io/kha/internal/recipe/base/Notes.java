@@ -63,6 +63,8 @@ public final class Notes {
     /** The version of a new kubelet, and the flags that it was found to have. */
     public static final String KUBELET_ASKED = SETTINGS + "kubelet-asked";
 
+    /** The definition's files and folders that kha has written. */
+    public static final String FILES = SETTINGS + "files";
     /** Begins the name of a snapshot's folder while a backup is downloaded. */
     public static final String SNAPSHOT_PREFIX = "/var/lib/kha/snapshot-";
 

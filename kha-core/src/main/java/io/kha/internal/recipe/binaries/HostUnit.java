@@ -2,6 +2,7 @@ package io.kha.internal.recipe.binaries;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.Kubeadm;
 import io.kha.internal.recipe.base.Service;
 import io.kha.internal.recipe.base.Settled;
 import io.kha.internal.recipe.runtime.RuntimeReady;
@@ -9,6 +10,7 @@ import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.DigestDropIn;
 import io.kha.internal.render.Flanneld;
+import io.kha.internal.render.HostFileReaders;
 import io.kha.internal.render.NodeFlags;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
@@ -107,6 +109,10 @@ public record HostUnit(UnitProgram program, Host host, Cluster cluster, Inventor
         }
         var uses = new ArrayList<>(
                 certificates().map(file -> seen.get(file).sha256()).toList());
+        Stream.of(Kubeadm.Component.values())
+                .filter(component -> component.name().equals(program.name()))
+                .flatMap(component -> HostFileReaders.paths(cluster, host, component).stream())
+                .forEach(file -> uses.add(seen.file(file).sha256()));
         var found = NodeFlags.Found.NOTHING;
         if (program == UnitProgram.KUBELET) {
             found = new NodeFlags.Found(

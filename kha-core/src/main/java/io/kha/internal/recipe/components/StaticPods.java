@@ -17,6 +17,7 @@ import io.kha.internal.recipe.pki.LeafFiles;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.render.Patches;
 import io.kha.internal.render.UnitProgram;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -237,6 +238,9 @@ public record StaticPods(Cluster cluster) implements Components {
         if (first || Release.of(cluster).nodeUpgradeHasPreflight()) {
             argv.addAll(Release.of(cluster).preflight(ignored));
         }
+        Patches.folder(cluster)
+                .filter(any -> cluster.masters().contains(node))
+                .ifPresent(folder -> argv.add("--patches=" + folder));
         var script = HostScript.of("upgrade", version, "kubeadm", "upgrade").with(argv);
         if (cluster.etcd().isStacked() && cluster.masters().contains(node)) {
             script = script.defining(

@@ -8,6 +8,7 @@ import io.kha.Problem;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -97,7 +98,8 @@ public final class FlagFiles {
                 if (READ.matcher(flag).matches() && hosts.contains(host)) {
                     paths(flag, value)
                             .filter(path -> path.matches("/\\P{Cntrl}+")
-                                    && !MADE.matcher(path).matches())
+                                    && !MADE.matcher(path).matches()
+                                    && !ControlPlaneFiles.has(cluster, component, path))
                             .forEach(path ->
                                     all.add(new Named(component, flag, path, onHost(path, component, cluster))));
                 }

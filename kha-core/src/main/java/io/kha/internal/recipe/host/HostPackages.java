@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.OsRelease;
+import io.kha.internal.render.TokenIssuer;
 import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -48,7 +49,8 @@ public final class HostPackages extends NamedStep {
         if (cluster.masters().contains(host) || cluster.workers().contains(host)) {
             names.addAll(List.of("conntrack", "ethtool", "iptables", "socat"));
         }
-        if (cluster.etcd().existing().isPresent() && cluster.masters().contains(host)) {
+        if ((cluster.etcd().existing().isPresent() || !TokenIssuer.of(cluster).isEmpty())
+                && cluster.masters().contains(host)) {
             names.add("curl");
         }
         Balancer.on(host, cluster).ifPresent(balancer -> {

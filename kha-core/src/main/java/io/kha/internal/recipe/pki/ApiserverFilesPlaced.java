@@ -1,10 +1,11 @@
 package io.kha.internal.recipe.pki;
 
-import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.ControlPlane;
-import io.kha.internal.render.AuditLog;
+import io.kha.internal.recipe.state.DefinedFiles;
+import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -13,28 +14,22 @@ import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
-/** Gives masters the audit policy and a first file of encryption keys, before an apiserver is told to read them. */
+/** Gives masters the files of the control plane and a first file of encryption keys, before a program is told to read them. */
 public final class ApiserverFilesPlaced extends NamedStep {
     public ApiserverFilesPlaced() {
-        super("settings/files", "the apiserver has its audit policy and encryption keys");
+        super("settings/files", "the control plane has its files");
     }
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return Stream.<Read<?>>concat(
-                        Stream.of(EncryptionFile.READ), AuditLog.policyPath(scope.cluster()).map(Read::text).stream())
-                .toList();
+        return Lists.with(DefinedFiles.reads(ControlPlaneFiles.all(scope.cluster())), EncryptionFile.READ);
     }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        var ops = new ArrayList<Op>();
-        AuditLog.policyPath(cluster)
-                .ifPresent(path ->
-                        ops.addAll(NeededOps.text(seen, path, cluster.kubeadm().auditPolicy())));
+        var ops = new ArrayList<Op>(DefinedFiles.placed(seen, ControlPlaneFiles.all(cluster)));
         if (cluster.kubeadm().encryptionKeys().isEmpty()) {
             if (seen.get(EncryptionFile.READ).exists()) {
                 return Decision.refused(

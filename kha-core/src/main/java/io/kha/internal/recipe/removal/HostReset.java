@@ -22,6 +22,7 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.network.DockerBridge;
 import io.kha.internal.recipe.runtime.DockerLogins;
 import io.kha.internal.recipe.runtime.RuntimeAccess;
+import io.kha.internal.recipe.state.DefinedFiles;
 import io.kha.internal.recipe.state.ResetScope;
 import io.kha.internal.render.HostsFile;
 import io.kha.internal.render.PodRoutes;
@@ -50,6 +51,7 @@ public record HostReset(String id, String title) implements MaintenanceStep, Des
         return Lists.concat(
                 List.of(
                         Read.text(Notes.CLUSTER),
+                        DefinedFiles.NOTE,
                         Read.file(Notes.RESET_BEGUN),
                         Read.text(Names.ETC_HOSTS),
                         Read.text(HostNames.TEMPLATE),
@@ -77,7 +79,7 @@ public record HostReset(String id, String title) implements MaintenanceStep, Des
             return unclear.get();
         }
         if (!Ownership.hasName(seen.host(), fleet)
-                || !Ownership.isOurs(seen.host(), fleet) && !ownership.isLeftOver(seen.host())) {
+                || (!Ownership.isOurs(seen.host(), fleet) && !ownership.isLeftOver(seen.host()))) {
             return Decision.satisfied();
         }
         var cluster = fleet.cluster();
@@ -99,6 +101,7 @@ public record HostReset(String id, String title) implements MaintenanceStep, Des
         if (cluster.runtime().engine() == Engine.DOCKER) {
             ops.addAll(new DockerLogins(cluster).removed(seen));
         }
+        ops.addAll(DefinedFiles.removed(seen, Map.of())); // the script deletes their note
         ops.add(HostScript.of(
                         "reset",
                         cluster.etcd().dataDir(),

@@ -5,6 +5,7 @@ import io.kha.Problem;
 import io.kha.internal.recipe.backup.SavedEtcd;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.etcd.FullEtcd;
+import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.time.Instant;
@@ -68,6 +69,15 @@ public final class RestoreWarnings {
                     "if the API has served since, make a backup first; kha.undoRestore(cluster) goes back to the data from before that restore");
         }
         restore.backup().ifPresent(backup -> ofEtcd(backup, fleet.cluster(), warn));
+        var others = RestoredKeys.files(restore, fleet.cluster()).keySet().stream()
+                .filter(path -> path.startsWith(ControlPlaneFiles.FOLDER))
+                .toList();
+        if (!others.isEmpty()) {
+            warn.accept(
+                    "the control plane had other files or patches when the backup was made, and starts with the definition's; masters get the backup's as "
+                            + String.join(", ", others),
+                    "put what is still needed into the definition, and delete these files afterwards");
+        }
         for (var folder : List.of(Names.BEFORE_RESTORE, Names.UNDONE_RESTORE)) {
             var hosts = progress.members().stream()
                     .filter(seen -> progress.has(seen, folder)

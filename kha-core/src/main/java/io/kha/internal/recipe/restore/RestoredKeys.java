@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.pki.EncryptionFile;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.PkiFiles;
 import io.kha.step.Decision;
@@ -57,8 +58,9 @@ record RestoredKeys(Restore restore) implements Step {
     /** The backup's files that masters get, each key before its certificate. */
     static Map<String, Secret> files(Restore restore, Cluster cluster) {
         var files = new LinkedHashMap<String, Secret>();
+        var defined = ControlPlaneFiles.all(cluster); // a later step writes these, with their modes
         restore.backup().ifPresent(backup -> backup.contents().keys().entrySet().stream()
-                .filter(file -> isPlaced(file.getKey(), cluster))
+                .filter(file -> isPlaced(file.getKey(), cluster) && !defined.containsKey(file.getKey()))
                 .sorted(Comparator.comparing(
                                 (Map.Entry<String, Secret> file) -> BackupContents.PATHS.indexOf(file.getKey()))
                         .thenComparing(Map.Entry::getKey))

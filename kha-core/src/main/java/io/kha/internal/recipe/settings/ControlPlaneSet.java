@@ -11,15 +11,24 @@ import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.pki.EncryptionFile;
+import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.DefinedFiles;
+import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.upgrade.ControlPlaneUpgraded;
+import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.KubeadmDocuments;
+import io.kha.internal.render.Patches;
 import io.kha.internal.render.SettingGroup;
+import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
+import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
+import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +65,31 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive {
                 .distinct()
                 .sorted()
                 .toList();
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return Lists.concat(super.reads(scope), Pending.MANIFESTS, List.of(DefinedFiles.NOTE));
+    }
+
+    /** The manifest tells of patches, and of files also where no note does. Earlier steps of a plan keep both, so it is read as it is now. */
+    @Override
+    Optional<String> unnoted(SettingGroup group, Seen seen, Fleet fleet) {
+        if (group == SettingGroup.CERTIFICATE_NAMES) {
+            return Optional.empty();
+        }
+        var program = Kubeadm.Component.valueOf(group.name());
+        var now = PlannedFleet.unchanged(fleet).seen(seen.host());
+        var manifest = now.text(Apiservers.manifest("kube-" + group).path());
+        if (Patches.differ(manifest, fleet.cluster(), "kube-" + group)) {
+            return Optional.of("patches");
+        }
+        var others = ControlPlaneFiles.folder(fleet.cluster(), program)
+                .map(folder -> !manifest.isEmpty() && !manifest.contains(folder))
+                .orElseGet(() -> DefinedFiles.noted(now).stream()
+                        .anyMatch(
+                                path -> path.startsWith(ControlPlaneFiles.seenAt(program)) && manifest.contains(path)));
+        return Optional.of("files").filter(any -> others);
     }
 
     @Override

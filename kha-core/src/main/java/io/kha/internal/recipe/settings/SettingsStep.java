@@ -50,6 +50,11 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
         return List.of();
     }
 
+    /** A change that the notes do not tell. */
+    Optional<String> unnoted(SettingGroup group, Seen seen, Fleet fleet) {
+        return Optional.empty();
+    }
+
     Optional<Decision> refusal(List<SettingGroup> due, Seen seen, Fleet fleet) {
         return Optional.empty();
     }
@@ -60,7 +65,7 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
                 .filter(group -> group != SettingGroup.ENDPOINT
                         && group != SettingGroup.KUBELET_FLAGS
                         && SettingNotes.isNoted(group, master))
-                .map(group -> unfinished(group).begin())
+                .map(group -> Unfinished.of(group).begin())
                 .toList();
     }
 
@@ -73,15 +78,11 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
                         .attached(Duration.ofMinutes(2), Map.of()));
     }
 
-    private static Unfinished unfinished(SettingGroup group) {
-        return new Unfinished("settings-" + group);
-    }
-
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<>(Roles.reads());
         reads.addAll(SettingNotes.reads(scope));
-        groups.forEach(group -> reads.add(unfinished(group).read()));
+        groups.forEach(group -> reads.add(Unfinished.of(group).read()));
         return reads;
     }
 
@@ -96,8 +97,9 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
             var changed = SettingNotes.inForce(group, seen, fleet)
                     .map(was -> String.join(
                             ", ", SettingLines.changed(was, SettingNotes.wanted(group, seen.host(), fleet))))
-                    .filter(names -> !names.isEmpty());
-            unfinished(group).or(seen, changed).ifPresent(reason -> reasons.put(group, group + " (" + reason + ")"));
+                    .filter(names -> !names.isEmpty())
+                    .or(() -> unnoted(group, seen, fleet));
+            Unfinished.of(group).or(seen, changed).ifPresent(reason -> reasons.put(group, group + " (" + reason + ")"));
         }
         if (reasons.isEmpty()) {
             return Decision.satisfied();
@@ -135,9 +137,9 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
             ops.addAll(SettingNotes.write(group, SettingNotes.wanted(group, seen.host(), fleet), seen));
         }
         var interrupted = due.stream()
-                .anyMatch(group -> seen.get(unfinished(group).read()).exists());
+                .anyMatch(group -> seen.get(Unfinished.of(group).read()).exists());
         for (var group : due) {
-            ops = works || interrupted ? unfinished(group).around(ops) : ops;
+            ops = works || interrupted ? Unfinished.of(group).around(ops) : ops;
         }
         return Lists.concat(before(due, seen, fleet), ops);
     }

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.settings;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
@@ -13,6 +14,9 @@ import io.kha.internal.recipe.etcd.FullEtcd;
 import io.kha.internal.recipe.etcdmember.EtcdHealth;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.StackedFlags;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.render.Patches;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
@@ -26,9 +30,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
-/** Restarts kubeadm's etcd with the definition's flags, one member at a time. It needs no API, which a full etcd has made useless. */
+/** Restarts kubeadm's etcd with the definition's flags and patches, one member at a time. It needs no API, which a full etcd has made useless. */
 public final class StackedFlagsSet extends NamedStep implements MaintenanceStep, Disruptive {
+    private static final Pattern IMAGE = Pattern.compile("image: \\S*etcd:v?(\\d+\\.\\d+)");
     private static final Unfinished UNFINISHED = new Unfinished("etcd-flags");
 
     public StackedFlagsSet() {
@@ -52,10 +58,30 @@ public final class StackedFlagsSet extends NamedStep implements MaintenanceStep,
             return Decision.satisfied();
         }
         var changes = StackedFlags.changes(seen, fleet);
+        var manifest = seen.text(Apiservers.manifest("etcd").path());
+        var patched = Patches.differ(manifest, cluster, "etcd");
+        if (patched && Pending.upgrade(fleet)) {
+            return Decision.refused(
+                    "kubernetes",
+                    "the definition has another version together with other patches of etcd",
+                    "apply the patches and the version one after the other");
+        }
+        var minor = Release.of(cluster).stackedEtcd();
+        if (patched
+                && IMAGE.matcher(manifest).results().anyMatch(tag -> !tag.group(1)
+                        .equals(minor))) {
+            return Decision.refused(
+                    "kubeadm.patches",
+                    "kubeadm would write the manifest with etcd " + minor
+                            + ", but the member has another minor version",
+                    "keep the patches of etcd as they were");
+        }
         var reason = UNFINISHED.or(
                 seen,
                 Optional.of("the member runs with other flags: " + String.join(", ", changes.keySet()))
-                        .filter(any -> !changes.isEmpty()));
+                        .filter(any -> !changes.isEmpty())
+                        .or(() -> Optional.of("the member runs with other patches")
+                                .filter(any -> patched)));
         if (reason.isEmpty()) {
             return Decision.satisfied();
         }
@@ -71,9 +97,11 @@ public final class StackedFlagsSet extends NamedStep implements MaintenanceStep,
                 EtcdHealth.of(EtcdMember.of(seen.host(), fleet).local("endpoint", "health", "--cluster")),
                 Duration.ofMinutes(3),
                 Duration.ofSeconds(1));
-        var script = HostScript.of("etcd-flags").restarting(seen.host(), cluster);
-        var restart =
-                StaticPods.withFlags(script, seen, "etcd", changes).detached(Duration.ofMinutes(10), ApiLists.LEASES);
+        var script = patched
+                ? SettingsStep.script("etcd-patches", seen, cluster)
+                : StaticPods.withFlags(
+                        HostScript.of("etcd-flags").restarting(seen.host(), cluster), seen, "etcd", changes);
+        var restart = script.detached(Duration.ofMinutes(10), ApiLists.LEASES);
         var ops = Lists.concat(
                 List.of(healthy), StackedFlags.note(seen, fleet), UNFINISHED.around(List.of(restart, healthy)));
         return (changes.containsKey(FullEtcd.QUOTA) ? FullEtcd.quotaRefusal(seen, fleet) : Optional.<Decision>empty())

@@ -1,0 +1,82 @@
+package io.kha;
+
+import io.kha.internal.model.Given;
+import io.kha.internal.model.GivenFile;
+import io.kha.internal.model.GivenText;
+import io.kha.transport.Content;
+import java.nio.file.Path;
+import java.util.Objects;
+
+/**
+ * The content and mode of a file that a definition gives to {@linkplain Kubeadm#file the control plane} or to {@linkplain
+ * OperatingSystem#file hosts}. The file belongs to root. Immutable. Values are checked when a {@link Cluster} is built.
+ */
+public final class ConfigFile {
+    private final Content content;
+    private final String mode;
+    private final String trouble;
+
+    private ConfigFile(Content content, String mode, String trouble) {
+        this.content = content;
+        this.mode = mode;
+        this.trouble = trouble;
+    }
+
+    /** Returns a file with a text that plans may show, and the mode 0644. */
+    public static ConfigFile text(String text) {
+        return new ConfigFile(Content.of(Objects.requireNonNull(text, "text")), "0644", "");
+    }
+
+    /**
+     * Returns a file with the text of a file on this machine, which plans may show, and the mode 0644. The file is read now. If it cannot
+     * be read, building the cluster fails with the reason.
+     */
+    public static ConfigFile file(Path file) {
+        var given = GivenFile.read(Objects.requireNonNull(file, "file")).asText(file);
+        return new ConfigFile(Content.of(GivenText.of(given.bytes())), "0644", given.trouble());
+    }
+
+    /** Returns a file with bytes that no output shows, and the mode 0600. */
+    public static ConfigFile secret(Secret secret) {
+        return new ConfigFile(Content.of(Objects.requireNonNull(secret, "secret")), "0600", "");
+    }
+
+    /** Sets the permissions, in octal: {@code 0755} or {@code 755}. */
+    public ConfigFile mode(String mode) {
+        var given = Given.word("mode", mode);
+        return new ConfigFile(content, given.matches("[0-7]{3}") ? "0" + given : given, trouble);
+    }
+
+    /** The content: {@link Content.Hidden} for a secret, otherwise {@link Content.Text}. */
+    public Content content() {
+        return content;
+    }
+
+    /** The permissions, such as {@code 0644}. */
+    public String mode() {
+        return mode;
+    }
+
+    /** Why the file could not be read; empty if it could, and always empty in a {@link Cluster}. */
+    public String trouble() {
+        return trouble;
+    }
+
+    @Override
+    public boolean equals(Object o) {
+        return o instanceof ConfigFile f
+                && content.equals(f.content)
+                && mode.equals(f.mode)
+                && trouble.equals(f.trouble);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(content, mode, trouble);
+    }
+
+    @Override
+    public String toString() {
+        return (content instanceof Content.Hidden ? "secret" : "text") + " with mode " + mode;
+    }
+}

@@ -1,0 +1,153 @@
+package io.kha.internal.definition;
+
+import static io.kha.internal.definition.Scalars.TEXT;
+
+import io.kha.ConfigFile;
+import io.kha.Kubeadm;
+import io.kha.Kubeadm.Component;
+import io.kha.Oidc;
+import io.kha.Secret;
+import io.kha.internal.model.Shown;
+import io.kha.transport.Content;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/** The keys for files of the control plane and of hosts, and for an issuer of tokens. */
+final class FileSettings {
+    private static final Section<ConfigFile, ConfigFile> OF_TEXT = Section.by(
+            "",
+            "text",
+            "\"KEY=value\\n\"",
+            "The text of the file, which plans show.",
+            Scalars.FLAG,
+            file -> ((Content.Text) file.content()).text(),
+            ConfigFile::text);
+
+    private static final Section<ConfigFile, ConfigFile> OF_FILE = Section.of(() -> ConfigFile.text(""))
+            .required(
+                    "file",
+                    "webhook.yaml",
+                    "A text file on the machine that runs kha, which plans show.",
+                    Scalars.PATH,
+                    file -> Path.of(""), // it is written as its text
+                    (none, path) -> ConfigFile.file(path));
+
+    private static final Section<ConfigFile, ConfigFile> OF_SECRET = Section.by(
+            Secret.of(""),
+            "secret",
+            "{file: webhook.conf}",
+            "Where the content is, which no output shows.",
+            new ContentCodec<Secret>(true, Secret::of, secret -> ""),
+            file -> ((Content.Hidden) file.content()).secret(),
+            ConfigFile::secret);
+
+    /** Files by their names or paths. */
+    static final Codec<Map<String, ConfigFile>> FILES = new MapCodec<>(
+            ChoiceCodec.<ConfigFile>correcting(text -> Optional.of("{file: PATH}"))
+                    .or(withMode(OF_TEXT), file -> Optional.of(file).filter(it -> it.content() instanceof Content.Text))
+                    .or(withMode(OF_FILE), file -> Optional.empty())
+                    .or(withMode(OF_SECRET), Optional::of),
+            name -> Shown.plain(name) + ": {file: PATH}");
+
+    static final Section<Kubeadm, Kubeadm> OF_PROGRAMS = with(
+            with(
+                    with(Section.of(Kubeadm::defaults), "apiserver", Component.APISERVER),
+                    "controllerManager",
+                    Component.CONTROLLER_MANAGER),
+            "scheduler",
+            Component.SCHEDULER);
+
+    static final Section<Oidc, Oidc> OIDC = Section.<Oidc, String>by(
+                    "",
+                    "issuer",
+                    "https://login.example.org",
+                    "The issuer's https URL, exactly as in the claim iss of its tokens.",
+                    TEXT,
+                    Oidc::issuer,
+                    Oidc::issuer)
+            .required(
+                    "clientId",
+                    "kubernetes",
+                    "The client for which tokens must be issued.",
+                    TEXT,
+                    Oidc::clientId,
+                    Oidc::clientId)
+            .key(
+                    "ca",
+                    "{file: login-ca.crt}",
+                    "The authorities of the issuer's certificate. Default: those that the masters trust.",
+                    ContentCodec.CERTIFICATE,
+                    Oidc::ca,
+                    Oidc::ca)
+            .key(
+                    "usernameClaim",
+                    "email",
+                    "The claim with the user's name. Default: sub.",
+                    TEXT,
+                    Oidc::usernameClaim,
+                    Oidc::usernameClaim)
+            .key(
+                    "usernamePrefix",
+                    "\"oidc:\"",
+                    "What is put before users' names; \"-\" for nothing. Default: nothing for the claim email, otherwise the URL and #.",
+                    TEXT,
+                    Oidc::usernamePrefix,
+                    Oidc::usernamePrefix)
+            .key(
+                    "groupsClaim",
+                    "groups",
+                    "The claim with the user's groups. Default: none.",
+                    TEXT,
+                    Oidc::groupsClaim,
+                    Oidc::groupsClaim)
+            .key(
+                    "groupsPrefix",
+                    "\"oidc:\"",
+                    "What is put before the names of groups. Default: nothing.",
+                    TEXT,
+                    Oidc::groupsPrefix,
+                    Oidc::groupsPrefix);
+
+    private FileSettings() {}
+
+    private static Section<ConfigFile, ConfigFile> withMode(Section<ConfigFile, ConfigFile> section) {
+        return section.key(
+                "mode",
+                "\"0755\"",
+                "The permissions, in octal. Default: 0600 for a secret, otherwise 0644.",
+                TEXT,
+                ConfigFile::mode,
+                ConfigFile::mode);
+    }
+
+    private static Section<Kubeadm, Kubeadm> with(Section<Kubeadm, Kubeadm> section, String name, Component program) {
+        return section.key(
+                name,
+                "{webhook.yaml: {file: webhook.yaml}}",
+                "The files of this program, by their names. Flags name them as " + Kubeadm.path(program, "NAME") + ".",
+                FILES,
+                kubeadm -> kubeadm.files(program),
+                (kubeadm, files) ->
+                        added(kubeadm, files, (to, file) -> to.file(program, file.getKey(), file.getValue())));
+    }
+
+    /** Returns settings with the files of other settings. */
+    static Kubeadm copied(Kubeadm from, Kubeadm to) {
+        var with = to;
+        for (var program : Component.values()) {
+            with = added(with, from.files(program), (it, file) -> it.file(program, file.getKey(), file.getValue()));
+        }
+        return with;
+    }
+
+    /** Calls a setter for each entry. */
+    static <T, V> T added(T value, Map<String, V> entries, BiFunction<T, Map.Entry<String, V>, T> setter) {
+        var with = value;
+        for (var entry : entries.entrySet()) {
+            with = setter.apply(with, entry);
+        }
+        return with;
+    }
+}

@@ -1,0 +1,76 @@
+package io.kha.internal.recipe.host;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.Kubeadm.Component;
+import io.kha.internal.recipe.base.Unfinished;
+import io.kha.internal.recipe.state.DefinedFiles;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.HostFileReaders;
+import io.kha.internal.render.SettingGroup;
+import io.kha.internal.step.NamedStep;
+import io.kha.internal.util.Lists;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Writes the files that the definition gives to hosts. It replaces no file of others, which dropping the file could not bring back. */
+public final class HostFilesPlaced extends NamedStep {
+    public HostFilesPlaced() {
+        super("host/files", "the host has the definition's files");
+    }
+
+    public static List<Host> hosts(Cluster cluster) {
+        return cluster.system().files().isEmpty() ? List.of() : cluster.hosts();
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return Lists.concat(
+                Roles.reads(), DefinedFiles.reads(scope.cluster().system().files()));
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var files = fleet.cluster().system().files();
+        var noted = DefinedFiles.noted(seen);
+        var changed = files.entrySet().stream()
+                .filter(file -> !seen.file(file.getKey())
+                        .sha256()
+                        .equals(file.getValue().content().sha256()))
+                .map(Map.Entry::getKey)
+                .toList();
+        var foreign = changed.stream()
+                .filter(path -> seen.file(path).exists() && !noted.contains(path))
+                .toList();
+        if (!foreign.isEmpty()) {
+            return Decision.refused(
+                    seen.host().name(),
+                    "kha would replace what it has not written: " + String.join(", ", foreign),
+                    "move that away on the host, or choose another path in system.files, such as that of a drop-in");
+        }
+        return Decision.of(
+                "a file is missing or differs",
+                Lists.concat(restarts(changed, seen, fleet.cluster()), DefinedFiles.placed(seen, files)));
+    }
+
+    /** Leaves the restarts to the steps that change settings. A unit from binaries needs no marker: it has the digests of its files. */
+    private static List<Op> restarts(List<String> changed, Seen seen, Cluster cluster) {
+        return Stream.of(Component.values())
+                .filter(program -> cluster.binaries().isEmpty()
+                        && Roles.isNode(seen)
+                        && HostFileReaders.paths(cluster, seen.host(), program).stream()
+                                .anyMatch(changed::contains))
+                .map(program -> program == Component.KUBELET
+                        ? SettingGroup.KUBELET_FLAGS
+                        : SettingGroup.valueOf(program.name()))
+                .map(group -> Unfinished.of(group).forChangedFile())
+                .toList();
+    }
+}

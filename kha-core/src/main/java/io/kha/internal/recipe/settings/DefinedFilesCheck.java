@@ -1,0 +1,105 @@
+package io.kha.internal.recipe.settings;
+
+import io.kha.Cluster;
+import io.kha.Finding;
+import io.kha.Host;
+import io.kha.Kubeadm.Component;
+import io.kha.internal.adoption.StaticPod;
+import io.kha.internal.recipe.base.NamedCheck;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.DefinedFiles;
+import io.kha.internal.render.ControlPlaneFiles;
+import io.kha.internal.render.Patches;
+import io.kha.internal.render.UnitFiles;
+import io.kha.internal.render.UnitProgram;
+import io.kha.internal.util.Lists;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/** {@code settings/files}: hosts have the definition's files, and the control plane is started with them and with the patches. */
+public final class DefinedFilesCheck extends NamedCheck {
+    public DefinedFilesCheck() {
+        super("settings/files");
+    }
+
+    @Override
+    public Collection<Host> hosts(Cluster cluster) {
+        return cluster.hosts().stream()
+                .filter(host -> !DefinedFiles.of(host, cluster).isEmpty()
+                        || (cluster.masters().contains(host)
+                                && cluster.kubeadm().oidc().isPresent()))
+                .toList();
+    }
+
+    /** The file with a program's flags. */
+    private static Read.File start(Component program, Cluster cluster) {
+        var unit = UnitProgram.valueOf(program.name());
+        return cluster.binaries().isPresent()
+                ? Read.text(UnitFiles.flagFile(unit, cluster))
+                : Apiservers.manifest(unit.toString());
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return Lists.concat(
+                DefinedFiles.reads(DefinedFiles.of(scope.host(), scope.cluster())),
+                Patches.TARGETS.stream().map(Apiservers::manifest).toList(),
+                ControlPlaneFiles.PROGRAMS.stream()
+                        .map(program -> start(program, scope.cluster()))
+                        .toList());
+    }
+
+    @Override
+    public List<Finding> findings(Fleet fleet) {
+        var cluster = fleet.cluster();
+        var findings = new ArrayList<Finding>();
+        for (var host : fleet.answering(List.copyOf(hosts(cluster)))) {
+            var seen = fleet.seen(host);
+            DefinedFiles.of(host, cluster).forEach((path, file) -> {
+                if (!DefinedFiles.written(seen, path, file).isEmpty()) {
+                    var how = seen.file(path).exists()
+                            ? " has another content, mode or owner than defined"
+                            : " is missing";
+                    findings.add(error(host.name(), path + how, "apply the cluster"));
+                }
+            });
+            if (cluster.masters().contains(host)) {
+                ControlPlaneFiles.PROGRAMS.stream()
+                        .filter(program -> !hasItsFiles(program, seen, cluster))
+                        .forEach(program -> findings.add(error(
+                                host.name(),
+                                UnitProgram.valueOf(program.name())
+                                        + " is not started with the definition's files and their flags",
+                                "apply the cluster; if the plan has no changes, take back the edits by hand in "
+                                        + start(program, cluster).path())));
+                Patches.TARGETS.stream()
+                        .filter(pod -> Patches.differ(
+                                seen.text(Apiservers.manifest(pod).path()), cluster, pod))
+                        .forEach(pod -> findings.add(error(
+                                host.name(),
+                                "the manifest of " + pod + " was not written with the definition's patches",
+                                "apply the cluster")));
+            }
+        }
+        return findings;
+    }
+
+    private static boolean hasItsFiles(Component program, Seen seen, Cluster cluster) {
+        var flags = ControlPlaneFiles.flags(cluster, program).entrySet();
+        if (cluster.binaries().isPresent()) {
+            var text = seen.text(start(program, cluster).path());
+            return flags.stream()
+                    .allMatch(flag ->
+                            UnitFiles.has(text, ControlPlaneFiles.resolved("--" + flag, cluster, program), cluster));
+        }
+        var pod = StaticPod.of(seen, UnitProgram.valueOf(program.name()).toString());
+        var folder = ControlPlaneFiles.folder(cluster, program);
+        return pod.flags().entrySet().containsAll(flags)
+                && (folder.isEmpty() || folder.equals(pod.hostPath(ControlPlaneFiles.seenAt(program))));
+    }
+}

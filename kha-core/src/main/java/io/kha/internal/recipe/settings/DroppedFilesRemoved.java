@@ -1,0 +1,30 @@
+package io.kha.internal.recipe.settings;
+
+import io.kha.internal.recipe.state.DefinedFiles;
+import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.List;
+
+/** Removes the files of earlier definitions, after the programs that read them have restarted. */
+public final class DroppedFilesRemoved extends NamedStep implements MaintenanceStep {
+    public DroppedFilesRemoved() {
+        super("settings/dropped-files", "the host has no files of earlier definitions");
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of(DefinedFiles.NOTE);
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        return Decision.of(
+                "the definition no longer has these files",
+                DefinedFiles.removed(seen, DefinedFiles.of(seen.host(), fleet.cluster())));
+    }
+}

@@ -1,0 +1,150 @@
+package io.kha.internal.render;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.Cluster;
+import io.kha.ConfigFile;
+import io.kha.Kubeadm;
+import io.kha.Kubeadm.Component;
+import io.kha.Secret;
+import io.kha.internal.model.Tabs;
+import io.kha.transport.Content;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The files that masters get for the control plane, and the flags that name kha's own among them.
+ *
+ * <p>A program's files are in one folder, which is named after their content. So other files are another setting, which is put in force
+ * and taken back like a flag, and a program that restarts before its turn still finds the files that it had. A pod sees that folder at a
+ * path that never changes. A unit has no mounts, so there the path is replaced in flags and files.
+ */
+public final class ControlPlaneFiles {
+    public static final String FOLDER = "/etc/kubernetes/files/";
+    /** Begins the names of the files that kha makes from settings. */
+    public static final String OWN = "kha-";
+
+    public static final List<Component> PROGRAMS =
+            List.of(Component.APISERVER, Component.CONTROLLER_MANAGER, Component.SCHEDULER);
+
+    private ControlPlaneFiles() {}
+
+    /** The folder in which flags and files name the files of a program. */
+    public static String seenAt(Component program) {
+        return FOLDER + program.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** All files of a master, by their paths there. */
+    public static Map<String, ConfigFile> all(Cluster cluster) {
+        var all = new TreeMap<>(Patches.files(cluster));
+        AuditLog.policyPath(cluster)
+                .ifPresent(
+                        path -> all.put(path, ConfigFile.text(cluster.kubeadm().auditPolicy())));
+        for (var program : PROGRAMS) {
+            folder(cluster, program).ifPresent(folder -> named(cluster, program)
+                    .forEach((name, file) -> all.put(folder + "/" + name, resolved(file, cluster, program))));
+        }
+        return all;
+    }
+
+    /** The texts that a program is given by a flag, by that flag. */
+    private static Map<String, String> configurations(Cluster cluster, Component program) {
+        var kubeadm = cluster.kubeadm();
+        var texts = new TreeMap<String, String>();
+        if (program == Component.APISERVER) {
+            texts.put("admission-control-config-file", kubeadm.admissionConfig());
+            texts.put("authentication-config", kubeadm.authenticationConfig());
+        } else if (program == Component.SCHEDULER) {
+            texts.put("config", scheduler(cluster));
+        }
+        texts.values().removeIf(String::isEmpty);
+        return texts;
+    }
+
+    /** With a configuration, the scheduler ignores the flag that names its kubeconfig. */
+    private static String scheduler(Cluster cluster) {
+        var text = cluster.kubeadm().schedulerConfig();
+        if (text.isEmpty()) {
+            return text;
+        }
+        var document = (ObjectNode) Yaml.nodes(Tabs.blanked(text, scalar -> true)).stream()
+                .filter(JsonNode::isObject)
+                .findFirst()
+                .orElseThrow();
+        var connection = document.get("clientConnection") instanceof ObjectNode given
+                ? given
+                : document.putObject("clientConnection");
+        if (!connection.path("kubeconfig").asText("").isEmpty()) {
+            return text;
+        }
+        connection.put(
+                "kubeconfig",
+                cluster.binaries().isPresent() ? UnitProgram.SCHEDULER.kubeconfig() : "/etc/kubernetes/scheduler.conf");
+        return Yaml.write(Yaml.tree(document));
+    }
+
+    private static Map<String, ConfigFile> named(Cluster cluster, Component program) {
+        var files = new TreeMap<>(cluster.kubeadm().files(program));
+        configurations(cluster, program)
+                .forEach((flag, text) ->
+                        files.put(OWN + flag, ConfigFile.text(text).mode("0600")));
+        TokenIssuer.of(cluster).stream()
+                .filter(issuer -> program == Component.APISERVER && !issuer.ca().isEmpty())
+                .forEach(issuer -> files.put(issuer.caFile(), ConfigFile.text(issuer.ca())));
+        return files;
+    }
+
+    /** The flags of an issuer, and those that name the files which kha makes from settings. */
+    public static Map<String, String> flags(Cluster cluster, Component program) {
+        var flags = new TreeMap<String, String>();
+        configurations(cluster, program).keySet().forEach(flag -> flags.put(flag, Kubeadm.path(program, OWN + flag)));
+        if (program == Component.APISERVER) {
+            cluster.kubeadm().oidc().map(TokenIssuer::flags).ifPresent(flags::putAll);
+        }
+        return flags;
+    }
+
+    /** Whether a path in a program's flag is that of a file which the definition gives it. */
+    public static boolean has(Cluster cluster, Component program, String path) {
+        return cluster.kubeadm().files(program).keySet().stream()
+                .anyMatch(name -> Kubeadm.path(program, name).equals(path));
+    }
+
+    /** Where masters have the files of a program; empty if it has none. */
+    public static Optional<String> folder(Cluster cluster, Component program) {
+        return Optional.of(named(cluster, program))
+                .filter(files -> !files.isEmpty())
+                .map(files -> seenAt(program) + "-" + digest(files));
+    }
+
+    static String digest(Map<String, ConfigFile> files) {
+        var lines = new StringBuilder();
+        new TreeMap<>(files)
+                .forEach((name, file) -> lines.append(
+                        name + " " + file.mode() + " " + file.content().sha256() + "\n"));
+        return Content.of(lines.toString()).sha256().substring(0, 12);
+    }
+
+    /** A text that names files of a program, as the program has to get it. */
+    public static String resolved(String text, Cluster cluster, Component program) {
+        var stable = seenAt(program) + "/";
+        return cluster.binaries().isPresent() && text.contains(stable)
+                ? text.replace(
+                        stable,
+                        folder(cluster, program).map(folder -> folder + "/").orElse(stable))
+                : text;
+    }
+
+    private static ConfigFile resolved(ConfigFile file, Cluster cluster, Component program) {
+        if (file.content() instanceof Content.Text text) {
+            return ConfigFile.text(resolved(text.text(), cluster, program)).mode(file.mode());
+        }
+        var bytes = new String(file.content().inline(), StandardCharsets.ISO_8859_1); // keeps every byte
+        return ConfigFile.secret(Secret.of(resolved(bytes, cluster, program).getBytes(StandardCharsets.ISO_8859_1)))
+                .mode(file.mode());
+    }
+}

@@ -1,0 +1,75 @@
+package io.kha.internal.render;
+
+import io.kha.Cluster;
+import io.kha.ConfigFile;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * kubeadm's patches of static pods. kubeadm does not remember them, so each of its commands that writes a manifest is given their folder.
+ * A last patch of kha's own annotates each patched pod, so a manifest tells which patches it was written with.
+ */
+public final class Patches {
+    /** The static pods, by the names of their manifests. */
+    public static final List<String> TARGETS =
+            List.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler");
+
+    private static final String ANNOTATION = "io.kha/patches";
+    private static final Pattern NOTED = Pattern.compile(Pattern.quote(ANNOTATION) + "\"?: *\"?sha256-([0-9a-f]+)");
+
+    private Patches() {}
+
+    /** The patches of a static pod, by their names. */
+    private static Map<String, ConfigFile> of(Cluster cluster, String target) {
+        var patches = new TreeMap<String, ConfigFile>();
+        cluster.kubeadm()
+                .patches()
+                .forEach((name, text) -> patches.put(name, ConfigFile.text(text).mode("0600")));
+        patches.keySet().removeIf(name -> !name.startsWith(target));
+        return patches;
+    }
+
+    private static String digest(Cluster cluster, String target) {
+        var patches = of(cluster, target);
+        return patches.isEmpty() ? "" : ControlPlaneFiles.digest(patches);
+    }
+
+    /** Whether a manifest was written with other patches than the definition's. One that is missing was not. */
+    public static boolean differ(String manifest, Cluster cluster, String target) {
+        var noted = NOTED.matcher(manifest);
+        return !manifest.isEmpty() && !(noted.find() ? noted.group(1) : "").equals(digest(cluster, target));
+    }
+
+    private static Map<String, ConfigFile> named(Cluster cluster) {
+        var all = new TreeMap<String, ConfigFile>();
+        for (var target : TARGETS) {
+            var digest = digest(cluster, target);
+            if (!digest.isEmpty()) {
+                all.putAll(of(cluster, target));
+                var note = Map.of("annotations", Map.of(ANNOTATION, "sha256-" + digest));
+                // kubeadm takes the files in the order of their names.
+                all.put(
+                        target + "~kha.yaml",
+                        ConfigFile.text(Yaml.write(Map.of("metadata", note))).mode("0600"));
+            }
+        }
+        return all;
+    }
+
+    /** Where masters have the patches; empty if there are none. */
+    public static Optional<String> folder(Cluster cluster) {
+        return Optional.of(named(cluster))
+                .filter(files -> !files.isEmpty())
+                .map(files -> ControlPlaneFiles.FOLDER + "patches-" + ControlPlaneFiles.digest(files));
+    }
+
+    static Map<String, ConfigFile> files(Cluster cluster) {
+        var files = new TreeMap<String, ConfigFile>();
+        folder(cluster)
+                .ifPresent(folder -> named(cluster).forEach((name, file) -> files.put(folder + "/" + name, file)));
+        return files;
+    }
+}

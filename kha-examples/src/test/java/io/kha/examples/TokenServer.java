@@ -1,0 +1,102 @@
+package io.kha.examples;
+
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.KeyStore;
+import java.security.Signature;
+import java.security.interfaces.RSAPublicKey;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Base64;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+
+/** As much of an OpenID Connect issuer as an apiserver asks: its configuration and its key, behind TLS. */
+final class TokenServer implements AutoCloseable {
+    private final HttpsServer server;
+    private final KeyPair signing;
+    private final String url;
+    private final String certificate;
+
+    TokenServer(String address, Path folder) throws IOException, GeneralSecurityException {
+        new OutsideAuthority(folder)
+                .sh(
+                        "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=issuer -addext subjectAltName=IP:"
+                                + address
+                                + " -keyout key -out crt; openssl pkcs12 -export -inkey key -in crt -out store -passout pass:lab");
+        certificate = Files.readString(folder.resolve("crt"));
+        var keys = KeyManagerFactory.getInstance("PKIX");
+        keys.init(KeyStore.getInstance(folder.resolve("store").toFile(), "lab".toCharArray()), "lab".toCharArray());
+        var tls = SSLContext.getInstance("TLS");
+        tls.init(keys.getKeyManagers(), null, null);
+        var generator = KeyPairGenerator.getInstance("RSA");
+        generator.initialize(2048);
+        signing = generator.generateKeyPair();
+        server = HttpsServer.create(new InetSocketAddress(address, 0), 0);
+        server.setHttpsConfigurator(new HttpsConfigurator(tls));
+        url = "https://" + address + ":" + server.getAddress().getPort();
+        var key = (RSAPublicKey) signing.getPublic();
+        serve("/.well-known/openid-configuration", "{'issuer': '%s', 'jwks_uri': '%s/keys'}".formatted(url, url));
+        serve(
+                "/keys",
+                "{'keys': [{'kty': 'RSA', 'alg': 'RS256', 'use': 'sig', 'kid': '1', 'n': '%s', 'e': '%s'}]}"
+                        .formatted(encoded(key.getModulus()), encoded(key.getPublicExponent())));
+        server.start();
+    }
+
+    private void serve(String path, String answer) {
+        server.createContext(path, exchange -> {
+            try (exchange) {
+                exchange.getResponseHeaders().set("Content-Type", "application/json");
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody().write(json(answer));
+            }
+        });
+    }
+
+    String url() {
+        return url;
+    }
+
+    String certificate() {
+        return certificate;
+    }
+
+    /** An ID token of an hour for the user {@code ada} of the group {@code staff}. */
+    String token(String audience) throws GeneralSecurityException {
+        var claims = "{'iss': '%s', 'aud': '%s', 'sub': 'ada', 'groups': ['staff'], 'exp': %d}"
+                .formatted(url, audience, Instant.now().getEpochSecond() + 3600);
+        var signed = encoded(json("{'alg': 'RS256', 'kid': '1'}")) + "." + encoded(json(claims));
+        var signature = Signature.getInstance("SHA256withRSA");
+        signature.initSign(signing.getPrivate());
+        signature.update(signed.getBytes(StandardCharsets.UTF_8));
+        return signed + "." + encoded(signature.sign());
+    }
+
+    private static byte[] json(String text) {
+        return text.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static String encoded(BigInteger number) {
+        var bytes = number.toByteArray();
+        return encoded(Arrays.copyOfRange(bytes, bytes[0] == 0 ? 1 : 0, bytes.length));
+    }
+
+    private static String encoded(byte[] bytes) {
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+    }
+}

@@ -1,0 +1,231 @@
+package io.kha.k8s;
+
+import static io.kha.Kubeadm.Component.APISERVER;
+import static io.kha.Kubeadm.Component.KUBELET;
+import static io.kha.Kubeadm.Component.SCHEDULER;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Backup;
+import io.kha.Binaries;
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.ConfigFile;
+import io.kha.Endpoint;
+import io.kha.Etcd;
+import io.kha.Finding;
+import io.kha.Host;
+import io.kha.Hosts;
+import io.kha.Kha;
+import io.kha.Kubeadm;
+import io.kha.Oidc;
+import io.kha.Plan;
+import io.kha.PlannedOp;
+import io.kha.Programs;
+import io.kha.Secret;
+import io.kha.testing.Program;
+import io.kha.testing.SimulatedFleet;
+import io.kha.testing.SimulatedHost;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Files for the control plane and for hosts, and kubeadm's patches, on simulated hosts with the whole recipe. */
+class DefinedFilesTest {
+    private static final String FILES = "/etc/kubernetes/files";
+    private static final String RESOLVER = "/etc/own/resolv.conf";
+    private static final String SCHEDULING =
+            "{apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration}";
+    private static final String PATCH = "{metadata: {annotations: {team: first}}}";
+    private static final List<Host> MASTERS = Hosts.range("10.0.0.1", 2);
+
+    private static final Cluster PLAIN = Cluster.of("prod", c -> c.kubernetes("1.35.6")
+            .masters(MASTERS.subList(0, 1))
+            .etcd(Etcd.stacked())
+            .endpoint(Endpoint.vip("10.0.0.80"))
+            .network(Cni.flannel("10.244.0.0/16"))
+            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+
+    private static final Cluster FULL = withFiles(PLAIN)
+            .with(c -> c.kubeadm(k -> k.patches(Map.of("kube-apiserver.yaml", PATCH, "etcd.yaml", PATCH))));
+
+    private SimulatedFleet fleet;
+    private Kha kha;
+
+    private static Cluster withFiles(Cluster cluster) {
+        return cluster.with(c -> c.system(s -> s.file(RESOLVER, ConfigFile.text("nameserver 10.0.0.53\n")))
+                .kubeadm(k -> tokens(k, "hidden-1")
+                        .extraArgs(APISERVER, Map.of("token-auth-file", Kubeadm.path(APISERVER, "tokens.csv")))
+                        .extraArgs(KUBELET, Map.of("resolv-conf", RESOLVER))
+                        .oidc(Oidc.issuer("https://login.example.org").clientId("kubernetes"))
+                        .schedulerConfig(SCHEDULING)));
+    }
+
+    private static Kubeadm tokens(Kubeadm kubeadm, String token) {
+        return kubeadm.file(APISERVER, "tokens.csv", ConfigFile.secret(Secret.of(token + ",ci,1")));
+    }
+
+    private static Cluster with(UnaryOperator<Kubeadm> change) {
+        return FULL.with(c -> c.kubeadm(change));
+    }
+
+    private SimulatedHost running(Cluster cluster) {
+        fleet = Built.fleet(cluster, MASTERS);
+        kha = Built.kha(fleet);
+        return fleet.host(MASTERS.get(0).name());
+    }
+
+    @AfterEach
+    void close() {
+        kha.close();
+    }
+
+    /** Applies a definition, and returns the programs that this restarts. */
+    private List<String> restarted(Cluster wanted) {
+        var plan = Converged.to(kha, wanted);
+        assertFalse((plan.diff() + plan.toJson()).contains("hidden-"), plan::diff);
+        return plan.steps().stream()
+                .flatMap(step -> step.ops().stream())
+                .map(PlannedOp::what)
+                .filter(what -> what.contains("restart"))
+                .flatMap(what -> Pattern.compile("kube-(apiserver|controller-manager|scheduler)|kubelet|etcd")
+                        .matcher(what)
+                        .results())
+                .map(MatchResult::group)
+                .distinct()
+                .toList();
+    }
+
+    private static void refuses(Plan plan, String words) {
+        assertTrue(plan.errors().toString().contains(words), plan::diff);
+    }
+
+    @Test
+    void aChangeRestartsOnlyItsProgramAndDroppingAllLeavesNothing() {
+        var master = running(FULL);
+        var changed = with(k -> tokens(k, "hidden-2"));
+        assertEquals(List.of("kube-apiserver"), restarted(changed));
+        var tokens = master.below(FILES).stream()
+                .filter(path -> path.endsWith("tokens.csv"))
+                .toList();
+        assertEquals(List.of("hidden-2,ci,1"), tokens.stream().map(master::text).toList());
+        assertEquals("0600", master.file(tokens.get(0)).mode());
+
+        changed = changed.with(
+                c -> c.kubeadm(k -> k.patches(Map.of("kube-apiserver.yaml", PATCH, "kube-scheduler.yaml", PATCH))));
+        assertEquals(List.of("etcd", "kube-scheduler"), restarted(changed));
+        changed = changed.with(c -> c.system(s -> s.file(RESOLVER, ConfigFile.text("nameserver 10.0.0.54\n"))));
+        assertEquals(List.of("kubelet"), restarted(changed));
+
+        var dropping = kha.plan(PLAIN);
+        Converged.stumbling(kha, fleet, dropping, () -> {});
+        Converged.check(kha, PLAIN);
+        assertEquals(List.of(), master.below(FILES));
+        assertFalse(master.file(RESOLVER).exists());
+        master.below("/etc/kubernetes/manifests")
+                .forEach(path -> assertFalse(master.text(path).matches("(?s).*(team|oidc|/files/).*"), path));
+    }
+
+    @Test
+    void anUpgradeAndALaterMasterKeepThem() {
+        running(FULL);
+        var newer = FULL.with(c -> c.kubernetes("1.36.3"));
+        refuses(
+                kha.plan(newer.with(c -> c.kubeadm(k -> k.patches(Map.of("etcd.yaml", PATCH))))),
+                "one after the other");
+        refuses(
+                kha.plan(newer.with(c -> c.kubeadm(k -> k.patches(Map.of("kube-apiserver.yaml", PATCH))))),
+                "one after the other");
+        Converged.to(kha, newer);
+        Converged.to(kha, newer.with(c -> c.masters(MASTERS)));
+        for (var pod : List.of("etcd", "kube-apiserver")) {
+            fleet.hosts()
+                    .forEach(master -> assertTrue(master.text("/etc/kubernetes/manifests/" + pod + ".yaml")
+                            .contains("team: \"first\"")));
+        }
+    }
+
+    @Test
+    void noUpgradeRemovesTheFilesInForceWhereNoNoteTellsOfThem() {
+        running(FULL).delete("/etc/kubernetes/kha-init.yaml");
+        Converged.check(kha, FULL);
+        refuses(kha.plan(with(k -> k.schedulerConfig("")).with(c -> c.kubernetes("1.36.3"))), "scheduler (files)");
+    }
+
+    @Test
+    void verifyNamesWhatHasDriftedAndAnApplyMendsIt() {
+        var master = running(FULL);
+        master.write(RESOLVER, "nameserver 10.0.0.1\n");
+        var manifest = "/etc/kubernetes/manifests/kube-apiserver.yaml";
+        master.write(manifest, master.text(manifest).replaceAll(".*(io.kha/patches|oidc-client-id).*\n", ""));
+        assertEquals(
+                List.of(
+                        RESOLVER + " has another content, mode or owner than defined",
+                        "kube-apiserver is not started with the definition's files and their flags",
+                        "the manifest of kube-apiserver was not written with the definition's patches"),
+                kha.verify(FULL).findings().stream().map(Finding::what).toList());
+        assertEquals(List.of("kube-apiserver", "kubelet"), restarted(FULL));
+
+        fleet.program("curl", (host, argv, input) -> Program.ok("{\"issuer\": \"https://login.example.org/\"}"));
+        assertTrue(kha.verify(FULL).findings().toString().contains("so no token logs in"));
+        fleet.program("curl", (host, argv, input) -> Program.failed(60, "curl: (60) SSL certificate problem"));
+        assertTrue(kha.verify(FULL).findings().toString().contains("logins may fail there: curl: (60)"));
+    }
+
+    @Test
+    void aFileOfOthersIsNotReplacedAndAResetRemovesKhas() {
+        var master = running(FULL);
+        master.write("/etc/motd", "Welcome\n");
+        refuses(
+                kha.plan(FULL.with(c -> c.system(s -> s.file("/etc/motd", ConfigFile.text("Hello\n"))))),
+                "not written: /etc/motd");
+        kha.apply(kha.resetCluster(FULL)).orThrow();
+        assertFalse(master.file(RESOLVER).exists());
+        assertEquals(List.of(), master.below(FILES));
+    }
+
+    @Test
+    void aRestoreStartsWithTheDefinitionsFilesAndBringsTheBackupsBack(@TempDir Path folder) {
+        var master = running(FULL);
+        var backup = Backup.at(folder.resolve("backup"));
+        kha.backup(FULL, backup);
+        assertFalse(kha.restore(FULL, backup).diff().contains("other files"));
+        var later = with(k -> tokens(k, "hidden-2"));
+        Converged.to(kha, later);
+        var restore = kha.restore(later, backup);
+        assertTrue(restore.diff().contains("other files"), restore::diff);
+        kha.apply(restore).orThrow();
+        Converged.check(kha, later);
+        assertEquals(
+                List.of("hidden-1,ci,1", "hidden-2,ci,1"),
+                master.below(FILES).stream()
+                        .filter(path -> path.endsWith(".csv"))
+                        .map(master::text)
+                        .sorted()
+                        .toList());
+    }
+
+    @Test
+    void unitsAreGivenTheFolderItself() {
+        var units = withFiles(PLAIN.with(
+                c -> c.binaries(Binaries.units()).etcd(Etcd.external()).programs(Built.PROGRAMS)));
+        var master = running(units);
+        var changed =
+                units.with(c -> c.kubeadm(k -> k.file(SCHEDULER, "a", ConfigFile.text(Kubeadm.path(SCHEDULER, "b")))
+                                .file(SCHEDULER, "b", ConfigFile.text("b")))
+                        .system(s -> s.file(RESOLVER, ConfigFile.text("nameserver 10.0.0.54\n"))));
+        assertEquals(List.of("kube-scheduler", "kubelet"), restarted(changed));
+        var first = master.below(FILES).stream()
+                .filter(path -> path.endsWith("/a"))
+                .findFirst()
+                .orElseThrow();
+        assertEquals("b", master.text(master.text(first)));
+    }
+}
