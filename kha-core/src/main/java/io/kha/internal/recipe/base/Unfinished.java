@@ -39,6 +39,11 @@ public record Unfinished(String work) {
         return NeededOps.written(read().path(), "0644", Content.of(""));
     }
 
+    /** Without the marker's writing where it is there. One operation less tells a saved plan that the host's changes are its own. */
+    public List<Op> around(Seen seen, List<Op> ops) {
+        return seen.get(read()).exists() ? Lists.with(ops, new Op.Remove(read().path())) : around(ops);
+    }
+
     public List<Op> around(List<Op> ops) {
         return Lists.concat(List.of(begin()), ops, List.of(new Op.Remove(read().path())));
     }

@@ -139,7 +139,7 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
         var interrupted = due.stream()
                 .anyMatch(group -> seen.get(Unfinished.of(group).read()).exists());
         for (var group : due) {
-            ops = works || interrupted ? Unfinished.of(group).around(ops) : ops;
+            ops = works || interrupted ? Unfinished.of(group).around(seen, ops) : ops;
         }
         return Lists.concat(before(due, seen, fleet), ops);
     }

@@ -7,6 +7,7 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.components.StaticPods;
@@ -36,6 +37,7 @@ import java.util.regex.Pattern;
 public final class StackedFlagsSet extends NamedStep implements MaintenanceStep, Disruptive {
     private static final Pattern IMAGE = Pattern.compile("image: \\S*etcd:v?(\\d+\\.\\d+)");
     private static final Unfinished UNFINISHED = new Unfinished("etcd-flags");
+    private static final Unfinished PATCHES = new Unfinished("etcd-patches");
 
     public StackedFlagsSet() {
         super("stacked/flags", "the member of etcd has its flags");
@@ -48,7 +50,7 @@ public final class StackedFlagsSet extends NamedStep implements MaintenanceStep,
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return Lists.with(StackedFlags.READS, new Read.Unit(Names.KUBELET), UNFINISHED.read());
+        return Lists.with(StackedFlags.READS, new Read.Unit(Names.KUBELET), UNFINISHED.read(), PATCHES.read());
     }
 
     @Override
@@ -59,7 +61,8 @@ public final class StackedFlagsSet extends NamedStep implements MaintenanceStep,
         }
         var changes = StackedFlags.changes(seen, fleet);
         var manifest = seen.text(Apiservers.manifest("etcd").path());
-        var patched = Patches.differ(manifest, cluster, "etcd");
+        var patched = Patches.differ(manifest, cluster, "etcd")
+                || seen.get(PATCHES.read()).exists();
         if (patched && Pending.upgrade(fleet)) {
             return Decision.refused(
                     "kubernetes",
@@ -102,8 +105,18 @@ public final class StackedFlagsSet extends NamedStep implements MaintenanceStep,
                 : StaticPods.withFlags(
                         HostScript.of("etcd-flags").restarting(seen.host(), cluster), seen, "etcd", changes);
         var restart = script.detached(Duration.ofMinutes(10), ApiLists.LEASES);
+        var work = List.<Op>of(restart, healthy);
         var ops = Lists.concat(
-                List.of(healthy), StackedFlags.note(seen, fleet), UNFINISHED.around(List.of(restart, healthy)));
+                List.of(healthy),
+                StackedFlags.note(seen, fleet),
+                patched
+                        ? PATCHES.around(
+                                seen,
+                                Lists.concat(
+                                        work,
+                                        NeededOps.removed(
+                                                seen, UNFINISHED.read().path())))
+                        : UNFINISHED.around(work));
         return (changes.containsKey(FullEtcd.QUOTA) ? FullEtcd.quotaRefusal(seen, fleet) : Optional.<Decision>empty())
                 .orElse(Decision.change(reason.get(), ops));
     }
