@@ -9,6 +9,7 @@ import io.kha.internal.model.KubeProxyFlags;
 import io.kha.internal.model.ObjectConditions;
 import io.kha.internal.model.PodSubnetPlaced;
 import io.kha.internal.model.ReadyWorkloads;
+import io.kha.internal.model.ReleaseWorkloads;
 import io.kha.internal.render.Flannel;
 import io.kha.transport.Connection;
 import io.kha.transport.Op;
@@ -61,7 +62,7 @@ public interface ClusterApi {
      * @return empty if kha knows no causes for the wait's condition
      */
     static Optional<List<String>> explained(Op.AwaitCondition wait, List<String> lacking, UnaryOperator<String> get) {
-        return wait.condition().equals(ReadyWorkloads.CONDITION)
+        return List.of(ReadyWorkloads.CONDITION, ReleaseWorkloads.CONDITION).contains(wait.condition())
                 ? Optional.of(ReadyWorkloads.explained(lacking, get))
                 : Optional.empty();
     }

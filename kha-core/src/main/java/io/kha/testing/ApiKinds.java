@@ -82,7 +82,11 @@ final class ApiKinds {
         kinds.addObject().put("name", name).put("kind", kind).put("namespaced", namespaced);
     }
 
-    private static String plural(String kind) {
+    static boolean isOfNoNamespace(String kind) {
+        return OWN.stream().anyMatch(line -> (line + " ").contains("*" + kind + " "));
+    }
+
+    static String plural(String kind) {
         var name = kind.toLowerCase(Locale.ROOT);
         return name.equals("endpoints")
                 ? name

@@ -1,6 +1,7 @@
 package io.kha.testing;
 
 import io.kha.transport.CommandAnswer;
+import io.kha.transport.RunState;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -60,6 +61,8 @@ final class ClusterPrograms {
             return HomeProgram.run(host, argv);
         }
         return switch (argv.size() > 3 ? argv.get(3) : "") {
+            case "helm-ended" ->
+                new CommandAnswer(host.parts().runs.state("helm").status() == RunState.Status.RUNNING ? 1 : 0, "", "");
             case "etcd-pod" -> KubeadmEtcd.etcdctl(host, argv, input);
             case "etcd-log" -> Snapshots.log(host, argv.get(4));
             case "etcd-v2" -> EtcdReleases.v2(host, argv.get(4));

@@ -21,6 +21,8 @@ final class HostScripts implements Program {
                 Evictions.drain(host, Duration.ofSeconds(Long.parseLong(arguments.get(2))));
             }
             case "await-node" -> awaitNode(host);
+            case "helm" -> HelmScripts.helm(host, arguments);
+            case "helm-objects" -> HelmScripts.objects(host, arguments);
             case "uncordon" -> cordon(host, false);
             case "upgrade" -> new KubeadmUpgrade(host).upgrade(arguments);
             case "upgrade-addons" -> List.of("kube-proxy", "coredns").forEach(new KubeadmAddons(host)::setImage);

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.KhaException;
 import io.kha.Programs;
 import io.kha.internal.model.Architecture;
+import io.kha.internal.model.Charts;
 import io.kha.internal.model.ProgramFolder;
 import io.kha.step.Inventory;
 import io.kha.transport.Content;
@@ -26,6 +27,7 @@ public final class InventoryReader implements AutoCloseable {
 
     private final LocalFiles cache;
     private final boolean shared;
+    private final PackedCharts packed = new PackedCharts();
 
     /** Creates a reader with a cache of its own. */
     public InventoryReader() {
@@ -64,7 +66,16 @@ public final class InventoryReader implements AutoCloseable {
             if (new HashSet<>(archivesFor.values()).size() > 1) {
                 machines.putAll(archivesFor);
             }
-            return new Inventory(all.programs(), machines, archives);
+            var files = new TreeMap<>(all.programs());
+            for (var chart : Charts.of(cluster)) {
+                if (chart.path().isPresent()) {
+                    var path = chart.path().get();
+                    files.put(
+                            Charts.ARCHIVE + chart.name(),
+                            cache.content(Files.isDirectory(path) ? packed.of(path) : path));
+                }
+            }
+            return new Inventory(files, machines, archives);
         } catch (IOException e) {
             throw unreadable(e);
         } catch (UncheckedIOException e) {
@@ -75,6 +86,7 @@ public final class InventoryReader implements AutoCloseable {
     private Inventory programs(Cluster cluster) throws IOException {
         var paths = new ArrayList<Path>();
         cluster.etcd().programs().ifPresent(paths::add);
+        cluster.addons().helm().ifPresent(paths::add);
         if (cluster.programs() instanceof Programs.Folder folder) {
             paths.add(folder.path());
         } else if (cluster.programs() instanceof Programs.Archive archive) {
@@ -112,6 +124,11 @@ public final class InventoryReader implements AutoCloseable {
                     : List.of("etcd", "etcdctl")) {
                 programs.put(name, cache.content(folder.resolve(name)));
             }
+        }
+        if (cluster.addons().helm().isPresent()) {
+            programs.put(
+                    Charts.HELM,
+                    cache.content(architecture.resolve(cluster.addons().helm().get())));
         }
         var machines = new TreeMap<String, String>();
         for (var program : programs.entrySet()) {
@@ -190,10 +207,12 @@ public final class InventoryReader implements AutoCloseable {
 
     @Override
     public void close() {
-        if (shared) {
-            cache.release(this);
-        } else {
-            cache.close();
+        try (packed) {
+            if (shared) {
+                cache.release(this);
+            } else {
+                cache.close();
+            }
         }
     }
 }

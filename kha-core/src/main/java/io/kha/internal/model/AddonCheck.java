@@ -79,7 +79,8 @@ final class AddonCheck implements Check {
 
     private static void helm(Draft draft, boolean needed, Findings findings) {
         var helm = draft.addons().helm();
-        if (needed && draft.version().filter(v -> !v.atLeast(1, 20)).isPresent()) {
+        if ((needed || helm.isPresent())
+                && draft.version().filter(v -> !Charts.arePossible(v)).isPresent()) {
             findings.error(
                     "addons",
                     "kha installs no charts on Kubernetes before 1.20",

@@ -7,11 +7,13 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.kha.Chart;
 import io.kha.Cluster;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The values that Helm gets for a chart. */
 public final class ChartValues {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Pattern NOT_YAML = Pattern.compile("[\\x7f-\\x9f\\u2028\\u2029\\ufeff\\ufffe\\uffff]");
 
     private ChartValues() {}
 
@@ -22,10 +24,22 @@ public final class ChartValues {
                 .toList();
     }
 
-    /** The chart's values with the cluster's addresses in their places, and with the secret ones. */
+    /** All values of a chart. */
     public static ObjectNode of(Chart chart, Cluster cluster) {
-        ObjectNode values = JSON.valueToTree(chart.values());
-        placed(values, cluster);
+        return withSecret(plain(chart, cluster), chart);
+    }
+
+    /** The values that are not secret, with the cluster's addresses in their places. */
+    public static ObjectNode plain(Chart chart, Cluster cluster) {
+        return (ObjectNode) placed(JSON.valueToTree(chart.values()), cluster);
+    }
+
+    /** The secret values alone. */
+    public static ObjectNode secret(Chart chart) {
+        return withSecret(JSON.createObjectNode(), chart);
+    }
+
+    private static ObjectNode withSecret(ObjectNode values, Chart chart) {
         chart.secretValues().forEach((path, secret) -> {
             var keys = keys(path);
             var parent = values;
@@ -51,16 +65,19 @@ public final class ChartValues {
                 : value;
     }
 
-    /** Values as JSON that parsers of YAML read too: these refuse some characters, and fold others, unless they are escaped. */
+    /** Values as one line of JSON. */
     public static String json(Object values) {
-        var text = new StringBuilder();
-        JSON.valueToTree(values)
-                .toString()
-                .chars()
-                .forEach(c -> text.append(
-                        (c >= 0x7f && c <= 0x9f) || c == 0x2028 || c == 0x2029 || c == 0xfeff || c >= 0xfffe
-                                ? "\\u%04x".formatted(c)
-                                : String.valueOf((char) c)));
-        return text.toString();
+        return forYaml(JSON.valueToTree(values).toString());
+    }
+
+    /** Values as JSON with a line for each, as a plan shows them. */
+    public static String text(JsonNode values) {
+        return forYaml(values.toPrettyString().replace("\r\n", "\n")) + "\n";
+    }
+
+    /** Parsers of YAML refuse some characters that JSON has as they are, and fold others. */
+    private static String forYaml(String json) {
+        return NOT_YAML.matcher(json)
+                .replaceAll(found -> "\\\\u%04x".formatted((int) found.group().charAt(0)));
     }
 }

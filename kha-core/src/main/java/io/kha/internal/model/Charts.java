@@ -3,13 +3,28 @@ package io.kha.internal.model;
 import io.kha.Chart;
 import io.kha.CloudProvider;
 import io.kha.Cluster;
+import io.kha.Version;
 import io.kha.internal.util.Lists;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** The charts of a definition, wherever it has them. */
 public final class Charts {
+    /** The name of the Helm program in an inventory. */
+    public static final String HELM = "helm";
+
+    /** Begins the name of a chart's archive in an inventory. */
+    public static final String ARCHIVE = "chart/";
+
+    /** Ends the file's name of an archive that kha has made of a folder. */
+    public static final String PACKED_FOLDER = ".folder.tar";
+
     private Charts() {}
+
+    /** Whether kha installs charts in a version of Kubernetes. */
+    public static boolean arePossible(Version version) {
+        return version.atLeast(1, 20);
+    }
 
     /** The charts without which nodes do not become ready: the cloud's controller, and the pods' network. */
     public static List<Chart> beforeNodes(Cluster cluster) {

@@ -37,7 +37,13 @@ public final class ObjectConditions {
     /** A line for each object that lacks the condition; empty for other conditions. Shows no content: the list may have Secrets. */
     public static Optional<List<String>> lacking(Op.AwaitCondition wait, String answer) {
         var condition = wait.condition();
-        if (!Set.of(ROLLED_OUT, GONE, LISTED, ReadyWorkloads.CONDITION, InitializedNodes.CONDITION)
+        if (!Set.of(
+                                ROLLED_OUT,
+                                GONE,
+                                LISTED,
+                                ReadyWorkloads.CONDITION,
+                                InitializedNodes.CONDITION,
+                                ReleaseWorkloads.CONDITION)
                         .contains(condition)
                 && !condition.startsWith(AUTHORITY)) {
             return Optional.empty();
@@ -48,6 +54,9 @@ public final class ObjectConditions {
         }
         if (condition.equals(ReadyWorkloads.CONDITION)) {
             return Optional.of(ReadyWorkloads.lacking(wait, list));
+        }
+        if (condition.equals(ReleaseWorkloads.CONDITION)) {
+            return Optional.of(ReleaseWorkloads.lacking(wait, Lists.stream(list.path("items"))));
         }
         if (condition.equals(LISTED)) {
             var listed = Lists.stream(list.path("items"))
@@ -91,7 +100,7 @@ public final class ObjectConditions {
     }
 
     /** What a rollout waits for; empty if it has ended, or if the workload replaces no pods by itself. */
-    private static String rollout(String kind, JsonNode workload) {
+    static String rollout(String kind, JsonNode workload) {
         var status = workload.path("status");
         int wanted = workload.at("/spec/replicas").asInt(1);
         if (workload.at("/spec/updateStrategy/type").asText().equals("OnDelete")) {

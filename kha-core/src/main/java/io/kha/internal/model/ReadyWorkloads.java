@@ -109,12 +109,16 @@ public final class ReadyWorkloads {
             int wanted = Math.min(before, object.at("/spec/replicas").asInt(1));
             int ready = object.at("/status/readyReplicas").asInt();
             if (ready < wanted) {
-                var failure = condition(object, "ReplicaFailure");
-                lines.add(workload + ": " + ready + " of " + wanted + " pods are ready"
-                        + (failure.isMissingNode() ? "" : "; " + said(failure)));
+                lines.add(workload + ": " + ready + " of " + wanted + " pods are ready" + refusal(object));
             }
         });
         return lines;
+    }
+
+    /** Why a workload's pods cannot be created, to add to a line; empty if it does not say. */
+    static String refusal(JsonNode workload) {
+        var failure = condition(workload, "ReplicaFailure");
+        return failure.isMissingNode() ? "" : "; " + said(failure);
     }
 
     /**
@@ -127,7 +131,7 @@ public final class ReadyWorkloads {
         for (int i = 0; i < Math.min(EXPLAINED, lines.size()); i++) {
             var line = lines.get(i);
             var workload = line.replaceFirst("(?s): .*", "");
-            if (ENTRY.matcher(workload + "=0").matches() && !line.contains("FailedCreate")) {
+            if (workload.matches("[a-z0-9-]+/[A-Za-z]+/[a-z0-9.-]+") && !line.contains("FailedCreate")) {
                 explained.set(
                         i,
                         line
@@ -145,7 +149,8 @@ public final class ReadyWorkloads {
     private static Optional<String> cause(String workload, Function<String, Stream<JsonNode>> list) {
         var namespace = "/api/v1/namespaces/" + part(workload, 0);
         return list.apply(namespace + "/pods")
-                .filter(pod -> workload(pod).equals(Optional.of(workload)) && !isReady(pod))
+                .filter(pod ->
+                        controller(pod).equals(Optional.of(workload.replaceFirst("[^/]*/", ""))) && !isReady(pod))
                 .filter(pod -> !pod.at("/status/phase").asText().matches("Succeeded|Failed"))
                 .findFirst()
                 .map(pod -> "the pod " + pod.at("/metadata/name").asText() + " " + trouble(pod))

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import io.kha.internal.recipe.addons.ChartsCheck;
 import io.kha.internal.recipe.binaries.ControllerManagerCheck;
 import io.kha.internal.recipe.binaries.UnitsCheck;
 import io.kha.internal.recipe.certificates.CertificatesCheck;
@@ -54,6 +55,7 @@ public final class StandardChecks {
                 new IssuersCheck(),
                 new CertificatesCheck(),
                 new SigningKeys(),
+                new ChartsCheck(),
                 new RotationCheck());
     }
 

@@ -5,14 +5,19 @@ import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.Manifests;
 import io.kha.internal.model.Charts;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Order;
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepSeries;
+import io.kha.internal.util.Lists;
 import io.kha.step.ClusterApi;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
+import io.kha.step.Step;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  */
 public final class AddonRecipe {
-    private static final String[] JOINED = {"kubeadm/join-control-plane", "kubeadm/join"};
+    private static final List<String> JOINED = List.of(Names.JOIN_MASTER_STEP, "kubeadm/join");
 
     private AddonRecipe() {}
 
@@ -41,34 +46,63 @@ public final class AddonRecipe {
         int nodes = (int) all.stream()
                 .takeWhile(placement -> !placement.step().id().equals("nodes/ready"))
                 .count();
-        all.add(
+        var earlier = all.subList(0, nodes).stream()
+                .map(placement -> placement.step().id())
+                .toList();
+        var masters = Where.when(cluster -> api != null && Charts.arePossible(cluster.kubernetes()), Cluster::masters);
+        // Each step names all before it, because an apply leaves out those that its plan does not show.
+        all.addAll(
                 nodes,
-                StepSeries.of("addons/before-nodes", "the charts that nodes need", cluster -> beforeNodes(cluster, api))
-                        .after(JOINED));
+                Order.inTurn(
+                        Lists.concat(JOINED, earlier),
+                        List.of(
+                                Placement.on(masters, new HelmPlaced()),
+                                Placement.on(
+                                        Where.when(
+                                                cluster ->
+                                                        !masters.apply(cluster).isEmpty(),
+                                                cluster -> List.of(Fleet.API)),
+                                        new DataSpared()),
+                                Placement.on(masters, new ChartsRemoved()),
+                                Placement.on(
+                                        Where.when(
+                                                cluster ->
+                                                        cluster.addons().helm().isEmpty(),
+                                                masters),
+                                        new HelmRemoved()),
+                                StepSeries.of(
+                                        "addons/before-nodes",
+                                        "the charts that nodes need",
+                                        cluster -> beforeNodes(cluster, api)))));
         all.add(StepSeries.of("addons/installed", "the add-ons", cluster -> listed(cluster, api))
-                .after(JOINED));
+                .after(JOINED.toArray(String[]::new))
+                .after(HelmPlaced.ID, ChartsRemoved.ID));
         return all;
     }
 
     private static List<Placement> beforeNodes(Cluster cluster, @Nullable ClusterApi api) {
         return Charts.beforeNodes(cluster).stream()
-                .flatMap(chart -> steps(chart, api))
+                .flatMap(chart -> steps(chart, api).limit(1))
                 .toList();
     }
 
     private static List<Placement> listed(Cluster cluster, @Nullable ClusterApi api) {
-        return cluster.addons().all().stream()
-                .flatMap(addon -> steps(addon, api))
+        return Stream.concat(
+                        Charts.beforeNodes(cluster).stream()
+                                .flatMap(chart -> steps(chart, api).skip(1)),
+                        cluster.addons().all().stream().flatMap(addon -> steps(addon, api)))
                 .toList();
     }
 
     private static Stream<Placement> steps(Addon addon, @Nullable ClusterApi api) {
-        if (api != null
-                && addon instanceof Manifests manifests
-                && !api.steps(manifests).isEmpty()) {
-            return api.steps(manifests).stream().map(Placement::onApi);
+        if (api != null && addon instanceof Chart chart) {
+            return Stream.of(
+                    Placement.on(Cluster::masters, new ChartInstalled(chart)), Placement.onApi(new ChartReady(chart)));
         }
-        return Stream.of(Placement.on(Cluster::masters, new Impossible(addon)));
+        var steps = api != null && addon instanceof Manifests manifests ? api.steps(manifests) : List.<Step>of();
+        return steps.isEmpty()
+                ? Stream.of(Placement.on(Cluster::masters, new Impossible(addon)))
+                : steps.stream().map(Placement::onApi);
     }
 
     /** Refuses an add-on that the recipe has no steps for. */

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.host;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Architecture;
+import io.kha.internal.model.Charts;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Machine;
@@ -88,6 +89,9 @@ final class HostMachine {
             return Where.nodes(cluster).contains(host)
                     && ImageNames.isNeeded(name.substring(IMAGE.length()), host, cluster);
         }
-        return (ImageNames.CONTROL_PLANE.contains(name) ? cluster.masters() : Where.nodes(cluster)).contains(host);
+        return (ImageNames.CONTROL_PLANE.contains(name) || name.equals(Charts.HELM)
+                        ? cluster.masters()
+                        : Where.nodes(cluster))
+                .contains(host);
     }
 }

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.node;
 
 import io.kha.Cluster;
 import io.kha.Programs;
+import io.kha.internal.model.Charts;
 import io.kha.internal.model.ProgramFolder;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.NeededOps;
@@ -59,7 +60,9 @@ public final class KubernetesFiles extends NamedStep {
                 .forEach(name -> {
                     if (name.startsWith("cni/")) {
                         places.put(name, "/opt/cni/bin/" + name.substring(4));
-                    } else if (!name.startsWith("etcd")) {
+                    } else if (!name.startsWith("etcd")
+                            && !name.equals(Charts.HELM)
+                            && !name.startsWith(Charts.ARCHIVE)) {
                         places.put(name, "/usr/bin/" + name);
                     }
                 });

@@ -1,0 +1,68 @@
+package io.kha.internal.inventory;
+
+import io.kha.KhaException;
+import io.kha.internal.model.Charts;
+import io.kha.transport.Digests;
+import java.io.ByteArrayOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.TreeMap;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.jspecify.annotations.Nullable;
+
+/** Packs the folders of charts into temporary archives. Equal files give an equal archive, whatever their times and owners. Thread-safe. */
+final class PackedCharts implements AutoCloseable {
+    private static final long LIMIT = 64 << 20; // a master unpacks it in memory
+
+    @Nullable
+    private TemporaryFolder temporary;
+
+    /** Returns a tar archive with the folder under the name {@code chart}. Helm itself leaves out what {@code .helmignore} names. */
+    synchronized Path of(Path folder) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var tar = new TarArchiveOutputStream(bytes, "UTF-8");
+                var found = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
+            tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_GNU);
+            var files = new TreeMap<String, Path>();
+            found.filter(Files::isRegularFile)
+                    .forEach(file -> files.put(
+                            "chart/" + folder.relativize(file).toString().replace(File.separatorChar, '/'), file));
+            files.keySet().removeIf(name -> name.contains("/.git/"));
+            for (var file : files.entrySet()) {
+                var entry = new TarArchiveEntry(file.getKey());
+                entry.setModTime(0);
+                entry.setUserName("");
+                entry.setSize(Files.size(file.getValue()));
+                if (bytes.size() + entry.getSize() > LIMIT) {
+                    throw new KhaException("the chart's folder " + folder + " has more than " + (LIMIT >> 20)
+                            + " MiB: make an archive with `helm package`, and give that");
+                }
+                tar.putArchiveEntry(entry);
+                Files.copy(file.getValue(), tar);
+                tar.closeArchiveEntry();
+            }
+        }
+        if (temporary == null) {
+            temporary = TemporaryFolder.make();
+        }
+        var archive = temporary.folder().resolve(Digests.sha256(bytes.toByteArray()) + Charts.PACKED_FOLDER);
+        return Files.exists(archive) ? archive : Files.write(archive, bytes.toByteArray());
+    }
+
+    @Override
+    public synchronized void close() {
+        try {
+            if (temporary != null) {
+                temporary.close();
+                temporary = null;
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

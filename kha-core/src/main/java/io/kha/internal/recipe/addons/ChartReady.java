@@ -1,0 +1,92 @@
+package io.kha.internal.recipe.addons;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Chart;
+import io.kha.internal.model.ObjectConditions;
+import io.kha.internal.model.ReleaseWorkloads;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.PlannedFleet;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** {@code chart-ready/NAME}: waits until the Deployments, StatefulSets and DaemonSets of a release have their pods. */
+final class ChartReady extends NamedStep {
+    private static final List<String> KINDS = List.of("Deployment", "StatefulSet", "DaemonSet");
+
+    /** All that the steps and the check of charts read from the API, however many charts there are. */
+    static final List<Read<?>> READS = Stream.<Read<?>>concat(
+                    Stream.of(Revision.ALL), KINDS.stream().map(ChartReady::list))
+            .toList();
+
+    private final Chart chart;
+
+    ChartReady(Chart chart) {
+        super("chart-ready/" + chart.name(), "the chart " + chart.name() + " serves");
+        this.chart = chart;
+    }
+
+    private static Read.Api list(String kind) {
+        return new Read.Api("/apis/apps/v1/" + kind.toLowerCase(Locale.ROOT)
+                + "s?labelSelector=app.kubernetes.io/managed-by%3DHelm");
+    }
+
+    /** A plan takes a list for unknown after a wait for it, though the wait for one release changes nothing in another. */
+    private static List<JsonNode> workloads(Fleet fleet, String path) {
+        return ApiLists.items(PlannedFleet.unchanged(fleet), new Read.Api(path));
+    }
+
+    /** The workloads of a revision that the cluster does not have. */
+    static List<ChartObject> missing(Revision revision, Fleet fleet) {
+        return revision.objects()
+                .filter(object -> object.apiVersion().equals("apps/v1") && KINDS.contains(object.kind()))
+                .filter(object -> workloads(fleet, list(object.kind()).path()).stream()
+                        .noneMatch(
+                                found -> ObjectConditions.name(found).equals(object.namespace() + "/" + object.name())))
+                .toList();
+    }
+
+    /** A line for each workload of a release that lacks pods. */
+    static List<String> lacking(Chart chart, Fleet fleet) {
+        return waits(chart, fleet).stream()
+                .flatMap(wait -> ReleaseWorkloads.lacking(wait, workloads(fleet, wait.path()).stream()).stream())
+                .toList();
+    }
+
+    /** The pod of a DaemonSet on a host that is accepted as absent would never be ready. */
+    private static List<Op.AwaitCondition> waits(Chart chart, Fleet fleet) {
+        boolean all = Where.nodes(fleet.cluster()).stream().allMatch(fleet::answers);
+        return KINDS.stream()
+                .filter(kind -> all || !kind.equals("DaemonSet"))
+                .map(kind -> ReleaseWorkloads.await(chart, kind, list(kind).path()))
+                .toList();
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return READS;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var lacking =
+                ChartState.difference(chart, fleet).isPresent() ? List.of("after Helm has run") : lacking(chart, fleet);
+        return lacking.isEmpty()
+                ? Decision.satisfied()
+                : Decision.change(String.join("; ", lacking), List.copyOf(waits(chart, fleet)));
+    }
+
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        return Decision.change("decided during the apply", List.copyOf(waits(chart, fleet)));
+    }
+}

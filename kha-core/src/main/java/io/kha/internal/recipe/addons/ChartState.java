@@ -1,0 +1,137 @@
+package io.kha.internal.recipe.addons;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.kha.Chart;
+import io.kha.internal.adoption.Documents;
+import io.kha.internal.model.ChartValues;
+import io.kha.internal.model.Charts;
+import io.kha.internal.model.Logins;
+import io.kha.internal.model.Shown;
+import io.kha.step.Fleet;
+import io.kha.transport.Content;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** How a release differs from its chart in the definition. Says nothing of a secret value but its key. */
+final class ChartState {
+    private static final String MADE = "kha: ";
+    private static final String SECRET = "; secret values: ";
+    private static final int MANY = 20;
+    private static final int LONGEST = 80;
+
+    /** Helm keeps all numbers as floating ones. */
+    private static final Comparator<JsonNode> SAME =
+            (a, b) -> a.isNumber() && b.isNumber() ? Double.compare(a.asDouble(), b.asDouble()) : a.equals(b) ? 0 : 1;
+
+    private ChartState() {}
+
+    /** The archive on this machine, or that of the folder; empty for a chart from a repository. */
+    static Optional<Content.Local> archive(Chart chart, Fleet fleet) {
+        return Optional.ofNullable(fleet.inventory().programs().get(Charts.ARCHIVE + chart.name()));
+    }
+
+    /** The description that kha gives to a revision. Helm does not pass it on, so it also tells that nobody has made a later one. */
+    static String description(Chart chart, Fleet fleet) {
+        return MADE
+                + origin(chart, fleet)
+                + SECRET
+                + ChartValues.json(chart.secretValues().keySet());
+    }
+
+    static String origin(Chart chart, Fleet fleet) {
+        return chart.path().isEmpty()
+                ? chart.repository() + "/" + chart.chart() + " " + chart.version()
+                : "sha256 "
+                        + archive(chart, fleet)
+                                .map(file -> file.sha256().substring(0, 16))
+                                .orElse("unknown");
+    }
+
+    /** Why Helm has to run for a release of kha's; empty if it is as defined. */
+    static Optional<String> difference(Chart chart, Fleet fleet) {
+        var revisions = Revision.of(chart, fleet);
+        var last = Revision.last(revisions).filter(revision -> !revision.is("uninstalled"));
+        if (last.isEmpty()) {
+            return Optional.of("the release is not installed");
+        }
+        var reasons = new ArrayList<String>();
+        if (!last.get().is("deployed")) {
+            reasons.add("revision " + last.get().number() + " has the status "
+                    + last.get().status());
+        }
+        deployed(revisions).ifPresent(deployed -> reasons.addAll(changes(deployed, chart, fleet)));
+        if (reasons.isEmpty()) {
+            ChartReady.missing(last.get(), fleet).forEach(workload -> reasons.add(workload + " is missing"));
+        }
+        return Optional.of(String.join("; ", reasons)).filter(words -> !words.isEmpty());
+    }
+
+    static Optional<Revision> deployed(List<Revision> revisions) {
+        return Revision.last(
+                revisions.stream().filter(revision -> revision.is("deployed")).toList());
+    }
+
+    /** What the definition changes in a revision. Of one that kha has not made, any value may be secret. */
+    static List<String> changes(Revision deployed, Chart chart, Fleet fleet) {
+        var reasons = new ArrayList<String>();
+        var noted = deployed.description().split(SECRET, 2);
+        boolean ours = noted.length == 2 && noted[0].startsWith(MADE);
+        if (!ours) {
+            reasons.add("kha has not made revision " + deployed.number() + " (" + deployed.chart() + ")");
+        } else if (!noted[0].equals(MADE + origin(chart, fleet))) {
+            reasons.add("the chart changes from " + deployed.chart() + " (" + noted[0].substring(MADE.length())
+                    + ") to " + origin(chart, fleet));
+        }
+        var secret = new HashSet<>(chart.secretValues().keySet());
+        if (ours) {
+            Documents.all("keys: " + noted[1]).forEach(list -> list.path("keys").forEach(key -> secret.add(key.asText())));
+        }
+        var before = leaves(deployed.values());
+        var after = leaves(ChartValues.of(chart, fleet.cluster()));
+        var keys = new TreeSet<>(before.keySet());
+        keys.addAll(after.keySet());
+        var lines = new ArrayList<String>();
+        for (var key : keys) {
+            var old = before.getOrDefault(key, MissingNode.getInstance());
+            var wanted = after.getOrDefault(key, MissingNode.getInstance());
+            if (!old.equals(SAME, wanted)) {
+                lines.add(Shown.plain(key) + ": " + shown(old, !ours || secret.contains(key)) + " -> "
+                        + shown(wanted, chart.secretValues().containsKey(key)));
+            }
+        }
+        if (!lines.isEmpty()) {
+            reasons.add("values change: " + String.join(", ", lines.subList(0, Math.min(MANY, lines.size())))
+                    + (lines.size() > MANY ? ", and " + (lines.size() - MANY) + " more" : ""));
+        }
+        return reasons;
+    }
+
+    private static String shown(JsonNode value, boolean secret) {
+        if (value.isMissingNode()) {
+            return "(not set)";
+        }
+        var text = secret ? "(hidden)" : Logins.masked(value.toString());
+        return text.length() > LONGEST ? text.substring(0, LONGEST) + "..." : text;
+    }
+
+    /** The values that are no mappings, or empty ones, by the paths of their keys. */
+    private static Map<String, JsonNode> leaves(JsonNode values) {
+        var leaves = new TreeMap<String, JsonNode>();
+        for (var field : values.properties()) {
+            var key = field.getKey().replace(".", "\\.");
+            if (field.getValue().isObject() && !field.getValue().isEmpty()) {
+                leaves(field.getValue()).forEach((beneath, value) -> leaves.put(key + "." + beneath, value));
+            } else {
+                leaves.put(key, field.getValue());
+            }
+        }
+        return leaves;
+    }
+}

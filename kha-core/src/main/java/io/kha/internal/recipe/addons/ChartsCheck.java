@@ -1,0 +1,49 @@
+package io.kha.internal.recipe.addons;
+
+import io.kha.Cluster;
+import io.kha.Finding;
+import io.kha.Host;
+import io.kha.internal.model.Charts;
+import io.kha.internal.recipe.base.NamedCheck;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+
+/** {@code addons/charts}: each chart's release is as defined, and its workloads have their pods. */
+public final class ChartsCheck extends NamedCheck {
+    public ChartsCheck() {
+        super("addons/charts");
+    }
+
+    @Override
+    public List<Host> hosts(Cluster cluster) {
+        return Charts.of(cluster).isEmpty() ? List.of() : List.of(Fleet.API);
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return ChartReady.READS;
+    }
+
+    @Override
+    public List<Finding> findings(Fleet fleet) {
+        var findings = new ArrayList<Finding>();
+        for (var chart : Charts.of(fleet.cluster())) {
+            var about = "the chart " + chart.name() + ": ";
+            var last = Revision.last(Revision.of(chart, fleet)).filter(revision -> revision.is("deployed"));
+            boolean whole =
+                    last.isPresent() && ChartReady.missing(last.get(), fleet).isEmpty();
+            var remedy = "plan and apply the definition";
+            ChartState.difference(chart, fleet)
+                    .map(what -> whole ? warning("", about + what, remedy) : error("", about + what, remedy))
+                    .ifPresent(findings::add);
+            for (var what : ChartReady.lacking(chart, fleet)) {
+                findings.add(error(
+                        "", about + what, "run `kubectl -n " + what.replaceFirst("(?s)/.*", "") + " describe pods`"));
+            }
+        }
+        return findings;
+    }
+}

@@ -1,0 +1,43 @@
+package io.kha.internal.recipe.addons;
+
+import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Read;
+import java.util.List;
+
+/** {@code charts/spared}: Helm's records of dropped releases tell it to leave their CRDs, namespaces and claims. */
+final class DataSpared extends NamedStep implements MaintenanceStep {
+    static final String ID = "charts/spared";
+
+    DataSpared() {
+        super(ID, "dropped charts leave their data");
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return scope.cluster().addons().helm().isPresent() ? ChartReady.READS : List.of();
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        if (fleet.answering(fleet.cluster().masters()).stream().noneMatch(master -> Helm.runsOn(master, fleet))) {
+            return Decision.satisfied();
+        }
+        return Decision.of(
+                "Helm would delete them",
+                ChartsRemoved.dropped(fleet).stream()
+                        .flatMap(last -> last.sparing(fleet).stream())
+                        .toList());
+    }
+
+    /** See {@link ChartsRemoved#bound}. */
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        return Decision.satisfied();
+    }
+}

@@ -1,0 +1,69 @@
+package io.kha.internal.recipe.addons;
+
+import io.kha.Host;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.step.Fleet;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The Helm program on a master. Only one runs there at a time, and outlives the connection. */
+final class Helm {
+    static final String PROGRAM = "/usr/local/lib/kha/helm";
+
+    /** In memory, for a chart and its values while Helm runs. */
+    static final String FOLDER = "/run/kha/charts";
+
+    static final Read.Run RUN = new Read.Run("helm");
+
+    private Helm() {}
+
+    /** A call of Helm for a release. */
+    static HostScript call(String verb, String release, String namespace, Duration timeout) {
+        return HostScript.of("helm", verb, release, namespace, "--timeout=" + timeout.toSeconds() + "s")
+                .defining("helm", List.of(PROGRAM));
+    }
+
+    /** Waits until no Helm runs. Its unit also outlasts its result by a moment, in which the next call could not start. */
+    static Op ended(Duration timeout) {
+        return new Op.Await(
+                "no earlier Helm runs",
+                List.of("sh", "-c", "! systemctl is-active --quiet kha-helm.service", "helm-ended"),
+                limit(timeout),
+                Duration.ofSeconds(1));
+    }
+
+    /** The limit of a call. Helm's timeout is for each hook. */
+    static Duration limit(Duration timeout) {
+        return timeout.multipliedBy(3).plusMinutes(5);
+    }
+
+    /** Deletes objects, or tells Helm to keep them; no operation if there are none. */
+    static List<Op> objects(String verb, Stream<ChartObject> objects) {
+        var names = objects.map(ChartObject::argument).distinct().toList();
+        return names.isEmpty() ? List.of() : List.of(objects(verb, names).partOf(anyObjects(verb)));
+    }
+
+    /** What a plan shows in place of {@link #objects(String, Stream)} if it cannot know them. */
+    static Op.Exec anyObjects(String verb) {
+        return objects(
+                verb,
+                List.of(verb.equals("keep") ? "the release's CRDs, namespaces and claims" : "the hooks of a revision that did not end"));
+    }
+
+    private static Op.Exec objects(String verb, List<String> names) {
+        return HostScript.of("helm-objects", verb).with(names).attached(Duration.ofSeconds(60 + 15L * names.size()), ApiLists.LEASES);
+    }
+
+    /** Whether Helm is to run on this master: the first that answers and has the program. */
+    static boolean runsOn(Host master, Fleet fleet) {
+        return fleet.answering(fleet.cluster().masters()).stream()
+                .filter(each -> fleet.seen(each).file(PROGRAM).exists())
+                .findFirst()
+                .equals(Optional.of(master));
+    }
+}

@@ -1,0 +1,64 @@
+package io.kha.internal.recipe.addons;
+
+import io.kha.Chart;
+import io.kha.internal.model.Charts;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.state.Machine;
+import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
+import io.kha.internal.util.Lists;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import io.kha.transport.RunState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Objects;
+
+/** {@code charts/helm}: a master has the definition's Helm, and no Helm of an earlier apply runs there. */
+final class HelmPlaced extends NamedStep implements MaintenanceStep {
+    static final String ID = "charts/helm";
+
+    HelmPlaced() {
+        super(ID, "Helm");
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var program = Read.file(Helm.PROGRAM);
+        return scope.cluster().addons().helm().isEmpty()
+                ? List.of(program)
+                : Lists.concat(List.<Read<?>>of(program, Helm.RUN), Machine.reads(scope.inventory()));
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var given = fleet.cluster().addons().helm().isPresent();
+        if (!given && !seen.file(Helm.PROGRAM).exists()) {
+            return Decision.satisfied();
+        }
+        var ops = new ArrayList<Op>();
+        if (seen.get(Helm.RUN).status() == RunState.Status.RUNNING) {
+            var longest =
+                    Charts.of(fleet.cluster()).stream().map(Chart::timeout).max(Comparator.naturalOrder());
+            ops.add(Helm.ended(longest.orElse(ChartsRemoved.TIMEOUT)));
+            // What was read of the releases is read again after this.
+            var makes = new HashMap<>(ApiLists.LEASES);
+            makes.put(Helm.RUN, RunState.ABSENT);
+            ops.add(NeededOps.command(List.of("rm", "-rf", Helm.FOLDER), Duration.ofMinutes(1), makes));
+        }
+        var reason = ops.isEmpty() ? "the program is missing or differs" : "the Helm of an interrupted apply still runs";
+        if (given) {
+            var helm = Machine.files(seen, fleet.inventory()).programs().get(Charts.HELM);
+            ops.addAll(NeededOps.file(seen, Helm.PROGRAM, "0755", Objects.requireNonNull(helm)));
+        }
+        return Decision.of(reason, ops);
+    }
+}

@@ -1,0 +1,43 @@
+package io.kha.internal.recipe.addons;
+
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.util.Lists;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Read;
+import java.util.List;
+
+/** {@code charts/helm-removed}: the masters of a definition without Helm have none. Until then, it shows that there may be releases. */
+final class HelmRemoved extends NamedStep implements MaintenanceStep {
+    HelmRemoved() {
+        super("charts/helm-removed", "no Helm");
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return Lists.with(Roles.reads(), Read.file(Helm.PROGRAM));
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var ops = NeededOps.removed(seen, Helm.PROGRAM);
+        if (!ops.isEmpty()
+                && ControlPlane.existing(PlannedFleet.unchanged(fleet)).isPresent()) {
+            ChartsRemoved.dropped(fleet); // throws if the plan cannot know the releases, and so does not uninstall them
+        }
+        return Decision.of("the definition has no Helm", ops);
+    }
+
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        return Decision.satisfied();
+    }
+}

@@ -1,0 +1,222 @@
+package io.kha.internal.recipe.addons;
+
+import java.util.Map;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.Chart;
+import io.kha.KhaException;
+import io.kha.Secret;
+import io.kha.internal.adoption.Documents;
+import io.kha.internal.model.ChartValues;
+import io.kha.internal.model.ObjectConditions;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.step.FleetCache;
+import io.kha.internal.util.Lists;
+import io.kha.step.Fleet;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
+
+/** A revision of a release, as Helm records it in a Secret: JSON with the values and the objects, compressed and in base64. */
+final class Revision {
+    /** The label of the releases that are kha's. Helm passes it on to later revisions. */
+    static final String OURS = "io.kha/chart";
+
+    /** The revisions of kha's releases that are in force or have not succeeded. */
+    static final Read.Api ALL =
+            new Read.Api("/api/v1/secrets?labelSelector=" + OURS + ",owner%3Dhelm,status!%3Dsuperseded");
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Pattern SEPARATOR = Pattern.compile("(?m)^---");
+
+    private final JsonNode secret;
+
+    @Nullable
+    private ObjectNode release;
+
+    private Revision(JsonNode secret) {
+        this.secret = secret;
+    }
+
+    /** The revisions in a list of Secrets, the oldest first. */
+    static List<Revision> in(Fleet fleet, Read.Api list) {
+        return FleetCache.get(
+                fleet,
+                List.of(Revision.class, fleet.seen(Fleet.API).get(list)),
+                () -> ApiLists.items(fleet, list).stream()
+                        .map(Revision::new)
+                        .sorted(Comparator.comparingInt(Revision::number))
+                        .toList());
+    }
+
+    /** The revisions of a chart's release, if that is kha's. */
+    static List<Revision> of(Chart chart, Fleet fleet) {
+        return in(fleet, ALL).stream().filter(revision -> revision.isOf(chart)).toList();
+    }
+
+    /** The last revision of a chart's release, whoever has installed it. Asks the API again, so only for a release that is not kha's. */
+    static Optional<Revision> foreign(Chart chart, Fleet fleet) {
+        return last(in(
+                        fleet,
+                        new Read.Api("/api/v1/namespaces/" + chart.namespace()
+                                + "/secrets?labelSelector=owner%3Dhelm,name%3D" + chart.name()
+                                + ",status!%3Dsuperseded")))
+                .filter(revision -> !revision.is("uninstalled"));
+    }
+
+    static Optional<Revision> last(List<Revision> revisions) {
+        return revisions.stream().reduce((earlier, later) -> later);
+    }
+
+    boolean isOf(Chart chart) {
+        return name().equals(chart.name()) && namespace().equals(chart.namespace());
+    }
+
+    String name() {
+        return secret.at("/metadata/labels/name").asText();
+    }
+
+    String namespace() {
+        return secret.at("/metadata/namespace").asText();
+    }
+
+    int number() {
+        return secret.at("/metadata/labels/version").asInt();
+    }
+
+    String status() {
+        return secret.at("/metadata/labels/status").asText();
+    }
+
+    boolean is(String status) {
+        return status().equals(status);
+    }
+
+    /** What kha has noted of a revision that it made and that succeeded; otherwise Helm's own words. */
+    String description() {
+        return release().at("/info/description").asText();
+    }
+
+    /** The chart's name and version. */
+    String chart() {
+        return release().at("/chart/metadata/name").asText() + " "
+                + release().at("/chart/metadata/version").asText();
+    }
+
+    /** The values that Helm was given, with the secret ones. */
+    JsonNode values() {
+        return release().path("config");
+    }
+
+    /** The objects that the templates gave, without hooks. */
+    Stream<JsonNode> documents() {
+        return texts().flatMap(text -> Documents.all(text).stream());
+    }
+
+    Stream<ChartObject> objects() {
+        return documents().map(object -> ChartObject.of(object, namespace()));
+    }
+
+    private Stream<String> texts() {
+        return SEPARATOR.splitAsStream(release().path("manifest").asText());
+    }
+
+    /** The objects of the chart's folder {@code crds}. Helm does not record those of subcharts. */
+    Stream<ChartObject> definitions() {
+        return Lists.stream(release().at("/chart/files"))
+                .filter(file -> file.path("name").asText().matches("crds/.*\\.(ya?ml|json)"))
+                .map(file ->
+                        new String(Base64.getDecoder().decode(file.path("data").asText("")), StandardCharsets.UTF_8))
+                .flatMap(text -> Documents.all(text).stream())
+                .map(object -> ChartObject.of(object, namespace()));
+    }
+
+    /** The hooks that Helm deletes only after they have succeeded. If it did not get there, it cannot create them again. */
+    Stream<ChartObject> blockingHooks() {
+        return Lists.stream(release().path("hooks"))
+                .filter(hook -> {
+                    var policies = hook.path("delete_policies").toString();
+                    return policies.contains("hook-succeeded") && !policies.contains("before-hook-creation");
+                })
+                .flatMap(hook -> Documents.all(hook.path("manifest").asText()).stream())
+                .map(object -> ChartObject.of(object, namespace()))
+                .filter(object -> !object.holdsData() && !object.name().isEmpty());
+    }
+
+    /**
+     * Marks the objects that hold data as kept, if some are not. An uninstallation looks for that mark in this record, not in the objects.
+     */
+    Optional<Op> sparing(Fleet fleet) {
+        var spared = texts().map(this::spared).toList();
+        if (spared.equals(texts().toList())) {
+            return Optional.empty();
+        }
+        var changed = release().deepCopy().put("manifest", String.join("---", spared));
+        var patch = JSON.createObjectNode();
+        patch.putObject("data").put("release", packed(changed));
+        return Optional.of(new Op.Api(
+                "mark the CRDs, namespaces and claims of the release " + name() + " as kept",
+                "PATCH",
+                "/api/v1/namespaces/" + namespace() + "/secrets/" + ApiLists.name(secret),
+                "application/merge-patch+json",
+                Content.of(Secret.of(patch.toString())),
+                Map.of(ALL, fleet.seen(Fleet.API).get(ALL)))); // an apply reads it again; a plan can go on with what it has
+    }
+
+    private String spared(String text) {
+        for (var document : Documents.all(text)) {
+            if (ChartObject.of(document, namespace()).holdsData()
+                    && !document.at("/metadata/annotations/helm.sh~1resource-policy")
+                            .asText()
+                            .equals("keep")) {
+                var metadata = document.withObject("/metadata");
+                var annotations = metadata.get("annotations") instanceof ObjectNode given
+                        ? given
+                        : metadata.putObject("annotations");
+                annotations.put("helm.sh/resource-policy", "keep");
+                return "\n" + ChartValues.json(document) + "\n";
+            }
+        }
+        return text;
+    }
+
+    private ObjectNode release() {
+        if (release == null) {
+            try {
+                var base64 = Base64.getDecoder();
+                var packed =
+                        base64.decode(base64.decode(secret.at("/data/release").asText()));
+                release = JSON.readValue(new GZIPInputStream(new ByteArrayInputStream(packed)), ObjectNode.class);
+            } catch (IOException | IllegalArgumentException e) { // its message may quote values
+                throw new KhaException("the Secret " + ObjectConditions.name(secret)
+                        + " is not a record of Helm's that kha can read: delete that Secret");
+            }
+        }
+        return release;
+    }
+
+    private static String packed(JsonNode release) {
+        var packed = new ByteArrayOutputStream();
+        try (var out = new GZIPOutputStream(packed)) {
+            JSON.writeValue(out, release);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return Base64.getEncoder().encodeToString(Base64.getEncoder().encode(packed.toByteArray()));
+    }
+}

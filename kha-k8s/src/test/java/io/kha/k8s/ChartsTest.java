@@ -1,0 +1,220 @@
+package io.kha.k8s;
+
+import io.kha.Addon;
+import io.kha.Addons;
+import org.junit.jupiter.api.BeforeEach;
+import io.kha.Chart;
+import io.kha.CloudProvider;
+import io.kha.Cluster;
+import io.kha.Cni;
+import java.util.stream.Collectors;
+import java.time.Duration;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import io.kha.Loss;
+import java.util.Map;
+import io.kha.Outcome;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.nio.file.Path;
+import io.kha.Plan;
+import io.kha.PlannedStep;
+import io.kha.Secret;
+import io.kha.testing.SimulatedFleet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.provider.ValueSource;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Helm charts in simulated clusters. */
+class ChartsTest extends WithSnapshots {
+    private static final String PASSWORD = "correct-horse-battery";
+    private static final String DEPLOYMENT = "/apis/apps/v1/namespaces/shop/deployments/shop";
+    private static final String RECORD = "/api/v1/namespaces/shop/secrets/sh.helm.release.v1.shop.v";
+    private static final String DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/";
+    private static final String CLAIM = "/api/v1/namespaces/shop/persistentvolumeclaims/data";
+    private static final String HELM = "/usr/local/lib/kha/helm";
+    private static final String WORKLOAD = """
+            apiVersion: apps/v1
+            kind: KIND
+            metadata: {name: "{{ .Release.Name }}"}
+            spec:
+              replicas: {{ .Values.replicas }}
+              selector: {matchLabels: {app: "{{ .Release.Name }}"}}
+              template:
+                metadata: {labels: {app: "{{ .Release.Name }}"}}
+                spec:
+                  nodeSelector: { {{ .Values.nodes }} }
+                  tolerations: [{operator: Exists}]
+                  containers: [{name: app, image: "registry.example.org/app:1", args: ["{{ .Values.argument }}"]}]
+            """;
+
+    private Chart shop;
+    private Addons helm;
+
+    @BeforeEach
+    void writeTheChart() throws IOException {
+        write("shop/Chart.yaml", "{apiVersion: v2, name: shop, version: 1.0.0}");
+        write("shop/values.yaml", "replicas: 1");
+        write("shop/crds/carts.yaml", definition("carts"));
+        write("shop/templates/orders.yaml", definition("orders"));
+        write("shop/templates/app.yaml", WORKLOAD.replace("KIND", "Deployment"));
+        write("shop/templates/data.yaml", "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}}");
+        write("shop/templates/hook.yaml", """
+                apiVersion: v1
+                kind: ConfigMap
+                metadata: {name: hook, annotations: {helm.sh/hook: pre-install, helm.sh/hook-delete-policy: hook-succeeded}}
+                """);
+        helm = Addons.none().helm(write("helm", "#!/bin/sh\n"));
+        shop = Chart.of("shop", folder.resolve("shop"))
+                .namespace("shop")
+                .values(Map.of("replicas", 2))
+                .secretValue("db.login", Secret.of(PASSWORD));
+    }
+
+    private static String definition(String plural) {
+        return "{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: " + plural + ".example.org}}";
+    }
+
+    private Path write(String name, String text) throws IOException {
+        Files.createDirectories(folder.resolve(name).getParent());
+        return Files.writeString(folder.resolve(name), text);
+    }
+
+    private Cluster with(Addon... addons) {
+        return cluster.with(c -> c.addons(helm.install(List.of(addons))));
+    }
+
+    private boolean has(String path) {
+        return fleet.ask("GET", path, "", "").found();
+    }
+
+    private void label(int revision, String labels) {
+        assertTrue(fleet.ask("PATCH", RECORD + revision, "application/merge-patch+json", "{metadata: {labels: " + labels + "}}").found());
+    }
+
+    private void showsNoSecret(Plan plan) {
+        var shown = plan.diff() + plan.toJson() + fleet.log();
+        assertFalse(shown.contains(PASSWORD), shown);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"units", "binaries"})
+    void aChartIsInstalledChangedAndUninstalledWithoutItsData(String layout) {
+        build(layout);
+        int executions = kha.plan(cluster).executions();
+        showsNoSecret(Converged.to(kha, with(shop)));
+        says("\"readyReplicas\":2", fleet.ask("GET", DEPLOYMENT, "", "").body());
+        assertEquals(executions, kha.plan(with(shop)).executions());
+        assertFalse(host(0).file("/run/kha/charts").exists());
+        assertFalse(host(5).file("/usr/bin/helm").exists());
+
+        var changed = with(Chart.of("shop", folder.resolve("shop"))
+                .namespace("shop")
+                .values("replicas: 3\ndb: {login: none}")
+                .secretValue("token", Secret.of(PASSWORD)));
+        says("the chart shop: values change", kha.verify(changed).findings());
+        var plan = Converged.to(kha, changed);
+        says("db.login: (hidden) -> \"none\", replicas: 2 -> 3, token: (not set) -> (hidden)", plan.diff());
+        showsNoSecret(plan);
+
+        plan = Converged.to(kha, cluster);
+        assertEquals(List.of("shop"), plan.destroys().stream().map(Loss::name).toList());
+        showsNoSecret(plan);
+        assertFalse(has(DEPLOYMENT) || has(RECORD + 2) || host(0).file(HELM).exists());
+        assertTrue(has(CLAIM) && has(DEFINITIONS + "carts.example.org") && has(DEFINITIONS + "orders.example.org"));
+    }
+
+    @Test
+    void everyOperationOfAnInstallationAndOfAPurgeCanFail() {
+        build("units");
+        Converged.stumbling(kha, fleet, kha.plan(with(shop)), () -> {});
+        Converged.check(kha, with(shop));
+        var purged = cluster.with(c -> c.addons(Addons.none().purge("shop")));
+        var plan = kha.plan(purged);
+        assertEquals(
+                List.of(
+                        "shop",
+                        "shop/PersistentVolumeClaim/data",
+                        "CustomResourceDefinition/orders.example.org",
+                        "CustomResourceDefinition/carts.example.org",
+                        "Namespace/shop"),
+                plan.destroys().stream().map(Loss::name).toList());
+        Converged.stumbling(kha, fleet, plan, () -> {});
+        Converged.check(kha, purged);
+        assertFalse(has(CLAIM) || has(DEFINITIONS + "carts.example.org") || has("/api/v1/namespaces/shop"));
+    }
+
+    @Test
+    void anApplyMendsWhatAKilledHelmOrAUserHasLeft() throws IOException {
+        build("units");
+        apply(kha.plan(with(shop)));
+        label(1, "{status: pending-install}");
+        fleet.ask("POST", "/api/v1/namespaces/shop/configmaps", "application/json", "{metadata: {name: hook}}");
+        assertFalse(kha.verify(with(shop)).healthy());
+        says("revision 1 has the status pending-install", Converged.to(kha, with(shop)).diff());
+        assertFalse(has(RECORD + 2) || has("/api/v1/namespaces/shop/configmaps/hook"));
+
+        fleet.ask("DELETE", DEPLOYMENT, "", "");
+        says("shop/Deployment/shop is missing", kha.verify(with(shop)).findings());
+        Files.delete(folder.resolve("shop/templates/data.yaml"));
+        says("the chart changes from shop 1.0.0", Converged.to(kha, with(shop)).diff());
+        assertTrue(has(DEPLOYMENT) && has(CLAIM));
+    }
+
+    @Test
+    void aReleaseThatIsNotKhasIsLeftAloneUnlessAsked() {
+        build("units");
+        apply(kha.plan(with(shop)));
+        label(1, "{io.kha/chart: null}");
+        assertTrue(kha.plan(with()).isUpToDate());
+        says("(shop 1.0.0) was not installed by kha", kha.plan(with(shop)).errors());
+        says("the release is taken over", Converged.to(kha, with(shop.takeOver(true))).diff());
+    }
+
+    @Test
+    void aChartThatDoesNotServeSaysWhyAndHoldsUpTheNext() {
+        build("units");
+        var stuck = shop.values(Map.of("nodes", "disk: none")).timeout(Duration.ofSeconds(3));
+        var both = with(stuck, Chart.of("next", "https://charts.example.org", "next", "1.2.3"));
+        var failed = assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(both)));
+        says("shop/Deployment/shop: availableReplicas is 0 of 1; the pod", failed);
+        says("has no node", failed);
+        var findings = kha.verify(both).findings();
+        says("the chart shop: shop/Deployment/shop", findings);
+        says("the chart next: the release is not installed", findings);
+    }
+
+    @Test
+    void theNetworkAndACloudsControllerAreChartsAlsoInARestore() throws IOException {
+        write("agent/Chart.yaml", "{apiVersion: v2, name: agent, version: 1.0.0}");
+        write("agent/templates/app.yaml", WORKLOAD.replace("KIND", "DaemonSet"));
+        var agent = Chart.of("cilium", folder.resolve("agent")).namespace("kube-system");
+        var cloud = CloudProvider.external()
+                .controller(agent.name("cloud-controller-manager"))
+                .providerId(hosts.get(0).name(), "sim://1")
+                .providerId(hosts.get(5).name(), "sim://6");
+        cluster = cluster.with(c -> c.cloudProvider(cloud)
+                .addons(helm)
+                .network(Cni.chart("10.244.0.0/16", agent.values(Map.of("argument", "{endpointHost}:{endpointPort} {podSubnet}")))));
+        start(SimulatedFleet.of(hosts));
+        var steps = Converged.to(kha, with(shop)).steps().stream()
+                .map(PlannedStep::id)
+                .filter(id -> id.matches("chart.*|nodes/ready|dns/ready"))
+                .collect(Collectors.joining(" "));
+        assertEquals(
+                "charts/helm chart/cloud-controller-manager chart/cilium nodes/ready dns/ready"
+                        + " chart-ready/cloud-controller-manager chart-ready/cilium chart/shop chart-ready/shop",
+                steps);
+        says("10.0.0.80:8443 10.244.0.0/16", fleet.ask("GET", "/apis/apps/v1/namespaces/kube-system/daemonsets/cilium", "", "").body());
+
+        var backup = newFile();
+        kha.backup(with(shop), backup);
+        var later = with(shop.values(Map.of("replicas", 3)));
+        apply(kha.plan(later));
+        apply(kha.restore(later, backup));
+        Converged.check(kha, later);
+    }
+}
