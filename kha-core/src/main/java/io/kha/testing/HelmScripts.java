@@ -110,7 +110,8 @@ final class HelmScripts {
                 manifest(secret).stream()
                         .map(this::path)
                         .filter(path -> wanted.stream().map(this::path).noneMatch(path::equals))
-                        .filter(path -> Stream.ofNullable(objects.get(path)).allMatch(there -> there.at(KEEP).isMissingNode()))
+                        .filter(path -> Stream.ofNullable(objects.get(path))
+                                .allMatch(there -> there.at(KEEP).isMissingNode()))
                         .forEach(objects::remove);
                 mark(secret, "superseded");
             }

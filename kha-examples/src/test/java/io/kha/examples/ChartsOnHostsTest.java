@@ -1,29 +1,30 @@
 package io.kha.examples;
 
-import io.kha.Addon;
-import io.kha.Addons;
-import io.kha.Chart;
-import io.kha.Cluster;
-import java.util.stream.Collectors;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import java.nio.file.Files;
-import java.util.zip.GZIPInputStream;
-import java.io.IOException;
-import io.kha.Kha;
-import java.util.List;
-import io.kha.internal.util.Lists;
-import io.kha.Outcome;
-import java.nio.file.Path;
-import io.kha.Progress;
-import io.kha.Secret;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Addon;
+import io.kha.Addons;
+import io.kha.Chart;
+import io.kha.Cluster;
+import io.kha.Kha;
+import io.kha.Outcome;
+import io.kha.Progress;
+import io.kha.Secret;
+import io.kha.internal.util.Lists;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /**
  * Charts on a master and a worker. {@code KHA_LAB_CHART} names Kong's chart, which has CRDs, hooks and random values, and {@code
@@ -59,7 +60,8 @@ class ChartsOnHostsTest extends OnTheLab {
     public static void main(String[] helm) {
         var lab = Lab.ofThisProcess();
         try (var kha = Kha.over(lab.ssh())) {
-            kha.apply(kha.plan(defined(lab, helm[0], kong(lab))), Progress.console()).orThrow();
+            kha.apply(kha.plan(defined(lab, helm[0], kong(lab))), Progress.console())
+                    .orThrow();
         }
     }
 
@@ -93,7 +95,8 @@ class ChartsOnHostsTest extends OnTheLab {
         var processes = script.ssh(MASTER, "ps -eww -o args; cat /proc/[0-9]*/environ 2>/dev/null | tr '\\0' '\\n'");
         says(processes, "helm upgrade gate");
         hasNoSecret(processes);
-        return script.ssh(MASTER, "for p in $(pgrep -x helm); do grep -q kha-helm /proc/$p/cgroup && echo $p; done").strip();
+        return script.ssh(MASTER, "for p in $(pgrep -x helm); do grep -q kha-helm /proc/$p/cgroup && echo $p; done")
+                .strip();
     }
 
     private void controllerIsKilled(String helm) throws IOException, InterruptedException {
@@ -133,17 +136,22 @@ class ChartsOnHostsTest extends OnTheLab {
         var more = kong(lab).values(Files.readString(VALUES).replace("replicaCount: 1", "replicaCount: 2"));
         says(shownAndApplied(defined(lab, helm, more)), "values change: replicaCount: 1 -> 2\n");
         assertEquals(
-                "2", persistently("-n", "gate", "get", "deployment", "gate-kong", "-o", "jsonpath={.status.readyReplicas}").strip());
+                "2",
+                persistently("-n", "gate", "get", "deployment", "gate-kong", "-o", "jsonpath={.status.readyReplicas}")
+                        .strip());
         says(persistently("-n", "gate", "get", "jobs"), "post-upgrade-migrations");
         says(persistently("-n", "gate", "get", "deployment", "gate-kong", "-o", "yaml"), PASSWORD);
     }
 
     private void nothingShowsTheSecret(Cluster wanted) throws IOException {
-        hasNoSecret(script.ssh(MASTER, "journalctl --no-pager | grep -F horse; grep -rF horse /var/lib/kha /run/kha /var/log; true"));
+        hasNoSecret(script.ssh(
+                MASTER, "journalctl --no-pager | grep -F horse; grep -rF horse /var/lib/kha /run/kha /var/log; true"));
         var archive = file("diagnosis.tar.gz");
         kha.diagnose(wanted, archive);
         try (var in = new GZIPInputStream(Files.newInputStream(archive))) {
-            assertFalse(new String(in.readAllBytes(), StandardCharsets.UTF_8).contains(PASSWORD), "the diagnosis has the secret");
+            assertFalse(
+                    new String(in.readAllBytes(), StandardCharsets.UTF_8).contains(PASSWORD),
+                    "the diagnosis has the secret");
         }
     }
 
@@ -151,11 +159,14 @@ class ChartsOnHostsTest extends OnTheLab {
     private void aReleaseFromARepositoryIsTakenOver(String helm) {
         script.ssh(
                 MASTER,
-                "mkdir /srv/charts && cd /srv/charts && " + HELM + " create plain && " + HELM + " package plain && " + HELM
+                "mkdir /srv/charts && cd /srv/charts && " + HELM + " create plain && " + HELM + " package plain && "
+                        + HELM
                         + " repo index . && systemd-run busybox httpd -f -p 127.0.0.1:8879 -h /srv/charts && " + HELM
                         + " install plain ./plain --set replicaCount=0,token=" + PASSWORD);
         persistently("scale", "deployment", "plain", "--replicas=1");
-        var plain = Chart.of("plain", "http://127.0.0.1:8879", "plain", "0.1.0").values("replicaCount: 0").timeout(Duration.ofSeconds(20));
+        var plain = Chart.of("plain", "http://127.0.0.1:8879", "plain", "0.1.0")
+                .values("replicaCount: 0")
+                .timeout(Duration.ofSeconds(20));
         says(kha.plan(defined(lab, helm, plain)).errors(), "was not installed by kha");
         says(shownAndApplied(defined(lab, helm, plain.takeOver(true))), "token: (hidden) -> (not set)");
 
@@ -171,14 +182,17 @@ class ChartsOnHostsTest extends OnTheLab {
         controllerIsKilled("3");
         oneValueChanges("3");
         says(shownAndApplied(defined(lab, Addons.none().purge("gate"))), "Namespace/gate");
-        eventually("all of it is gone", Duration.ofSeconds(90), () -> objects().lines()
+        eventually("all of it is gone", Duration.ofSeconds(90), () -> objects()
+                .lines()
                 .filter(line -> line.contains("kong") || line.contains("gate"))
                 .collect(Collectors.joining(" ")));
 
         helmIsKilled("4");
         oneValueChanges("4");
         nothingShowsTheSecret(defined(lab, "4", kong(lab)));
-        says(shownAndApplied(defined(lab, "4")), "gate on kubernetes-api: the release in the namespace gate is uninstalled");
+        says(
+                shownAndApplied(defined(lab, "4")),
+                "gate on kubernetes-api: the release in the namespace gate is uninstalled");
         var left = objects();
         List.of("kongplugins", "namespace/gate", "persistentvolumeclaim/data").forEach(kept -> says(left, kept));
         assertFalse(left.contains("gate-kong") || left.contains("sh.helm"), left);

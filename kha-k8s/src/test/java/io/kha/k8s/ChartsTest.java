@@ -1,32 +1,33 @@
 package io.kha.k8s;
 
-import io.kha.Addon;
-import io.kha.Addons;
-import org.junit.jupiter.api.BeforeEach;
-import io.kha.Chart;
-import io.kha.CloudProvider;
-import io.kha.Cluster;
-import io.kha.Cni;
-import java.util.stream.Collectors;
-import java.time.Duration;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import io.kha.Loss;
-import java.util.Map;
-import io.kha.Outcome;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import io.kha.Plan;
-import io.kha.PlannedStep;
-import io.kha.Secret;
-import io.kha.testing.SimulatedFleet;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Addon;
+import io.kha.Addons;
+import io.kha.Chart;
+import io.kha.CloudProvider;
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.Loss;
+import io.kha.Outcome;
+import io.kha.Plan;
+import io.kha.PlannedStep;
+import io.kha.Secret;
+import io.kha.testing.SimulatedFleet;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Helm charts in simulated clusters. */
 class ChartsTest extends WithSnapshots {
@@ -75,7 +76,8 @@ class ChartsTest extends WithSnapshots {
     }
 
     private static String definition(String plural) {
-        return "{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: " + plural + ".example.org}}";
+        return "{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: " + plural
+                + ".example.org}}";
     }
 
     private Path write(String name, String text) throws IOException {
@@ -92,7 +94,12 @@ class ChartsTest extends WithSnapshots {
     }
 
     private void label(int revision, String labels) {
-        assertTrue(fleet.ask("PATCH", RECORD + revision, "application/merge-patch+json", "{metadata: {labels: " + labels + "}}").found());
+        assertTrue(fleet.ask(
+                        "PATCH",
+                        RECORD + revision,
+                        "application/merge-patch+json",
+                        "{metadata: {labels: " + labels + "}}")
+                .found());
     }
 
     private void showsNoSecret(Plan plan) {
@@ -154,7 +161,9 @@ class ChartsTest extends WithSnapshots {
         label(1, "{status: pending-install}");
         fleet.ask("POST", "/api/v1/namespaces/shop/configmaps", "application/json", "{metadata: {name: hook}}");
         assertFalse(kha.verify(with(shop)).healthy());
-        says("revision 1 has the status pending-install", Converged.to(kha, with(shop)).diff());
+        says(
+                "revision 1 has the status pending-install",
+                Converged.to(kha, with(shop)).diff());
         assertFalse(has(RECORD + 2) || has("/api/v1/namespaces/shop/configmaps/hook"));
 
         fleet.ask("DELETE", DEPLOYMENT, "", "");
@@ -171,7 +180,9 @@ class ChartsTest extends WithSnapshots {
         label(1, "{io.kha/chart: null}");
         assertTrue(kha.plan(with()).isUpToDate());
         says("(shop 1.0.0) was not installed by kha", kha.plan(with(shop)).errors());
-        says("the release is taken over", Converged.to(kha, with(shop.takeOver(true))).diff());
+        says(
+                "the release is taken over",
+                Converged.to(kha, with(shop.takeOver(true))).diff());
     }
 
     @Test
@@ -198,7 +209,9 @@ class ChartsTest extends WithSnapshots {
                 .providerId(hosts.get(5).name(), "sim://6");
         cluster = cluster.with(c -> c.cloudProvider(cloud)
                 .addons(helm)
-                .network(Cni.chart("10.244.0.0/16", agent.values(Map.of("argument", "{endpointHost}:{endpointPort} {podSubnet}")))));
+                .network(Cni.chart(
+                        "10.244.0.0/16",
+                        agent.values(Map.of("argument", "{endpointHost}:{endpointPort} {podSubnet}")))));
         start(SimulatedFleet.of(hosts));
         var steps = Converged.to(kha, with(shop)).steps().stream()
                 .map(PlannedStep::id)
@@ -208,7 +221,10 @@ class ChartsTest extends WithSnapshots {
                 "charts/helm chart/cloud-controller-manager chart/cilium nodes/ready dns/ready"
                         + " chart-ready/cloud-controller-manager chart-ready/cilium chart/shop chart-ready/shop",
                 steps);
-        says("10.0.0.80:8443 10.244.0.0/16", fleet.ask("GET", "/apis/apps/v1/namespaces/kube-system/daemonsets/cilium", "", "").body());
+        says(
+                "10.0.0.80:8443 10.244.0.0/16",
+                fleet.ask("GET", "/apis/apps/v1/namespaces/kube-system/daemonsets/cilium", "", "")
+                        .body());
 
         var backup = newFile();
         kha.backup(with(shop), backup);

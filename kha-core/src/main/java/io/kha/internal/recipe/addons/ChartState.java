@@ -91,7 +91,8 @@ final class ChartState {
         }
         var secret = new HashSet<>(chart.secretValues().keySet());
         if (ours) {
-            Documents.all("keys: " + noted[1]).forEach(list -> list.path("keys").forEach(key -> secret.add(key.asText())));
+            Documents.all("keys: " + noted[1])
+                    .forEach(list -> list.path("keys").forEach(key -> secret.add(key.asText())));
         }
         var before = leaves(deployed.values());
         var after = leaves(ChartValues.of(chart, fleet.cluster()));

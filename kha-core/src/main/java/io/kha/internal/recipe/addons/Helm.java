@@ -52,11 +52,16 @@ final class Helm {
     static Op.Exec anyObjects(String verb) {
         return objects(
                 verb,
-                List.of(verb.equals("keep") ? "the release's CRDs, namespaces and claims" : "the hooks of a revision that did not end"));
+                List.of(
+                        verb.equals("keep")
+                                ? "the release's CRDs, namespaces and claims"
+                                : "the hooks of a revision that did not end"));
     }
 
     private static Op.Exec objects(String verb, List<String> names) {
-        return HostScript.of("helm-objects", verb).with(names).attached(Duration.ofSeconds(60 + 15L * names.size()), ApiLists.LEASES);
+        return HostScript.of("helm-objects", verb)
+                .with(names)
+                .attached(Duration.ofSeconds(60 + 15L * names.size()), ApiLists.LEASES);
     }
 
     /** Whether Helm is to run on this master: the first that answers and has the program. */

@@ -54,7 +54,8 @@ final class HelmPlaced extends NamedStep implements MaintenanceStep {
             makes.put(Helm.RUN, RunState.ABSENT);
             ops.add(NeededOps.command(List.of("rm", "-rf", Helm.FOLDER), Duration.ofMinutes(1), makes));
         }
-        var reason = ops.isEmpty() ? "the program is missing or differs" : "the Helm of an interrupted apply still runs";
+        var reason =
+                ops.isEmpty() ? "the program is missing or differs" : "the Helm of an interrupted apply still runs";
         if (given) {
             var helm = Machine.files(seen, fleet.inventory()).programs().get(Charts.HELM);
             ops.addAll(NeededOps.file(seen, Helm.PROGRAM, "0755", Objects.requireNonNull(helm)));

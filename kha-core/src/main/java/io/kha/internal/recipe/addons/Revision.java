@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.addons;
 
-import java.util.Map;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -25,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -175,7 +175,9 @@ final class Revision {
                 "/api/v1/namespaces/" + namespace() + "/secrets/" + ApiLists.name(secret),
                 "application/merge-patch+json",
                 Content.of(Secret.of(patch.toString())),
-                Map.of(ALL, fleet.seen(Fleet.API).get(ALL)))); // an apply reads it again; a plan can go on with what it has
+                Map.of(
+                        ALL,
+                        fleet.seen(Fleet.API).get(ALL)))); // an apply reads it again; a plan can go on with what it has
     }
 
     private String spared(String text) {
