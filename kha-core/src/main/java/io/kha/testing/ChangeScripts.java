@@ -155,6 +155,7 @@ record ChangeScripts(SimulatedHost host) {
             write(Kubelet.CERTIFICATE, issued);
         }
         trust("kubelet");
+        host.parts().units.restart("kubelet.service", false);
     }
 
     private void trust(String kubeconfig) {

@@ -57,6 +57,9 @@ final class HostParts {
     /** The texts of the configuration file and the drop-ins that the kubelet has started with. */
     List<String> kubeletFiles = List.of();
 
+    /** The text of the serving certificate that the kubelet has started with; empty for one that it has signed itself. */
+    String kubeletCertificate = "";
+
     int boots;
 
     HostParts(SimulatedHost host, Repository repository, Changes changes) {

@@ -5,6 +5,7 @@ import io.kha.transport.CommandAnswer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** kubectl on a host: knows the questions for the health of programs, for locks, metrics and the default rights. */
 final class KubectlProgram implements Program {
@@ -29,6 +30,9 @@ final class KubectlProgram implements Program {
         var server = url.replaceFirst("https?://", "");
         if (!Flags.has(argv, "--raw") && !argv.contains("can-i") && !argv.contains("replace")) {
             return Defaults.unknown(argv);
+        }
+        if (server.endsWith(":" + KubeletPort.NUMBER)) {
+            return askKubelet(host, server.replaceAll("\\[|]|:\\d+$", ""));
         }
         if (!answers(host, server)) {
             return Program.failed(1, "The connection to the server " + server + " was refused");
@@ -63,6 +67,14 @@ final class KubectlProgram implements Program {
                                 .lead(path.substring(path.lastIndexOf('/') + 1))
                 ? Program.failed(1, "nobody renews the lock")
                 : Program.ok("ok");
+    }
+
+    private static CommandAnswer askKubelet(SimulatedHost host, String address) {
+        return KubeletPort.at(host.fleet(), address)
+                .map(kubelet -> KubeletPort.refusal(kubelet, address, host.text(KubeadmNode.PKI + "ca.crt")))
+                .orElse(Optional.of("connection refused"))
+                .map(reason -> Program.failed(1, "Unable to connect to the server: " + reason))
+                .orElse(Program.ok("ok"));
     }
 
     private static boolean answers(SimulatedHost host, String server) {

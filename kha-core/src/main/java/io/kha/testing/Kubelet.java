@@ -29,6 +29,7 @@ final class Kubelet implements Daemon {
     private static final Duration MONTH = Duration.ofDays(30);
     private static final Pattern DRIVER = Pattern.compile("(?m)^cgroupDriver: \"?(\\w+)");
     private static final Pattern DOCKER = Pattern.compile("native[.]cgroupdriver=(\\w+)");
+    private static final Pattern SERVING = Pattern.compile("(?m)^tlsCertFile: \"?([^\\s\"]+)");
     private static final Pattern SWAP = Pattern.compile("(?m)^failSwapOn: false");
 
     @Override
@@ -38,6 +39,16 @@ final class Kubelet implements Daemon {
         host.parts().kubeletFiles = Stream.concat(Stream.of(CONFIG), dropIns(host).stream())
                 .map(host::text)
                 .toList();
+        host.parts().kubeletCertificate = servingFile(host).map(host::text).orElse("");
+    }
+
+    private static Optional<String> servingFile(SimulatedHost host) {
+        return Optional.of(Flags.value(host.parts().kubeletOptions.words(), "--tls-cert-file"))
+                .filter(flag -> !flag.isEmpty())
+                .or(() -> SERVING.matcher(String.join("\n", host.parts().kubeletFiles))
+                        .results()
+                        .map(field -> field.group(1))
+                        .reduce((first, last) -> last));
     }
 
     private static List<String> dropIns(SimulatedHost host) {
@@ -76,6 +87,8 @@ final class Kubelet implements Daemon {
         var config = configuration(host, launch);
         boolean way = (host.file(KUBECONFIG).isFile() && !hasExpired(host))
                 || host.file(BOOTSTRAP).isFile();
+        boolean serves = !host.parts().kubeletCertificate.isEmpty()
+                || servingFile(host).stream().allMatch(path -> host.file(path).exists());
         boolean swap = host.text("/proc/swaps").lines().count() > 1
                 && !SWAP.matcher(config + dropIns(host).stream().map(host::text).collect(Collectors.joining()))
                         .find()
@@ -88,6 +101,7 @@ final class Kubelet implements Daemon {
         var folder = host.parts().kubeletOptions.dropIns();
         return !config.isEmpty()
                         && (folder.isEmpty() || host.file(folder).exists())
+                        && serves
                         && way
                         && !swap
                         && agrees
@@ -142,28 +156,26 @@ final class Kubelet implements Daemon {
     }
 
     /** What an apiserver answers when it is to ask the kubelet of a node. */
-    static ApiAnswer proxied(SimulatedFleet fleet, ApiObjects objects, String name, String page) {
-        var node = objects.get("nodes", "", name);
+    static ApiAnswer proxied(SimulatedFleet fleet, ApiServer server, String name, String page) {
+        var node = server.etcd().objects.get("nodes", "", name);
         if (node == null) {
             return ApiVerbs.status(404, "NotFound", "nodes \"" + name + "\" not found");
         }
         var address = node.at("/status/addresses/0/address").asText();
-        return fleet.hosts().stream()
-                .filter(host -> host.address().equals(address)
-                        && host.reachable()
-                        && host.unit("kubelet.service").isActive())
-                .findFirst()
-                .map(host -> new ApiAnswer(
-                        200,
-                        page.equals("configz")
-                                ? Json.object()
-                                        .set("kubeletconfig", fields(host))
-                                        .toString()
-                                : "ok"))
-                .orElseGet(() -> ApiVerbs.status(
-                        503,
-                        "ServiceUnavailable",
-                        "error trying to reach service: dial tcp " + address + ":10250: connect: no route to host"));
+        var kubelet = KubeletPort.at(fleet, address);
+        var failure = kubelet.isEmpty()
+                ? Optional.of("dial tcp " + address + ":10250: connect: no route to host")
+                : KubeletPort.refusal(kubelet.get(), address, server);
+        if (failure.isPresent()) {
+            return ApiVerbs.status(503, "ServiceUnavailable", "error trying to reach service: " + failure.get());
+        }
+        return new ApiAnswer(
+                200,
+                page.equals("configz")
+                        ? Json.object()
+                                .set("kubeletconfig", fields(kubelet.orElseThrow()))
+                                .toString()
+                        : "ok");
     }
 
     /** Whether the kubelet is one of a cluster from binaries. */

@@ -221,7 +221,7 @@ final class SimulatedApi implements Connection {
     private ApiAnswer get(ApiServer server, String path) {
         var kubelet = KUBELET.matcher(path);
         return kubelet.matches()
-                ? Kubelet.proxied(fleet, server.etcd().objects, kubelet.group(1), kubelet.group(2))
+                ? Kubelet.proxied(fleet, server, kubelet.group(1), kubelet.group(2))
                 : verbs(server).get(path);
     }
 

@@ -161,6 +161,7 @@ final class SampleOperations {
                     .hosts(List.of(SPARE))
                     .taints("gpu:NoSchedule")
                     .kubelet(Map.of("maxPods", 30))))));
+            add(kha.plan(packaged.with(c -> c.pki(p -> p.kubeletServingCertificates(true)))));
             add(kha.resetHosts(packaged, WORKER.name()));
             add(kha.resetCluster(packaged));
             restore(kha, fleet, packaged);

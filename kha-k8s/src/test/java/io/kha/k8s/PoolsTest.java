@@ -15,6 +15,7 @@ import io.kha.Hosts;
 import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Plan;
+import io.kha.PlannedOp;
 import io.kha.PlannedStep;
 import io.kha.Pool;
 import io.kha.Problem;
@@ -162,6 +163,45 @@ class PoolsTest {
         says(kha.verify(cluster).findings(), "lacks the label example.org/gpu=a100");
         Converged.to(kha, cluster);
         isGpu(HOSTS.get(5));
+    }
+
+    @Test
+    void aSavedPlanThatRenamesFlagsIsResumedAfterItsScript() {
+        var cluster = given(small(Layout.STACKED));
+        Converged.to(kha, cluster.with(c -> c.pools(GPUS.kubeletArgs(Map.of("event-qps", "7")), MASTERS)));
+        resumedAfterTheScript(cluster.with(c -> c.pools(GPUS.kubeletArgs(Map.of("event-burst", "9")), MASTERS)));
+        var flags = fleet.host(GPU.name()).text("/var/lib/kubelet/kubeadm-flags.env");
+        assertTrue(flags.contains("--event-burst=9") && !flags.matches("(?s).*--(v|event-qps)=.*"), flags);
+    }
+
+    @Test
+    void aSavedPlanThatChangesFieldsAndFlagsIsResumedAfterItsScript() {
+        resumedAfterTheScript(given(small(Layout.STACKED)).with(c -> c.kubeadm(k -> k.kubelet(Map.of("maxPods", 50)))
+                .pools(GPUS.kubeletArgs(Map.of("v", "4")), MASTERS)));
+        assertEquals(50, maxPods(PLAIN));
+    }
+
+    /** Each operation that follows the script on the pool's host fails once. */
+    private void resumedAfterTheScript(Cluster changed) {
+        var saved = Plan.read(changed, kha.plan(changed).toJson());
+        var due = saved.steps().stream()
+                .filter(step ->
+                        step.id().equals("settings/kubelet") && step.host().equals(GPU.name()))
+                .flatMap(step -> step.ops().stream().map(PlannedOp::what))
+                .dropWhile(what -> !what.contains("set-kubelet"))
+                .skip(1)
+                .collect(Collectors.toCollection(HashSet::new));
+        assertFalse(due.isEmpty());
+        fleet.failAlways(
+                point -> point.op() != null
+                        && point.host().equals(GPU.name())
+                        && due.remove(point.op().describe()),
+                Fault.exit(1, "stumbled"));
+        while (kha.apply(saved) instanceof Outcome.Failed failed) {
+            says(failed, "stumbled");
+        }
+        assertEquals(Set.of(), due);
+        Converged.check(kha, changed);
     }
 
     @Test

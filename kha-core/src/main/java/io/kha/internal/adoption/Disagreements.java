@@ -9,6 +9,7 @@ import io.kha.Pool;
 import io.kha.Problem;
 import io.kha.internal.model.Given;
 import io.kha.internal.model.IpFamily;
+import io.kha.internal.model.KubeletServing;
 import io.kha.internal.render.ApiNames;
 import io.kha.internal.render.CloudFlags;
 import io.kha.internal.render.PoolKubelet;
@@ -150,6 +151,8 @@ public final class Disagreements {
                 kubeadm.certificatesDir(),
                 "kubeadm.kubelet",
                 kubeadm.kubelet(),
+                KubeletServing.SETTING,
+                KubeletServing.isOn(cluster),
                 "kubeadm.kubeProxy",
                 kubeadm.kubeProxy(),
                 "kubeadm.auditPolicy",

@@ -80,7 +80,7 @@ public final class FoundDefinition {
             builder.images(i -> i.repository(found.repository()));
         }
         second.ifPresent(builder::dualStack);
-        return withFields(builder.build(), found);
+        return FoundChoices.withServingCertificates(withFields(builder.build(), found));
     }
 
     private static Etcd etcd(FoundCluster found) {

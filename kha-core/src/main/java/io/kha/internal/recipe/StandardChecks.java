@@ -5,6 +5,7 @@ import io.kha.internal.recipe.binaries.ControllerManagerCheck;
 import io.kha.internal.recipe.binaries.UnitsCheck;
 import io.kha.internal.recipe.certificates.CertificatesCheck;
 import io.kha.internal.recipe.certificates.CertificatesPart;
+import io.kha.internal.recipe.certificates.ServingCertificatesCheck;
 import io.kha.internal.recipe.endpoint.EndpointReached;
 import io.kha.internal.recipe.endpoint.ProxyCheck;
 import io.kha.internal.recipe.endpoint.ReadyApiserversCheck;
@@ -54,6 +55,7 @@ public final class StandardChecks {
                 new DefinedFilesCheck(),
                 new IssuersCheck(),
                 new CertificatesCheck(),
+                new ServingCertificatesCheck(),
                 new SigningKeys(),
                 new ChartsCheck(),
                 new RotationCheck());

@@ -7,6 +7,7 @@ import static io.kha.step.Placement.on;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Balancer;
+import io.kha.internal.model.KubeletServing;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.addons.AddonRecipe;
 import io.kha.internal.recipe.backup.SnapshotBefore;
@@ -27,6 +28,9 @@ import io.kha.internal.recipe.certificates.KubeadmRenewed;
 import io.kha.internal.recipe.certificates.KubectlUsers;
 import io.kha.internal.recipe.certificates.KubeletExpired;
 import io.kha.internal.recipe.certificates.NodeBack;
+import io.kha.internal.recipe.certificates.ServingCertificateIssued;
+import io.kha.internal.recipe.certificates.ServingCertificateRead;
+import io.kha.internal.recipe.components.ServingCertificate;
 import io.kha.internal.recipe.components.UnitsRestarted;
 import io.kha.internal.recipe.endpoint.AbsentProxiesNoted;
 import io.kha.internal.recipe.endpoint.KeepalivedRuns;
@@ -127,7 +131,9 @@ import io.kha.internal.recipe.settings.EndpointMoved;
 import io.kha.internal.recipe.settings.EtcdServersListed;
 import io.kha.internal.recipe.settings.EtcdServersStored;
 import io.kha.internal.recipe.settings.KubeletMoved;
+import io.kha.internal.recipe.settings.KubeletServes;
 import io.kha.internal.recipe.settings.KubeletSet;
+import io.kha.internal.recipe.settings.KubeletsKnown;
 import io.kha.internal.recipe.settings.SettingsNoted;
 import io.kha.internal.recipe.settings.SettingsRecovered;
 import io.kha.internal.recipe.settings.StackedFlagsSet;
@@ -186,7 +192,7 @@ public final class StandardRecipe {
     /** After these steps etcd is healthy and accepts writes. */
     private static final String[] ETCD = {EtcdFlagsKnown.ID, "etcd/healthy", "stacked/flags", "etcd/defragmented", "etcd/writable", "stacked/flags-stored", EtcdDataOurs.ID};
     /** The steps that change settings or certificates. */
-    private static final String[] SETTINGS = {NodeBack.ID, "kubeadm/renewed", "settings/control-plane", "settings/endpoint", "settings/address", "settings/kubelet", "encryption/keys", "encryption/first"};
+    private static final String[] SETTINGS = {NodeBack.ID, "kubeadm/renewed", "settings/control-plane", "settings/endpoint", "settings/address", "settings/kubelet", KubeletServes.ID, ServingCertificateRead.ID, "encryption/keys", "encryption/first"};
     /** After these steps the control plane is as defined, and hosts can join it. */
     private static final String[] CONTROL_PLANE = and(SETTINGS, "kubeadm/init", "kubeadm/etcd-servers", "kubeadm/etcd-servers-stored", "upgrade/control-plane");
     /** After these steps the nodes that were there are as defined. */
@@ -214,6 +220,7 @@ public final class StandardRecipe {
                 on(Where.when(AddonsSpared::applies, theApi), new AddonsSpared()),
                 on(theApi, new DeadMastersDeleted()),
                 on(SettingNotes.on(Where.when(cluster -> api != null, NODES)), new SettingsRecovered()),
+                on(Where.when(KubeletServing::isAdded, MASTERS), new KubeletsKnown()),
                 on(HOSTS, new HostFacts()),
                 on(HOSTS, new HostAddress()),
                 on(MASTERS, new FoundingAllowed()),
@@ -270,6 +277,7 @@ public final class StandardRecipe {
                 on(Where.kubeadm(PoolFieldsPlaced::nodes), new PoolFieldsPlaced()),
                 on(Where.kubeadm(KubeletFlags::nodes), new KubeletFlags()),
                 on(KubeadmRenewed::masters, new KubeadmExpired()),
+                on(ServingCertificate::nodes, new ServingCertificateIssued()).after("pki/authorities"),
                 on(KubeletExpired::nodes, new KubeletExpired()).after("pki/authorities"),
                 on(KUBEADM_NODES, new KubeletRuns()),
                 on(Where.when(cluster -> api != null && Release.of(cluster).isMaintained(), NODES), new NodeRegistered()),
@@ -331,10 +339,12 @@ public final class StandardRecipe {
                 oneAtATime(STACKED_MASTERS, new DeadMembersRemoved()),
                 oneAtATime(Where.unlessStacked(KUBEADM_MASTERS), new EtcdServersListed()),
                 oneAtATime(Where.unlessStacked(KUBEADM_MASTERS), new EtcdServersStored()),
+                oneAtATime(ServingCertificate::nodes, new KubeletServes()),
                 oneAtATime(SettingNotes.on(MASTERS), new ControlPlaneSet()),
                 oneAtATime(SettingNotes.on(NODES), new EndpointMoved()),
                 on(KubeletMoved::nodes, new KubeletMoved()),
                 oneAtATime(SettingNotes.on(NODES), new KubeletSet()),
+                oneAtATime(ServingCertificate::nodes, new ServingCertificateRead()),
                 on(DrainingStep::hosts, RUNTIME).rolling(paced),
                 oneAtATime(Pending::upgradableMasters, new ControlPlaneUpgraded()),
                 oneAtATime(KubeadmRenewed::masters, new KubeadmRenewed()),

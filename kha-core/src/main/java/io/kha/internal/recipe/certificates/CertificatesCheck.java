@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Finding.Severity;
 import io.kha.Host;
+import io.kha.internal.model.KubeletServing;
 import io.kha.internal.model.Release;
 import io.kha.internal.pki.BadPemException;
 import io.kha.internal.pki.Lifetimes;
@@ -89,6 +90,9 @@ public final class CertificatesCheck extends NamedCheck {
         if (master || cluster.workers().contains(host)) {
             paths.add(KUBELET_CONF);
             paths.add(KUBELET);
+            if (KubeletServing.isOn(cluster)) {
+                paths.add(KubeletServing.FILE);
+            }
         }
         return paths;
     }
@@ -185,7 +189,8 @@ public final class CertificatesCheck extends NamedCheck {
         }
         if (cluster.binaries().isPresent()
                 || isEtcds(path)
-                || MASTER.contains(path) && Release.of(cluster).isMaintained()) {
+                || path.equals(KubeletServing.FILE)
+                || (MASTER.contains(path) && Release.of(cluster).isMaintained())) {
             return "apply a plan; kha renews the certificate when less than "
                     + cluster.pki().renewBefore().toDays() + " days are left";
         }

@@ -13,6 +13,7 @@ import io.kha.step.Cells;
 import io.kha.step.Fleet;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
+import java.util.List;
 
 /** Certificates that kha signs for a kubelet of kubeadm, so that no API is needed and the CA's key does not come to the node. */
 public final class KubeletCertificates {
@@ -27,19 +28,25 @@ public final class KubeletCertificates {
 
     /** Writes a new serving certificate beside the one in use. */
     public static Op server(Host node, Fleet fleet) {
-        var request = LeafRequest.host(
-                Profile.SERVER,
-                "system:node:" + node.name(),
-                Lists.with(IpFamily.addresses(fleet.cluster(), node), node.name()));
-        return issue("server", request.in("system:nodes"), node, fleet);
+        var names = Lists.with(IpFamily.addresses(fleet.cluster(), node), node.name());
+        return issue("server", serving(node, names), node, fleet);
+    }
+
+    static LeafRequest serving(Host node, List<String> names) {
+        return LeafRequest.host(Profile.SERVER, "system:node:" + node.name(), names)
+                .in("system:nodes");
     }
 
     private static Op issue(String use, LeafRequest request, Host node, Fleet fleet) {
+        return issue(use, PKI + "kubelet-" + use + "-kha.pem", request, node, fleet);
+    }
+
+    static Op issue(String use, String path, LeafRequest request, Host node, Fleet fleet) {
         var cell = new Cells.Cell<Leaf>(
                 "kubelet-" + use + "@" + node, "a new certificate", making -> CaFiles.issuer(making, fleet.cluster())
                         .leaf(making.value(CaFiles.CLUSTER.cell(fleet)), request, making.now()));
         return NeededOps.written(
-                PKI + "kubelet-" + use + "-kha.pem",
+                path,
                 "0600",
                 fleet.cells()
                         .content(

@@ -187,6 +187,9 @@ public record StaticPods(Cluster cluster) implements Components {
                     .exists()) {
                 ops.add(KubeletCertificates.server(seen.host(), fleet));
             }
+            if (seen.get(ServingCertificate.FILE).exists()) {
+                ops.add(ServingCertificate.issue(seen, fleet));
+            }
         }
         ops.add(keys.script("rotate-kubelet", seen.host(), cluster).detached(Duration.ofMinutes(10), keys.makes()));
         return ops;

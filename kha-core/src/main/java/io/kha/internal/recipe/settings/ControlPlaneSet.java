@@ -4,11 +4,13 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.internal.adoption.StaticPod;
+import io.kha.internal.model.KubeletServing;
 import io.kha.internal.recipe.base.AddonScripts;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.components.Components;
+import io.kha.internal.recipe.components.ServingCertificate;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.pki.EncryptionFile;
 import io.kha.internal.recipe.state.Apiservers;
@@ -59,6 +61,18 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive {
         return restarted ? Set.of(Outage.APISERVER_RESTART) : Set.of();
     }
 
+    private static boolean beginsToCheck(Seen seen, Fleet fleet) {
+        return KubeletServing.isOn(fleet.cluster()) && ServingCertificate.isUnchecked(seen.host(), fleet);
+    }
+
+    /** Asks the manifest, because no note may tell of the flag, and {@link KubeletSet} is about to take the certificates away. */
+    private static boolean ceasesToCheck(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        return ServingCertificate.isDropped(seen, cluster)
+                && ServingCertificate.isChecked(seen.host(), fleet)
+                && !cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER).containsKey(KubeletServing.FLAG);
+    }
+
     private static List<SettingGroup> programs(List<SettingGroup> due) {
         return due.stream()
                 .map(group -> group == SettingGroup.CERTIFICATE_NAMES ? SettingGroup.APISERVER : group)
@@ -69,7 +83,7 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return Lists.concat(super.reads(scope), Pending.MANIFESTS, List.of(DefinedFiles.NOTE));
+        return Lists.concat(super.reads(scope), Pending.MANIFESTS, List.of(DefinedFiles.NOTE, ServingCertificate.FILE));
     }
 
     /** The manifest tells of patches, and of files also where no note does. Earlier steps of a plan keep both, so it is read as it is now. */
@@ -77,6 +91,9 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive {
     Optional<String> unnoted(SettingGroup group, Seen seen, Fleet fleet) {
         if (group == SettingGroup.CERTIFICATE_NAMES) {
             return Optional.empty();
+        }
+        if (group == SettingGroup.APISERVER && (beginsToCheck(seen, fleet) || ceasesToCheck(seen, fleet))) {
+            return Optional.of("--" + KubeletServing.FLAG);
         }
         var program = Kubeadm.Component.valueOf(group.name());
         var now = PlannedFleet.unchanged(fleet).seen(seen.host());
@@ -132,6 +149,9 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive {
                     && ControlPlane.existing(fleet).equals(Optional.of(seen.host()))) {
                 ops.add(ControlPlaneUpgraded.flagCheck("kube-" + program, flags, fleet.cluster()));
             }
+        }
+        if (beginsToCheck(seen, fleet) && ControlPlane.existing(fleet).equals(Optional.of(seen.host()))) {
+            ops.addAll(KubeletsKnown.awaitServing(fleet));
         }
         if (programs(due).contains(SettingGroup.APISERVER)) {
             ops.addAll(Components.awaitOthers(seen, fleet));

@@ -7,6 +7,7 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.BatchedStep;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.components.Components;
+import io.kha.internal.recipe.components.ServingCertificate;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.state.Roles;
@@ -14,22 +15,52 @@ import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.PoolKubelet;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
+import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
+import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Restarts kubelets with other fields or flags. Masters come first, and write the ConfigMap from which all nodes take the fields. */
 public final class KubeletSet extends SettingsStep implements BatchedStep {
     public KubeletSet() {
         super("settings/kubelet", "the kubelet has its settings", SettingGroup.KUBELET, SettingGroup.KUBELET_FLAGS);
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return Lists.with(super.reads(scope), ServingCertificate.FILE);
+    }
+
+    /** A serving certificate that the definition has dropped goes once the kubelet is set to do without. */
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        if (!ServingCertificate.isDropped(seen, fleet.cluster())) {
+            return super.decide(seen, fleet);
+        }
+        var removal = Stream.of(
+                        KubeletServes.UNFINISHED.read(), ServingCertificate.UNREAD.read(), ServingCertificate.FILE)
+                .filter(file -> seen.get(file).exists())
+                .<Op>map(file -> new Op.Remove(file.path()))
+                .toList();
+        var found = ServingCertificate.isConfigured(seen)
+                ? Map.of(SettingGroup.KUBELET, KubeletServes.FIELDS)
+                : Map.<SettingGroup, String>of();
+        var decision = decide(seen, fleet, found, ops -> Lists.concat(ops, removal));
+        return decision instanceof Decision.Satisfied
+                ? Decision.change("the definition has no serving certificates for kubelets", removal)
+                : decision;
     }
 
     @Override
@@ -57,25 +88,24 @@ public final class KubeletSet extends SettingsStep implements BatchedStep {
     @Override
     List<Op> work(List<SettingGroup> due, Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        var fields = !due.contains(SettingGroup.KUBELET)
-                ? "keep"
-                : cluster.masters().contains(seen.host()) ? "upload" : "download";
         var inForce =
                 SettingNotes.inForce(SettingGroup.KUBELET_FLAGS, seen, fleet).orElse(Set.of());
-        // A run that stopped after its note repeats the call that a saved plan shows for a first change. The script has
-        // noted later names itself.
-        var repeats = due.contains(SettingGroup.KUBELET_FLAGS)
-                && inForce.equals(SettingNotes.wanted(SettingGroup.KUBELET_FLAGS, seen.host(), fleet));
-        var replaced = repeats
-                ? SettingNotes.original(SettingGroup.KUBELET_FLAGS, seen, fleet).orElse(inForce)
-                : inForce;
-        var former = replaced.stream().map(SettingLines::name).sorted().collect(Collectors.joining(" "));
-        var flags = due.contains(SettingGroup.KUBELET_FLAGS) ? flags(seen.host(), cluster) : List.<String>of();
+        // The script notes the names that it sets. With only the first ones here, the call stays the same when a run is
+        // resumed.
+        var former = SettingNotes.original(SettingGroup.KUBELET_FLAGS, seen, fleet).orElse(inForce).stream()
+                .map(SettingLines::name)
+                .sorted()
+                .collect(Collectors.joining(" "));
+        var script = script("set-kubelet", seen, cluster);
+        BiFunction<String, List<String>, Op.Exec> call = (fields, flags) ->
+                script.with(List.of(fields, former)).with(flags).detached(Duration.ofMinutes(15), ApiLists.DISTURBED);
+        var renewed = cluster.masters().contains(seen.host()) ? "upload" : "download";
+        var all = flags(seen.host(), cluster);
+        var flags = due.contains(SettingGroup.KUBELET_FLAGS) ? all : List.<String>of();
         var ops = new ArrayList<Op>();
-        ops.add(script("set-kubelet", seen, cluster)
-                .with(List.of(fields, former))
-                .with(flags)
-                .detached(Duration.ofMinutes(15), ApiLists.DISTURBED));
+        // Of fields and flags that change together, a run that stopped at its end may leave one.
+        ops.add(call.apply(due.contains(SettingGroup.KUBELET) ? renewed : "keep", flags)
+                .partOf(call.apply(renewed, all)));
         inForce.stream()
                 .filter(flag -> !flags.isEmpty() && !flags.contains(flag))
                 .filter(flag -> flag.startsWith("--" + PoolKubelet.DROP_INS + "=" + PoolKubelet.FOLDER))

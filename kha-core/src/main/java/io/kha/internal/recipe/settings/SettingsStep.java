@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -88,6 +89,16 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
+        return decide(seen, fleet, Map.of(), ops -> ops);
+    }
+
+    /**
+     * Decides with more than the notes tell.
+     *
+     * @param found groups that are due in any case, each with its reason
+     * @param framed adds operations around the change
+     */
+    final Decision decide(Seen seen, Fleet fleet, Map<SettingGroup, String> found, UnaryOperator<List<Op>> framed) {
         if (!Roles.isNode(seen)) {
             return Decision.satisfied();
         }
@@ -98,7 +109,8 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
                     .map(was -> String.join(
                             ", ", SettingLines.changed(was, SettingNotes.wanted(group, seen.host(), fleet))))
                     .filter(names -> !names.isEmpty())
-                    .or(() -> unnoted(group, seen, fleet));
+                    .or(() -> Optional.ofNullable(found.get(group)))
+.or(() -> unnoted(group, seen, fleet));
             Unfinished.of(group).or(seen, changed).ifPresent(reason -> reasons.put(group, group + " (" + reason + ")"));
         }
         if (reasons.isEmpty()) {
@@ -127,7 +139,9 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
                     "the definition has another version together with " + reason,
                     "apply the settings and the version one after the other");
         }
-        return refusal(due, seen, fleet).orElseGet(() -> Decision.change(reason, ops(due, seen, fleet)));
+        return refusal(due, seen, fleet)
+                .orElseGet(() -> Decision.change(
+                        reason, Lists.concat(before(due, seen, fleet), framed.apply(ops(due, seen, fleet)))));
     }
 
     private List<Op> ops(List<SettingGroup> due, Seen seen, Fleet fleet) {
@@ -141,7 +155,7 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
         for (var group : due) {
             ops = works || interrupted ? Unfinished.of(group).around(seen, ops) : ops;
         }
-        return Lists.concat(before(due, seen, fleet), ops);
+        return ops;
     }
 
     /** A script in which {@code phase} runs a phase of {@code kubeadm init} with the documents of a definition. */

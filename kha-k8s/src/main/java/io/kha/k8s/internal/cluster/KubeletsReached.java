@@ -41,7 +41,9 @@ final class KubeletsReached extends ApiCheck {
                         question.getKey().name(),
                         "the API does not reach the kubelet, so `kubectl logs` and `exec` fail for its pods: "
                                 + PodsReached.words(answer),
-                        "let the masters connect to the kubelet's port on this host (TCP 10250); if they can, read `journalctl -u kubelet` there");
+                        answer.body().contains("x509:")
+                                ? "the apiserver refuses the kubelet's certificate: apply a plan with pki.kubeletServingCertificates, or renew the certificate that you gave the kubelet"
+                                : "let the masters connect to the kubelet's port on this host (TCP 10250); if they can, read `journalctl -u kubelet` there");
             }
             if (answer.status() == 0) {
                 return; // after a timeout, the other kubelets were not asked

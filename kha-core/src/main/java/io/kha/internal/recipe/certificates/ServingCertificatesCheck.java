@@ -1,0 +1,72 @@
+package io.kha.internal.recipe.certificates;
+
+import io.kha.Cluster;
+import io.kha.Finding;
+import io.kha.Host;
+import io.kha.internal.model.KubeletServing;
+import io.kha.internal.recipe.base.NamedCheck;
+import io.kha.internal.recipe.components.ServingCertificate;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/** Checks that each kubelet of kubeadm has the right serving certificate and is set to use it, and that the apiservers check it. */
+public final class ServingCertificatesCheck extends NamedCheck {
+    private static final String REMEDY = "apply a plan";
+
+    public ServingCertificatesCheck() {
+        super("pki/kubelets");
+    }
+
+    @Override
+    public Collection<Host> hosts(Cluster cluster) {
+        return ServingCertificate.nodes(cluster);
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return ServingCertificate.reads(scope);
+    }
+
+    @Override
+    public List<Finding> findings(Fleet fleet) {
+        var findings = new ArrayList<Finding>();
+        for (var node : fleet.answering(ServingCertificate.nodes(fleet.cluster()))) {
+            var seen = fleet.seen(node);
+            if (!Roles.isNode(seen)) {
+                continue;
+            }
+            if (ServingCertificate.isUnused(node, fleet)) {
+                findings.add(error(
+                        node.name(),
+                        "the kubelet is not set to serve with the certificate in " + KubeletServing.FILE,
+                        REMEDY));
+            } else {
+                ServingCertificate.reasonToRenew(seen, fleet, Duration.ZERO)
+                        .ifPresent(reason -> findings.add(error(
+                                node.name(),
+                                "the kubelet cannot serve with " + KubeletServing.FILE + ": " + reason,
+                                REMEDY)));
+            }
+            if (seen.get(ServingCertificate.UNREAD.read()).exists()) {
+                findings.add(warning(
+                        node.name(),
+                        "the kubelet has not restarted since its serving certificate was renewed",
+                        REMEDY));
+            }
+            if (ServingCertificate.isUnchecked(node, fleet)) {
+                findings.add(error(
+                        node.name(),
+                        "the apiserver lacks --" + KubeletServing.FLAG
+                                + ", so it does not check the kubelets' certificates",
+                        REMEDY));
+            }
+        }
+        return findings;
+    }
+}

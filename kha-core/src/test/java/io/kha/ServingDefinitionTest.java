@@ -1,0 +1,70 @@
+package io.kha;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.kha.Kubeadm.Component;
+import io.kha.internal.model.KubeletServing;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** The definition of serving certificates for kubelets. */
+class ServingDefinitionTest {
+    private static final Cluster SIGNED = Cluster.of("prod", c -> c.kubernetes("1.34.3")
+            .masters("10.0.0.1")
+            .workers(Host.of("w1", "10.0.0.2"))
+            .network(Cni.flannel("10.244.0.0/16"))
+            .pki(p -> p.kubeletServingCertificates(true).renewBefore(Duration.ofDays(20))));
+
+    private static List<String> refused(Consumer<Cluster.Builder> change) {
+        return assertThrows(InvalidClusterException.class, () -> SIGNED.with(change)).problems().stream()
+                .filter(problem -> problem.severity() == Problem.Severity.ERROR)
+                .map(Problem::where)
+                .toList();
+    }
+
+    @Test
+    void itIsWrittenAndReadAgain() {
+        assertEquals(SIGNED, Definition.parse(Definition.toYaml(SIGNED)));
+        assertNotEquals(SIGNED, SIGNED.with(c -> c.pki(p -> p.kubeletServingCertificates(false))));
+    }
+
+    @Test
+    void allThatWouldReplaceTheCertificatesIsRefusedAtOnce() {
+        assertEquals(
+                List.of(
+                        "kubeadm.extraArgs.apiserver.kubelet-certificate-authority",
+                        "kubeadm.kubelet.serverTLSBootstrap",
+                        "kubeadm.extraArgs.kubelet.tls-cert-file",
+                        "pools[0].kubelet.tlsPrivateKeyFile",
+                        "pools[0].kubeletArgs.node-ip"),
+                refused(c -> c.kubeadm(k -> k.extraArgs(Component.APISERVER, Map.of(KubeletServing.FLAG, "/a"))
+                                .extraArgs(
+                                        Component.KUBELET,
+                                        Map.of("tls-cert-file", "/b", "rotate-server-certificates", "false"))
+                                .kubelet(Map.of("serverTLSBootstrap", true)))
+                        .pools(Pool.masters()
+                                .kubelet(Map.of("tlsPrivateKeyFile", "/c"))
+                                .kubeletArgs(Map.of("node-ip", "::")))));
+    }
+
+    @Test
+    void aKubeadmThatCannotChangeSettingsIsRefused() {
+        assertEquals(List.of(KubeletServing.SETTING), refused(c -> c.kubernetes("1.14.10")));
+    }
+
+    @Test
+    void aCertificateIsForBothFamiliesAndForTheAddressOfAFlag() {
+        var cluster = SIGNED.with(c -> c.dualStack(DualStack.of("fd00:10:244::/56", "fd00:10:96::/112")
+                .address("ip-10-0-0-1", "fd00::1")
+                .address("w1", "fd00::2")));
+        var worker = cluster.host("w1");
+        assertEquals(List.of("10.0.0.2", "fd00::2", "w1"), KubeletServing.names(cluster, worker));
+        var flagged = SIGNED.with(c -> c.pools(Pool.named("a").hosts("w1").kubeletArgs(Map.of("node-ip", "10.1.0.2"))));
+        assertEquals(List.of("10.0.0.2", "10.1.0.2", "w1"), KubeletServing.names(flagged, worker));
+    }
+}
