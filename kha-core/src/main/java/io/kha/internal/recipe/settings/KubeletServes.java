@@ -44,7 +44,8 @@ public final class KubeletServes extends NamedStep implements BatchedStep {
         var unused = Optional.of(FIELDS).filter(fields -> ServingCertificate.isUnused(seen.host(), fleet));
         return UNFINISHED
                 .or(seen, unused)
-                .map(reason -> settings.decide(seen, fleet, Map.of(SettingGroup.KUBELET, reason), ops -> UNFINISHED.around(seen, ops)))
+                .map(reason -> settings.decide(
+                        seen, fleet, Map.of(SettingGroup.KUBELET, reason), ops -> UNFINISHED.around(seen, ops)))
                 .orElseGet(Decision::satisfied);
     }
 }

@@ -110,7 +110,7 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
                             ", ", SettingLines.changed(was, SettingNotes.wanted(group, seen.host(), fleet))))
                     .filter(names -> !names.isEmpty())
                     .or(() -> Optional.ofNullable(found.get(group)))
-.or(() -> unnoted(group, seen, fleet));
+                    .or(() -> unnoted(group, seen, fleet));
             Unfinished.of(group).or(seen, changed).ifPresent(reason -> reasons.put(group, group + " (" + reason + ")"));
         }
         if (reasons.isEmpty()) {
