@@ -175,6 +175,11 @@ public final class Cluster {
         return draft.dnsDomain();
     }
 
+    /** The settings of the cluster's DNS. */
+    public Dns dns() {
+        return draft.dns();
+    }
+
     /** The address of the cluster's DNS service: the tenth address in {@link #serviceSubnet()}. */
     public String clusterDns() {
         return draft.clusterDns();
@@ -402,6 +407,11 @@ public final class Cluster {
         /** Sets the DNS domain of the services. The default is {@code cluster.local}. */
         public Builder dnsDomain(String domain) {
             return set(v -> v.dnsDomain = Objects.requireNonNull(domain, "dnsDomain"));
+        }
+
+        /** Changes the settings of the cluster's DNS: {@code c.dns(d -> d.replicas(3).upstream("10.0.0.2"))}. */
+        public Builder dns(UnaryOperator<Dns> change) {
+            return set(v -> v.dns = Objects.requireNonNull(change.apply(v.dns), "dns"));
         }
 
         /** Sets the container runtime. The default is Docker before Kubernetes 1.24, and containerd from 1.24 on. */

@@ -72,6 +72,7 @@ class HostileTextTest {
                         new Part(Programs.apt(), (c, v) -> c.programs((Programs) v)),
                         new Part(Binaries.units(), (c, v) -> c.binaries((Binaries) v)),
                         new Part(Images.pulled(), (c, v) -> c.images((Images) v)),
+                        new Part(Dns.defaults(), (c, v) -> c.dns(d -> (Dns) v)),
                         new Part(Maintenance.defaults(), (c, v) -> c.maintenance(m -> (Maintenance) v)),
                         new Part(Kubeadm.defaults(), (c, v) -> c.kubeadm((Kubeadm) v)))
                 .flatMap(Part::setters);
@@ -96,7 +97,7 @@ class HostileTextTest {
         assertEquals(
                 "[AptPrograms.key, AptPrograms.uri, AptPrograms.version, Binaries.dnsImage, Binaries.flanneld, Binaries.packages, Builder.controlPlane, Builder.dnsDomain,"
                         + " Builder.kubernetes, Builder.leaving, Builder.masters, Builder.serviceSubnet, Builder.workers, Cni.backend,"
-                        + " Cni.image, Cni.pluginImage, Cni.podSubnet, Etcd.dataDir, Etcd.image, Etcd.members, Images.repository, Kubeadm.auditPolicy, Kubeadm.certSans, Kubeadm.certificatesDir,"
+                        + " Cni.image, Cni.pluginImage, Cni.podSubnet, Dns.upstream, Etcd.dataDir, Etcd.image, Etcd.members, Images.repository, Kubeadm.auditPolicy, Kubeadm.certSans, Kubeadm.certificatesDir,"
                         + " Kubeadm.ignorePreflight, Kubeadm.kubectlUsers, Maintenance.hostUpdate, Maintenance.maxUnavailable, Nginx.image, Vip.on]",
                 names.toString());
     }
@@ -108,6 +109,7 @@ class HostileTextTest {
             refused(good().endpoint(Endpoint.vip("10.0.0.10/" + text).on("eth0")), text);
             refused(good().endpoint(Endpoint.existing(text, 6443)), text);
             refused(good().network(Cni.bridge(text)), text);
+            refused(good().dns(d -> d.zone(text, text).limits(java.util.Map.of(text, text, "cpu", text))), text);
             refused(good().workers(Host.of(text, "10.0.0.2")), text);
             refused(good().pki(p -> p.clusterCa(text, Secret.of(text))), text);
             refused(good().kubeadm(k -> k.kubeProxy(java.util.Map.of(text, 1))), text);

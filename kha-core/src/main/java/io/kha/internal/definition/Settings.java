@@ -145,6 +145,13 @@ final class Settings {
                     Draft::dnsDomain,
                     Cluster.Builder::dnsDomain)
             .key(
+                    "dns",
+                    "{replicas: 3, upstream: [192.168.60.2]}",
+                    "Settings of CoreDNS. What is not set here stays as the cluster has it.",
+                    new SectionCodec<>(DnsSettings.DNS),
+                    Draft::dns,
+                    (builder, dns) -> builder.dns(before -> dns))
+            .key(
                     "serviceProxy",
                     "none",
                     "What leads the addresses of Services to their pods: none for a network that replaces kube-proxy. Default: kube-proxy.",

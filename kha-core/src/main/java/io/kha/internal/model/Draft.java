@@ -5,6 +5,7 @@ import io.kha.Binaries;
 import io.kha.CloudProvider;
 import io.kha.Cni;
 import io.kha.ContainerRuntime;
+import io.kha.Dns;
 import io.kha.DualStack;
 import io.kha.Endpoint;
 import io.kha.Etcd;
@@ -42,6 +43,7 @@ public record Draft(
         String serviceSubnet,
         @Nullable DualStack dualStack,
         String dnsDomain,
+        Dns dns,
         @Nullable ContainerRuntime runtime,
         ServiceProxy serviceProxy,
         @Nullable CloudProvider cloudProvider,
@@ -70,6 +72,7 @@ public record Draft(
                 "10.96.0.0/12",
                 null,
                 "cluster.local",
+                Dns.defaults(),
                 null,
                 ServiceProxy.kubeProxy(),
                 null,
@@ -111,6 +114,7 @@ public record Draft(
                 Ip.canonicalNetwork(serviceSubnet.strip()),
                 dualStack,
                 dnsDomain.strip().toLowerCase(Locale.ROOT),
+                dns,
                 runtime,
                 serviceProxy,
                 cloudProvider,

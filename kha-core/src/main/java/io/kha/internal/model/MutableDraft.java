@@ -5,6 +5,7 @@ import io.kha.Binaries;
 import io.kha.CloudProvider;
 import io.kha.Cni;
 import io.kha.ContainerRuntime;
+import io.kha.Dns;
 import io.kha.DualStack;
 import io.kha.Endpoint;
 import io.kha.Etcd;
@@ -36,6 +37,7 @@ public final class MutableDraft {
     public String serviceSubnet;
     public @Nullable DualStack dualStack;
     public String dnsDomain;
+    public Dns dns;
     public @Nullable ContainerRuntime runtime;
     public Addons addons;
     public Programs programs;
@@ -62,6 +64,7 @@ public final class MutableDraft {
         serviceSubnet = draft.serviceSubnet();
         dualStack = draft.dualStack();
         dnsDomain = draft.dnsDomain();
+        dns = draft.dns();
         runtime = draft.runtime();
         addons = draft.addons();
         programs = draft.programs();
@@ -88,6 +91,7 @@ public final class MutableDraft {
                         serviceSubnet,
                         dualStack,
                         dnsDomain,
+                        dns,
                         runtime,
                         serviceProxy,
                         cloudProvider,

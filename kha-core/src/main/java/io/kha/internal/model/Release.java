@@ -374,9 +374,14 @@ public record Release(Version version) {
         return since(29);
     }
 
+    /** Whether the cluster's DNS is the Deployment coredns, instead of kube-dns. */
+    public boolean hasCoreDns() {
+        return since(11);
+    }
+
     /** The names of the images of the cluster's DNS. */
     public List<String> dnsImages() {
-        return since(11) ? List.of("coredns") : List.of("k8s-dns-kube-dns", "k8s-dns-dnsmasq-nanny", "k8s-dns-sidecar");
+        return hasCoreDns() ? List.of("coredns") : List.of("k8s-dns-kube-dns", "k8s-dns-dnsmasq-nanny", "k8s-dns-sidecar");
     }
 
     // Units from binaries, whose flags are in ControlPlaneFlags and NodeFlags

@@ -31,6 +31,7 @@ public final class Validation {
                 new ExistingEtcdCheck(now),
                 new EndpointCheck(),
                 new NetworkCheck(),
+                new DnsCheck(),
                 new ServiceProxyCheck(),
                 new CloudCheck(),
                 new AddonCheck(),

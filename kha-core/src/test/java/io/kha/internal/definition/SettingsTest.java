@@ -35,6 +35,7 @@ class SettingsTest {
     /** Setters whose key has another name, and setters without a choice. */
     private static final Set<String> OTHERS = Set.of(
             "Builder.controlPlane", // the same as masters
+            "Dns.zone", // zones
             "Vip.keepalived", // the only choice
             "NodeProxy.port", // nodeProxy: PORT
             "Etcd.container", // mode: container
@@ -64,6 +65,7 @@ class SettingsTest {
             Kubeadm.class,
             Pki.class,
             Maintenance.class,
+            io.kha.Dns.class,
             Pool.class,
             Authority.class);
 

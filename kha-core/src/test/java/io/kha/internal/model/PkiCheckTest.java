@@ -85,6 +85,7 @@ class PkiCheckTest {
                                 draft.serviceSubnet(),
                                 null,
                                 draft.dnsDomain(),
+                                draft.dns(),
                                 null,
                                 ServiceProxy.kubeProxy(),
                                 null,

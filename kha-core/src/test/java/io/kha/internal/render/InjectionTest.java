@@ -65,6 +65,7 @@ class InjectionTest {
                     + " Builder.masters, Builder.masters address, Builder.masters name, Builder.serviceSubnet, Builder.workers,"
                     + " Builder.workers address, Builder.workers name, CloudProvider.controller, CloudProvider.providerId, Cluster.name, Cni.backend, Cni.bridge, Cni.flannel,"
                     + " Cni.image, Cni.manifest, Cni.none, Cni.pluginImage, Cni.podSubnet,"
+                    + " Dns.limits key, Dns.limits value, Dns.requests key, Dns.requests value, Dns.upstream, Dns.zone,"
                     + " DualStack.address, DualStack.of, DualStack.podSubnet, DualStack.serviceSubnet, Endpoint.existing, Endpoint.vip, Etcd.dataDir, Etcd.external, Etcd.extraArgs key,"
                     + " Etcd.extraArgs value, Etcd.image, Etcd.members, Etcd.members address, Etcd.members name,"
                     + " ExistingEtcd.caFile, ExistingEtcd.certFile, ExistingEtcd.credentials, ExistingEtcd.endpoints, ExistingEtcd.keyFile,"
@@ -96,6 +97,12 @@ class InjectionTest {
             Map.entry("Pki.frontProxyCa", "the same"),
             Map.entry("CloudProvider.controller", "a whole manifest, which only the API gets"),
             Map.entry("ExistingEtcd.credentials", "certificates and a key, which are taken together and as they are"),
+            Map.entry("Dns.limits key", "only the API gets it, and it is one of three names: DnsDefinitionTest"),
+            Map.entry("Dns.limits value", "only the API gets it, and it is checked as an amount: DnsDefinitionTest"),
+            Map.entry("Dns.requests key", "the same as for limits"),
+            Map.entry("Dns.requests value", "the same as for limits"),
+            Map.entry("Dns.upstream", "only the API gets it, and it is checked as an address: DnsDefinitionTest"),
+            Map.entry("Dns.zone", "a name and an address, which one text is not: DnsDefinitionTest"),
             Map.entry("Pool.labels key", "only the API gets it, and it is checked as a label"),
             Map.entry("Pool.labels value", "only the API gets it, and it is checked as a label"),
             Map.entry("Pool.maxUnavailable", "a number or a share, for the order of work"),

@@ -5,6 +5,7 @@ import io.kha.CloudProvider;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.ContainerRuntime;
+import io.kha.Dns;
 import io.kha.DualStack;
 import io.kha.Endpoint;
 import io.kha.Etcd;
@@ -124,6 +125,7 @@ record Place(String name, Part part, Method method, UnaryOperator<Object> argume
                 new Part("dualstack", DualStack.class, dual, (c, v) -> c.dualStack((DualStack) v)),
                 new Part("programs", Programs.class, apt, (c, v) -> c.programs((Programs) v)),
                 new Part("programs", apt.getClass(), apt, (c, v) -> c.programs((Programs) v)),
+                new Part("dns", Dns.class, Dns.defaults(), (c, v) -> c.dns(d -> (Dns) v)),
                 new Part("images", Images.class, Images.pulled(), (c, v) -> c.images((Images) v)),
                 new Part("kubeadm", Kubeadm.class, Kubeadm.defaults(), (c, v) -> c.kubeadm((Kubeadm) v)),
                 new Part("binaries", Binaries.class, Binaries.units(), (c, v) -> c.binaries((Binaries) v)

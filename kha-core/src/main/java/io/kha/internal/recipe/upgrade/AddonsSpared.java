@@ -2,6 +2,7 @@ package io.kha.internal.recipe.upgrade;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
+import io.kha.Dns;
 import io.kha.Problem;
 import io.kha.internal.adoption.AddonEdits;
 import io.kha.internal.model.Release;
@@ -99,6 +100,9 @@ public final class AddonsSpared extends NamedStep implements MaintenanceStep {
                         addon.name(),
                         "kubeadm " + cluster.kubernetes() + " takes back your changes of " + String.join(", ", lost),
                         "save them with `kubectl -n kube-system get " + addon.kind() + ",ConfigMap " + addon.name()
-                                + " -o yaml`, and make them again after the apply"));
+                                + " -o yaml`, and make them again after the apply"
+                                + (addon.name().equals("coredns") && !cluster.dns().equals(Dns.defaults())
+                                        ? "; what the definition's dns says, the apply sets again at its end"
+                                        : "")));
     }
 }

@@ -3,6 +3,7 @@ package io.kha.k8s.internal.client;
 import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Host;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Cells;
 import io.kha.step.Check;
 import io.kha.step.Decision;
@@ -54,6 +55,9 @@ public final class OlderApi {
 
     /** The placement of a step whose requests suit the release of each cluster. */
     public static Placement of(Placement placement) {
+        if (placement.step() instanceof MaintenanceStep) {
+            return placement; // these are for releases that have today's names, and the engine asks for their type
+        }
         return new Placement(
                 new OfRelease(placement.step()),
                 placement.where(),

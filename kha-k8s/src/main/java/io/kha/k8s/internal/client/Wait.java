@@ -109,6 +109,13 @@ public final class Wait {
         }
     }
 
+    /** Waiting until the workload of a path has replaced its pods, and the new ones are available. */
+    public static Op.AwaitCondition rolledOut(String what, String workload, Duration limit) {
+        int slash = workload.lastIndexOf('/');
+        var list = workload.substring(0, slash) + "?fieldSelector=metadata.name%3D" + workload.substring(slash + 1);
+        return new Op.AwaitCondition(what, list, List.of(), 0, "io.kha/RolledOut", limit, Duration.ofSeconds(1));
+    }
+
     /** Waiting for objects to be Ready, ten minutes at most, asked each second. */
     public static Op.AwaitCondition ready(String what, String path, List<String> names, int atLeast) {
         return new Op.AwaitCondition(

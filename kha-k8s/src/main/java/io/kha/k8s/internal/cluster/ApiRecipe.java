@@ -12,6 +12,7 @@ import io.kha.step.Check;
 import io.kha.step.ClusterApi;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
+import io.kha.step.Seen;
 import io.kha.step.StatusPart;
 import java.util.List;
 import java.util.function.Function;
@@ -45,6 +46,7 @@ public final class ApiRecipe {
                 on(kubeadm(api), new ControlPlaneReady()).after("kubeadm/join-control-plane"),
                 on(kubeadm(ApiRecipe::withKubeProxy), AddonReady.kubeProxy()).after("kubeadm/join"),
                 on(ApiRecipe::withFlannel, AddonReady.flannel()),
+                on(ApiRecipe::withCoreDns, new DnsSet()),
                 on(ApiRecipe::withDns, AddonReady.dns()),
                 on(kubeadm(ApiRecipe::withOneDnsPod), new DnsReplicas()),
                 on(ApiRecipe::withSeveralNodes, new DnsSpread()));
@@ -87,6 +89,22 @@ public final class ApiRecipe {
                 : List.of();
     }
 
+    static boolean hasNetwork(Cluster cluster) {
+        return !withNetwork(cluster).isEmpty();
+    }
+
+    /** Whether new pods can be waited for: kha brings their network, no host is absent, and no cloud's controller is awaited. */
+    static boolean podsCanRun(Seen api, Fleet fleet) {
+        var hosts = fleet.cluster().hosts();
+        return hasNetwork(fleet.cluster())
+                && fleet.answering(hosts).size() == hosts.size()
+                && !CloudInitialized.isAwaited(api, fleet);
+    }
+
+    private static List<Host> withCoreDns(Cluster cluster) {
+        return Addons.hasDns(cluster) && ApiRelease.of(cluster).hasCoreDns() ? List.of(Fleet.API) : List.of();
+    }
+
     private static List<Host> withDns(Cluster cluster) {
         return Addons.hasDns(cluster) ? withNetwork(cluster) : List.of();
     }
@@ -123,6 +141,7 @@ public final class ApiRecipe {
                 new FlannelSubnets(),
                 new PodsReached(),
                 new BothFamilies(),
+                new DnsAsDefined(),
                 new DnsPods(),
                 new DnsLookup());
         return today.stream().map(OlderApi::of).toList();

@@ -24,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** A fleet whose API answered what it is given. */
 final class Given implements Fleet, Seen {
@@ -33,6 +34,7 @@ final class Given implements Fleet, Seen {
     private final Set<Host> silent = new HashSet<>();
     private final Map<String, Map<Read<?>, Object>> told = new HashMap<>();
     private Instant clock = Instant.EPOCH;
+    private @Nullable Connection asked;
 
     Given(Cluster cluster) {
         this.cluster = cluster;
@@ -74,6 +76,12 @@ final class Given implements Fleet, Seen {
         answers.putAll(connection
                 .execute(Batch.reading(check.furtherReads(this)), Watch.NONE)
                 .answers());
+        return this;
+    }
+
+    /** Asks a connection for each answer when it is needed. */
+    Given asking(Connection connection) {
+        asked = connection;
         return this;
     }
 
@@ -173,6 +181,13 @@ final class Given implements Fleet, Seen {
     @Override
     @SuppressWarnings("unchecked")
     public <A> A get(Read<A> read) {
+        if (asked != null && !answers.containsKey(read)) {
+            try {
+                answers.putAll(asked.execute(Batch.reading(List.of(read)), Watch.NONE).answers());
+            } catch (InterruptedException e) {
+                throw new IllegalStateException(e);
+            }
+        }
         if (!answers.containsKey(read)) {
             throw new UnknownRead(API, read, UnknownRead.Why.UNREACHABLE);
         }

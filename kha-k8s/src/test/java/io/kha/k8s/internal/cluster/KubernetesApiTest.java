@@ -29,6 +29,7 @@ import io.kha.k8s.internal.application.Api;
 import io.kha.k8s.internal.application.Deployed;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.json.Yamls;
+import io.kha.k8s.internal.objects.Desired;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
 import io.kha.step.Placement;
@@ -231,6 +232,32 @@ class KubernetesApiTest {
         var config = Doc.parse(
                 read("/api/v1/namespaces/kube-old/configmaps/kube-old-cfg").body());
         assertTrue(config.text("data", "net-conf.json").contains("10.245.0.0/16"), config.toString());
+    }
+
+    @Test
+    void theDnsGetsItsSettingsAndItsDefaultsAgain() throws Exception {
+        var plain = Examples.ha().with(c -> c.network(Cni.none("10.244.0.0/16"))); // no pod runs here
+        var coredns = Desired.of(Addons.manifest(plain));
+        coredns.forEach(object -> assertTrue(done(object.apply()).ok(), object::name));
+        var before = Doc.parse(read(DnsSpread.DEPLOYMENT).body()).at("spec");
+        var corefile = Doc.parse(read(DnsChanges.CONFIG).body()).at("data");
+        var set = plain.with(c -> c.dns(d -> d.replicas(3)
+                .requests(Map.of("cpu", "0.25"))
+                .limits(Map.of("cpu", "1000m", "memory", "1024Mi"))
+                .upstream("10.0.0.2")
+                .zone("corp.example", "10.0.0.3:5353")));
+        var step = new DnsSet();
+
+        carryOut(new Given(set).asking(api).decide(step));
+        assertEquals(Decision.satisfied(), new Given(set).asking(api).decide(step));
+        var deployment = read(DnsSpread.DEPLOYMENT).body();
+        assertTrue(deployment.contains("\"limits\":{\"cpu\":\"1\",\"memory\":\"1Gi\"}"), deployment);
+
+        carryOut(new Given(plain).asking(api).decide(step));
+        assertEquals(Decision.satisfied(), new Given(plain).asking(api).decide(step));
+        assertEquals(before, Doc.parse(read(DnsSpread.DEPLOYMENT).body()).at("spec"));
+        assertEquals(corefile, Doc.parse(read(DnsChanges.CONFIG).body()).at("data"));
+        coredns.forEach(object -> done(ObjectOps.delete("delete it", object.path())));
     }
 
     @Test

@@ -1,0 +1,228 @@
+package io.kha.k8s.internal.cluster;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonNull;
+import com.google.gson.JsonObject;
+import io.kha.Dns;
+import io.kha.Problem;
+import io.kha.internal.util.Quantities;
+import io.kha.k8s.internal.json.Doc;
+import io.kha.k8s.internal.objects.Corefile;
+import io.kha.step.Seen;
+import io.kha.transport.Digests;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** How CoreDNS differs from the definition, and from the defaults in the settings that the definition has dropped. */
+final class DnsChanges {
+    static final String CONFIG = Records.CONFIG_MAPS + "/coredns";
+    static final String KUBE_DNS = DnsSpread.DEPLOYMENT.replace("coredns", "kube-dns");
+    private static final String CONTAINER = "coredns";
+    private static final String STARTED_WITH = "io.kha/corefile";
+    private static final String REPLICAS = "replicas";
+    private static final String UPSTREAM = "upstream";
+    private static final String ZONES = "zones.";
+
+    /** Those of kubeadm and of kha's own manifest. Any other setting is absent by default, which an empty value stands for. */
+    private static final Map<String, String> DEFAULTS = Map.of(
+            REPLICAS, "2", "requests.cpu", "100m", "requests.memory", "70Mi", "limits.memory", "170Mi", UPSTREAM, "/etc/resolv.conf");
+
+    private final List<String> differences = new ArrayList<>();
+    private final List<Problem> obstacles = new ArrayList<>();
+    private final JsonObject spec = new JsonObject();
+    private final JsonObject resources = new JsonObject();
+    private final Doc deployment;
+    private final Doc container;
+    private final Corefile found;
+    private Corefile corefile;
+
+    /** @param noted the names of the settings that kha has made before */
+    DnsChanges(Dns dns, Collection<String> noted, Seen api) {
+        var wanted = settings(dns);
+        var forwards = forwards(wanted);
+        noted.forEach(name -> wanted.putIfAbsent(name, DEFAULTS.getOrDefault(name, "")));
+        deployment = Doc.object(api, DnsSpread.DEPLOYMENT).orElse(Doc.NOTHING);
+        container = deployment.at("spec", "template", "spec", "containers").items().stream()
+                .filter(each -> each.text("name").equals(CONTAINER))
+                .findFirst()
+                .orElse(Doc.NOTHING);
+        found = new Corefile(Doc.object(api, CONFIG).orElse(Doc.NOTHING).text("data", "Corefile"));
+        corefile = found;
+        if (!container.has()) {
+            if (!dns.equals(Dns.defaults())) {
+                obstacle("dns", absence(api), "remove dns from the definition, or install CoreDNS as kubeadm does");
+            }
+            return;
+        }
+        wanted.forEach(this::set);
+        withinLimits();
+        restart(forwards);
+    }
+
+    /** The settings of a definition, by their names below {@code dns}. */
+    static SortedMap<String, String> settings(Dns dns) {
+        var settings = new TreeMap<String, String>();
+        dns.replicas().ifPresent(pods -> settings.put(REPLICAS, pods.toString()));
+        dns.requests().forEach((name, amount) -> settings.put("requests." + name, amount));
+        dns.limits().forEach((name, amount) -> settings.put("limits." + name, amount));
+        if (!dns.upstream().isEmpty()) {
+            settings.put(UPSTREAM, String.join(" ", dns.upstream()));
+        }
+        dns.zones().forEach((zone, servers) -> settings.put(ZONES + zone, String.join(" ", servers)));
+        return settings;
+    }
+
+    static boolean isInCorefile(String setting) {
+        return setting.equals(UPSTREAM) || setting.startsWith(ZONES);
+    }
+
+    private String absence(Seen api) {
+        if (deployment.has()) {
+            return "the Deployment kube-system/coredns has no container named coredns";
+        }
+        return Doc.object(api, KUBE_DNS).isPresent()
+                ? "the settings are for CoreDNS, but the cluster runs kube-dns"
+                : "the cluster has no Deployment kube-system/coredns that could take the settings";
+    }
+
+    private void set(String name, String value) {
+        if (name.equals(REPLICAS)) {
+            if (differs(name, deployment.text("spec", REPLICAS), value)) {
+                spec.addProperty(REPLICAS, Integer.valueOf(value));
+            }
+        } else if (isInCorefile(name)) {
+            forward(name, name.equals(UPSTREAM) ? Corefile.ROOT : name.substring(ZONES.length()), value);
+        } else if (name.matches("(requests|limits)\\..+")) {
+            var parts = name.split("\\.", 2);
+            var has = container.text("resources", parts[0], parts[1]);
+            // The API writes 0.5 as 500m.
+            if (!Quantities.amount(has).equals(Quantities.amount(value)) && differs(name, has, value)) {
+                child(resources, parts[0]).addProperty(parts[1], value.isEmpty() ? null : value);
+            }
+        }
+    }
+
+    private void forward(String name, String zone, String servers) {
+        var has = String.join(" ", corefile.servers(zone));
+        if (has.equals(servers)) {
+            return;
+        }
+        var edit = "with `kubectl -n kube-system edit configmap coredns`, then plan again";
+        if (!corefile.has(Corefile.ROOT)) {
+            obstacle("dns." + name, "the Corefile of CoreDNS has no block .:53", "give it one " + edit);
+        } else if (corefile.shares(zone)) {
+            obstacle(
+                    "dns." + name,
+                    "the Corefile of CoreDNS has " + zone + " in one block with other zones or ports, which would change too",
+                    "give it a block of its own " + edit);
+        } else if (differs(name, has, servers)) {
+            corefile = servers.isEmpty() ? corefile.without(zone) : corefile.forwarding(zone, List.of(servers.split(" ")));
+        }
+    }
+
+    private boolean differs(String name, String has, String wanted) {
+        if (!has.equals(wanted)) {
+            differences.add(name + " is " + (has.isEmpty() ? "not set" : has)
+                    + (wanted.isEmpty() ? ", but the definition has dropped it" : ", expected " + wanted));
+        }
+        return !has.equals(wanted);
+    }
+
+    /** The API would refuse the Deployment. */
+    private void withinLimits() {
+        for (var name : List.of("cpu", "memory", "ephemeral-storage")) {
+            var request = amount("requests", name);
+            var limit = amount("limits", name);
+            if (Quantities.exceeds(request, limit)) {
+                obstacle(
+                        "dns",
+                        "the pods of CoreDNS would request " + request + " of " + name + ", above their limit of " + limit,
+                        "set both dns.requests and dns.limits for " + name);
+            }
+        }
+    }
+
+    private String amount(String kind, String name) {
+        return resources.has(kind) && resources.getAsJsonObject(kind).has(name)
+                ? new Doc(resources).text(kind, name)
+                : container.text("resources", kind, name);
+    }
+
+    /** A digest of the settings that are in the Corefile; empty if there are none. */
+    private static String forwards(SortedMap<String, String> settings) {
+        var lines = settings.entrySet().stream().filter(each -> isInCorefile(each.getKey())).toList();
+        return lines.isEmpty() ? "" : digest(lines.toString());
+    }
+
+    /** CoreDNS reloads its file only after minutes, and keeps the old one if the new one is wrong. New pods show that it works. */
+    private void restart(String forwards) {
+        var before = deployment.text("spec", "template", "metadata", "annotations", STARTED_WITH);
+        if (forwards.isEmpty() ? before.isEmpty() : before.startsWith(forwards) && corefile().isEmpty()) {
+            return;
+        }
+        if (corefile().isEmpty() && obstacles.isEmpty()) {
+            differences.add("the pods have not been restarted with the Corefile");
+        }
+        child(child(child(spec, "template"), "metadata"), "annotations")
+                .addProperty(STARTED_WITH, forwards.isEmpty() ? null : forwards + "-" + digest(before));
+    }
+
+    private static String digest(String text) {
+        return Digests.sha256(text.getBytes(StandardCharsets.UTF_8)).substring(0, 16);
+    }
+
+    private static JsonObject child(JsonObject parent, String key) {
+        if (!parent.has(key)) {
+            parent.add(key, new JsonObject());
+        }
+        return parent.getAsJsonObject(key);
+    }
+
+    private void obstacle(String where, String what, String remedy) {
+        obstacles.add(Problem.error(where, what, remedy));
+    }
+
+    /** Each difference in words. */
+    List<String> differences() {
+        return List.copyOf(differences);
+    }
+
+    /** Why the changes cannot be made. */
+    List<Problem> obstacles() {
+        return List.copyOf(obstacles);
+    }
+
+    boolean isPaused() {
+        return deployment.text("spec", "paused").equals("true");
+    }
+
+    /** The new Corefile, if it changes. */
+    Optional<String> corefile() {
+        return corefile.equals(found) ? Optional.empty() : Optional.of(corefile.text());
+    }
+
+    /** The strategic merge patch of the Deployment, if it changes. */
+    Optional<String> patch() {
+        var patch = new JsonObject();
+        var all = spec.deepCopy();
+        patch.add("spec", all);
+        if (!resources.keySet().isEmpty()) {
+            var containers = new JsonArray();
+            var own = new JsonObject();
+            own.addProperty("name", CONTAINER);
+            own.add("resources", resources);
+            containers.add(own);
+            child(child(all, "template"), "spec").add("containers", containers);
+        }
+        if (all.has("template")) { // without the label, dns/spread looks at the new pods anew
+            child(child(child(all, "template"), "metadata"), "labels").add(DnsSpread.LABEL, JsonNull.INSTANCE);
+        }
+        return all.keySet().isEmpty() ? Optional.empty() : Optional.of(patch.toString());
+    }
+}

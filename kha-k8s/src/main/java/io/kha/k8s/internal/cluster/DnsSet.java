@@ -1,0 +1,134 @@
+package io.kha.k8s.internal.cluster;
+
+import io.kha.Cluster;
+import io.kha.Dns;
+import io.kha.internal.step.MaintenanceStep;
+import io.kha.k8s.internal.client.Wait;
+import io.kha.k8s.internal.json.Doc;
+import io.kha.k8s.internal.objects.ObjectOps;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * {@code dns/settings}: CoreDNS has the definition's settings, and its defaults for those that the definition has dropped. A setting is
+ * recorded before it is made, and forgotten after it is undone, so an apply may end at any point.
+ */
+final class DnsSet extends ApiStep implements MaintenanceStep {
+    static final String ID = "dns/settings";
+    private static final String RECORD = "dns";
+    private static final String NOTE = "note which settings of the DNS the definition has";
+
+    DnsSet() {
+        super(ID, "the DNS has its settings");
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return scope.cluster().dns().equals(Dns.defaults())
+                ? List.of(Records.ALL)
+                : List.of(Records.ALL, new Read.Api(DnsSpread.DEPLOYMENT), new Read.Api(DnsChanges.CONFIG));
+    }
+
+    private static Set<String> noted(Seen seen) {
+        return new TreeSet<>(Records.all(seen).getOrDefault(RECORD, List.of()));
+    }
+
+    private static Set<String> union(Set<String> some, Set<String> others) {
+        return new TreeSet<>(Stream.concat(some.stream(), others.stream()).toList());
+    }
+
+    @Override
+    Decision decideOnAnswers(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var noted = noted(seen);
+        var wanted = DnsChanges.settings(cluster.dns()).keySet();
+        var both = union(noted, wanted);
+        if (both.isEmpty()) {
+            return Decision.satisfied();
+        }
+        var changes = new DnsChanges(cluster.dns(), noted, seen);
+        if (!changes.obstacles().isEmpty()) {
+            var first = changes.obstacles().get(0);
+            return Decision.refused(first.where(), first.what(), first.remedy());
+        }
+        var ops = new ArrayList<Op>();
+        if (!noted.equals(both)) {
+            ops.add(Records.write(NOTE, RECORD, both, !noted.isEmpty(), cluster));
+        }
+        changes.corefile()
+                .map(text -> Doc.of(Map.of("data", Map.of("Corefile", text))).toString())
+                .ifPresent(patch -> ops.add(corefile(Content.of(patch))));
+        changes.patch().ifPresent(patch -> ops.add(deployment(Content.of(patch))));
+        if (!wanted.equals(both)) {
+            ops.add(Records.write(NOTE, RECORD, wanted, true, cluster));
+        }
+        if (changes.patch().isPresent() && !changes.isPaused() && ApiRecipe.podsCanRun(seen, fleet)) {
+            ops.add(rolledOut());
+        }
+        var reason = String.join("; ", changes.differences());
+        return Decision.of(reason.isEmpty() ? "the definition has other settings than kha has noted" : reason, ops);
+    }
+
+    /** Where a restore is about to bring an older record, the next plan undoes what that one has beyond the definition. */
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        var cluster = fleet.cluster();
+        var wanted = DnsChanges.settings(cluster.dns()).keySet();
+        var noted = Records.ifKnown(() -> noted(seen));
+        var both = union(noted.orElse(Set.of()), wanted);
+        if (both.isEmpty()) {
+            return Decision.satisfied();
+        }
+        var unsure = noted.isEmpty() && fleet.answers(Fleet.API);
+        var ops = new ArrayList<Op>();
+        if (!noted.orElse(Set.of()).equals(both)) {
+            ops.addAll(notes(cluster));
+        }
+        if (unsure || both.stream().anyMatch(DnsChanges::isInCorefile)) {
+            ops.add(corefile(new Content.Later("the Corefile with the definition's servers")));
+        }
+        ops.add(deployment(new Content.Later("the settings that differ")));
+        if (unsure || !wanted.equals(both)) {
+            ops.add(wanted.isEmpty()
+                    ? Records.write(NOTE, RECORD, wanted, true, cluster)
+                    : Records.writeLater(NOTE, RECORD, true, cluster));
+        }
+        if (ApiRecipe.hasNetwork(cluster)) {
+            ops.add(rolledOut());
+        }
+        return Decision.change(OPEN, ops);
+    }
+
+    /** Without server-side apply, the request depends on whether the record exists. */
+    private static List<Op> notes(Cluster cluster) {
+        return Stream.of(false, true)
+                .map(exists -> Records.writeLater(NOTE, RECORD, exists, cluster))
+                .distinct()
+                .toList();
+    }
+
+    private static Op corefile(Content patch) {
+        return ObjectOps.merge("set the servers in the Corefile", DnsChanges.CONFIG, patch);
+    }
+
+    private static Op deployment(Content patch) {
+        return ObjectOps.strategic("give the DNS pods their settings", DnsSpread.DEPLOYMENT, patch);
+    }
+
+    private static Op rolledOut() {
+        return Wait.rolledOut("the DNS runs with its settings", DnsSpread.DEPLOYMENT, Duration.ofMinutes(10));
+    }
+}

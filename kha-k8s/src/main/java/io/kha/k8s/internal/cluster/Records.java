@@ -1,0 +1,84 @@
+package io.kha.k8s.internal.cluster;
+
+import com.google.gson.JsonObject;
+import io.kha.Cluster;
+import io.kha.k8s.internal.client.ApiRelease;
+import io.kha.k8s.internal.json.Doc;
+import io.kha.k8s.internal.objects.ObjectOps;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * What kha has set in a cluster, so that it can undo what a definition drops. Each record is a list of lines in a ConfigMap: backups have
+ * it together with what it tells of, and one request reads them all.
+ */
+final class Records {
+    static final String CONFIG_MAPS = "/api/v1/namespaces/kube-system/configmaps";
+    static final Read.Api ALL = new Read.Api(CONFIG_MAPS + "?labelSelector=io.kha%2Frecord");
+    private static final String PREFIX = "kha-";
+
+    private Records() {}
+
+    /** The lines of all records, by their names. */
+    static SortedMap<String, List<String>> all(Seen api) {
+        var all = new TreeMap<String, List<String>>();
+        Doc.list(api, ALL.path()).stream()
+                .filter(map -> map.name().startsWith(PREFIX))
+                .forEach(map -> all.put(
+                        map.name().substring(PREFIX.length()),
+                        map.text("data", "lines").lines().toList()));
+        return all;
+    }
+
+    /** For a step's bound: a value that is made of answers; empty if only the apply will have these. */
+    static <T> Optional<T> ifKnown(Supplier<T> value) {
+        try {
+            return Optional.of(value.get());
+        } catch (UnknownRead u) {
+            if (u.why() == UnknownRead.Why.UNASKED) {
+                throw u;
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** Writes a record, or deletes one that has no lines. */
+    static Op write(String what, String name, Collection<String> lines, boolean exists, Cluster cluster) {
+        if (lines.isEmpty()) {
+            return ObjectOps.delete(what, path(name));
+        }
+        var map = new JsonObject();
+        map.addProperty("apiVersion", "v1");
+        map.addProperty("kind", "ConfigMap");
+        map.add("metadata", Doc.parse("{\"labels\":{\"io.kha/record\":\"true\"}}").json());
+        map.getAsJsonObject("metadata").addProperty("name", PREFIX + name);
+        map.add("data", new JsonObject());
+        map.getAsJsonObject("data").addProperty("lines", String.join("\n", lines) + "\n");
+        return write(what, name, Content.of(map.toString()), exists, cluster);
+    }
+
+    /** The same for lines that only the apply will know. */
+    static Op writeLater(String what, String name, boolean exists, Cluster cluster) {
+        return write(what, name, new Content.Later("a list of names"), exists, cluster);
+    }
+
+    private static Op write(String what, String name, Content body, boolean exists, Cluster cluster) {
+        if (ApiRelease.of(cluster).hasServerSideApply()) {
+            return ObjectOps.apply(what, path(name), body);
+        }
+        return exists ? ObjectOps.merge(what, path(name), body) : ObjectOps.create(what, CONFIG_MAPS, path(name), body);
+    }
+
+    private static String path(String name) {
+        return CONFIG_MAPS + "/" + PREFIX + name;
+    }
+}
