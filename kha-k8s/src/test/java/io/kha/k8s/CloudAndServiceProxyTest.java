@@ -210,7 +210,9 @@ class CloudAndServiceProxyTest extends WithSnapshots {
         start(SimulatedFleet.of(hosts));
         apply(kha.plan(cluster));
         assertTrue(kha.plan(cluster).isUpToDate());
-        says("install the cloud's controller", kha.verify(cluster).findings());
+        var findings = kha.verify(cluster).findings();
+        says("install the cloud's controller", findings);
+        assertTrue(findings.stream().allMatch(finding -> finding.check().equals("cloud/nodes")), findings::toString);
         var warnings = kha.resetHosts(cluster, "ip-10-0-0-6").problems().toString();
         assertFalse(warnings.contains("kubectl taint"), warnings);
 
