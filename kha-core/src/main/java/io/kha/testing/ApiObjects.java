@@ -39,6 +39,11 @@ final class ApiObjects {
         return version;
     }
 
+    /** A time for an object. Only the order is true: the fleet's clock may stand still through a whole apply. */
+    String now() {
+        return Instant.EPOCH.plusMillis(version).toString();
+    }
+
     /** Stores an object, with the metadata that the API gives. */
     ObjectNode put(ApiPath path, ObjectNode object) {
         if (isFull()) {
@@ -55,9 +60,7 @@ final class ApiObjects {
             metadata.put("uid", "00000000-0000-4000-8000-" + String.format("%012d", version));
             metadata.put("generation", 1);
             if (List.of("nodes", "pods").contains(path.resource())) {
-                // Only the order is true: the fleet's clock may stand still through a whole apply.
-                metadata.put(
-                        "creationTimestamp", Instant.EPOCH.plusMillis(version).toString());
+                metadata.put("creationTimestamp", now());
             }
         } else {
             boolean same = old.path("spec").equals(object.path("spec"));

@@ -44,11 +44,12 @@ final class Controllers {
         var managers = leases.lead("kube-controller-manager");
         leases.lead("kube-scheduler");
         var pods = new LinkedHashMap<String, ObjectNode>();
+        var replicas = new Replicas(objects, this::alive, pods);
         staticPods(pods);
         if (managers) {
             expire();
             new Admission(objects).publishEndpoints();
-            new Replicas(objects, this::alive, pods).run();
+            replicas.run();
             CloudController.run(objects, pods.values());
             var gone = new TreeSet<String>();
             objects.list("pods", "").stream().filter(p -> !stays(p)).forEach(p -> gone.add(key(p)));
@@ -56,6 +57,7 @@ final class Controllers {
             gone.forEach(k -> objects.remove(pod(k)));
         }
         pods.forEach((key, pod) -> objects.put(pod(key), pod));
+        replicas.noteEnds();
         nodes();
         new Admission(objects).publishEndpoints();
         Evictions.countBudgets(objects);

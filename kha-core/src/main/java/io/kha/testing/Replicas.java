@@ -2,6 +2,9 @@ package io.kha.testing;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.util.Lists;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -13,6 +16,7 @@ final class Replicas {
     private final Predicate<String> alive;
     private final Map<String, ObjectNode> pods;
     private final Admission admission;
+    private final List<ObjectNode> endedRollouts = new ArrayList<>();
 
     /** @param pods gets the pods that are to exist, by {@code namespace/name} */
     Replicas(ApiObjects objects, Predicate<String> alive, Map<String, ObjectNode> pods) {
@@ -25,6 +29,11 @@ final class Replicas {
     void run() {
         objects.list("daemonsets", "").forEach(this::daemonSet);
         objects.list("deployments", "").forEach(this::deployment);
+    }
+
+    /** Gives the rollouts that have ended their time, which is after that of their pods. Call it when these are stored. */
+    void noteEnds() {
+        endedRollouts.forEach(condition -> condition.put("lastUpdateTime", objects.now()));
     }
 
     private void daemonSet(ObjectNode set) {
@@ -95,7 +104,26 @@ final class Replicas {
                 .put("status", "True")
                 .put("reason", "FailedCreate")
                 .put("message", message));
+        progress(deployment, ready).ifPresent(condition -> status.withArray("/conditions").add(condition));
         objects.put(Controllers.path("apps/v1", "deployments", deployment), next);
+    }
+
+    /** The condition of a rollout that has ended. It stays as it is until the template changes. */
+    private Optional<JsonNode> progress(ObjectNode deployment, int ready) {
+        var message = "ReplicaSet \"" + name(deployment) + "-" + hash(deployment.at("/spec/template")) + "\" has successfully progressed.";
+        var old = Lists.stream(deployment.at("/status/conditions"))
+                .filter(condition -> condition.path("message").asText().equals(message))
+                .findFirst();
+        if (old.isPresent() || ready < deployment.at("/spec/replicas").asInt(1)) {
+            return old;
+        }
+        var ended = Json.object().put("type", "Progressing").put("status", "True");
+        endedRollouts.add(ended.put("reason", "NewReplicaSetAvailable").put("message", message));
+        return Optional.of(ended);
+    }
+
+    private static String hash(JsonNode template) {
+        return Controllers.digest(template.toString(), 10);
     }
 
     private Optional<String> obstacle(ObjectNode node, JsonNode spec) {
@@ -130,7 +158,7 @@ final class Replicas {
         var template = owner.at("/spec/template");
         var pod = template instanceof ObjectNode t ? t.deepCopy() : Json.object();
         Credentials.mount(pod);
-        var hash = Controllers.digest(template.toString(), 10);
+        var hash = hash(template);
         var controller = name(owner) + (replicas ? "-" + hash : "");
         pod.put("apiVersion", "v1").put("kind", "Pod");
         pod.withObject("/metadata")

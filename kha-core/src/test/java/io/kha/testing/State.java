@@ -84,6 +84,7 @@ final class State {
         }
         copy.withObject("/metadata").remove(List.of("uid", "resourceVersion", "generation", "creationTimestamp"));
         copy.at("/metadata/ownerReferences").forEach(owner -> ((ObjectNode) owner).remove("uid"));
+        copy.at("/status/conditions").forEach(condition -> ((ObjectNode) condition).remove("lastUpdateTime"));
         // Authorities are made by chance, here as in the files.
         return copy.toString().replaceAll("(CERTIFICATE-----|certificate-authority-data: )[\\w+/=\\\\]+", "$1");
     }

@@ -12,7 +12,7 @@ final class Trees {
     /** What differs from run to run, and what recordings leave out of a node or a pod. */
     private static final Pattern GIVEN = Pattern.compile(
             ".*/(bootID|kernelVersion|machineID|osImage|systemUUID|uid|resourceVersion|generation|observedGeneration"
-                    + "|creationTimestamp|renewTime|acquireTime|leaseTransitions|holderIdentity|message|reason|startTime|podIP|hash|pod-template-hash)"
+                    + "|creationTimestamp|lastUpdateTime|renewTime|acquireTime|leaseTransitions|holderIdentity|message|reason|startTime|podIP|hash|pod-template-hash)"
                     + "|.*/spec/volumes|.*/spec/tolerations|.*]/resources|.*/config\\.mirror|.*/ownerReferences\\[[^]]*-\\*]/name"
                     + "|/items\\[coredns-[^]]*]/spec/nodeName|/items\\[[^]]*]/metadata/name");
 

@@ -164,10 +164,8 @@ class BehindProxyTest extends OnTheLab {
                     progress.accept(event);
                 })
                 .orThrow();
-        // drains of a small cluster move all DNS pods to one node
         eventually("healthy", Duration.ofMinutes(3), () -> kha.verify(wanted).findings().stream()
                 .map(Finding::toString)
-                .filter(finding -> !finding.contains("all DNS pods are on this node"))
                 .collect(Collectors.joining("\n")));
         var second = kha.plan(wanted);
         assertTrue(second.isEmpty() && second.errors().isEmpty(), second::diff);

@@ -15,7 +15,6 @@ import io.kha.Progress;
 import io.kha.ServiceProxy;
 import io.kha.Version;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -77,7 +76,7 @@ class CloudTest extends OnTheLab {
             assertEquals(
                     List.of("master-1", "worker-1"),
                     findings.stream()
-                            .filter(f -> f.check().equals("cloud/nodes"))
+                            .filter(f -> f.check().matches("cloud/nodes|dns/.*"))
                             .map(Finding::host)
                             .toList());
             hasNoKubeProxy();
@@ -98,13 +97,7 @@ class CloudTest extends OnTheLab {
             hasNoKubeProxy();
 
             var newer = changed(defined(labAt(Version.parse(lab.get("KHA_LAB_UPGRADES"))), BY_KHA));
-            kha.apply(kha.plan(newer), Progress.console()).orThrow();
-            eventually("healthy", Duration.ofMinutes(1), () -> {
-                var report = kha.verify(newer);
-                return report.healthy() ? "" : report.toString();
-            });
-            var again = kha.plan(newer);
-            assertTrue(again.isUpToDate(), again::diff);
+            become(newer);
             hasNoKubeProxy();
         }
     }

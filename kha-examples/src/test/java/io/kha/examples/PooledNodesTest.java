@@ -51,11 +51,11 @@ class PooledNodesTest extends OnTheLab {
     private final Cluster newer =
             labAt(Version.parse(lab.get("KHA_LAB_UPGRADES"))).cluster().with(c -> c.pools(changed.pools()));
 
-    /** The taints leave the DNS one node that it likes, and verify rightly warns of that. */
+    /** The first taints leave the DNS one node that it likes, and verify rightly warns of that until the upgrade moves the pods. */
     @Override
     void clean(Cluster defined, String what, Duration limit) {
         eventually(what, limit, () -> kha.verify(defined).findings().stream()
-                .filter(finding -> !finding.what().startsWith("all DNS pods are on this node"))
+                .filter(finding -> defined.equals(newer) || !finding.what().startsWith("all DNS pods are on this node"))
                 .map(Object::toString)
                 .collect(Collectors.joining()));
     }

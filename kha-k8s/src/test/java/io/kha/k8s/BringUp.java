@@ -153,7 +153,7 @@ public final class BringUp {
     public Map<String, String> objects() {
         var all = everything();
         all.replaceAll(
-                (name, object) -> object.replaceAll("\"(uid|resourceVersion|creationTimestamp)\":\"[^\"]*\",?", ""));
+                (name, object) -> object.replaceAll("\"(uid|resourceVersion|creationTimestamp|lastUpdateTime)\":\"[^\"]*\",?", ""));
         all.replaceAll((name, text) -> text.replaceAll("(CERTIFICATE-----|authority-data: )[\\w+/=\\\\]+", "$1"));
         return all;
     }

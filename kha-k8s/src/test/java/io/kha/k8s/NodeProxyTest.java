@@ -56,11 +56,9 @@ class NodeProxyTest {
                 .toList();
     }
 
-    /** Two nodes are too few to keep the DNS pods apart when one is away, of which verify warns. */
     private static List<String> findings(Kha kha, Cluster cluster) {
         return kha.verify(cluster).findings().stream()
                 .map(Finding::check)
-                .filter(check -> !check.equals("dns/pods"))
                 .toList();
     }
 

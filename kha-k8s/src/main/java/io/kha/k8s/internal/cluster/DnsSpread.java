@@ -29,8 +29,8 @@ import java.util.stream.Stream;
  * joined. Where it has no affinity of its own it is given one like kubeadm's (from 1.25 on, kubernetes#110593), without which the scheduler may well put
  * both on one node again.
  *
- * <p>Pods that a rollout brought to one node are left there until another set of nodes could take them, or an outage has put one of them in
- * its place since. A label of the pods tells which set it was and which pods they came after: it is read from the cluster, and the new pods
+ * <p>Pods that a rollout brought to one node are left there until another set of nodes could take them, or a drain or an outage has replaced
+ * one since. A label of the pods tells which set it was and which pods they came after: it is read from the cluster, and the new pods
  * are waited for, ten minutes at most, then that none is left that is not Ready.
  *
  * <p>Its place is after {@code dns/ready}: before that the pods need not have nodes. Nothing is done while hosts are accepted as absent,
@@ -77,6 +77,7 @@ final class DnsSpread extends ApiStep {
                 || (before.startsWith(set)
                         && !lost
                         && together(pods)
+                        && !afterRollout(pods, deployment.get())
                         && !beforeNode(pods, known.stream().filter(node -> nodes.contains(node.name()))))) {
             return Decision.satisfied();
         }
@@ -136,6 +137,13 @@ final class DnsSpread extends ApiStep {
 
     private static Instant made(Doc object) {
         return Doc.instant(object.text("metadata", "creationTimestamp"));
+    }
+
+    /** Whether a pod was made after the last rollout had ended, as a drain makes all at once. Such pods do not change the condition's time. */
+    private static boolean afterRollout(Pods pods, Doc deployment) {
+        var progress = deployment.condition("Progressing");
+        return progress.text("reason").equals("NewReplicaSetAvailable")
+                && pods.all().stream().anyMatch(pod -> made(pod).isAfter(Doc.instant(progress.text("lastUpdateTime"))));
     }
 
     /** Whether pods were made by one rollout, rather than one of them in another's place since. */

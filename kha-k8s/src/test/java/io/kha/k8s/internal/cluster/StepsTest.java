@@ -227,6 +227,21 @@ class StepsTest {
     }
 
     @Test
+    void dnsThatADrainHasMovedAtOnceIsRestarted() {
+        var given = dns("m1", "m1").there(NodesReady.NODES, ApiDocs.nodes("m1", "m2"));
+        var roll = assertInstanceOf(Decision.Change.class, given.decide(new DnsSpread())).ops().get(0);
+        var label = Doc.parse(((Content.Text) ((Op.Api) roll).body()).text())
+                .text("spec", "template", "metadata", "labels", DnsSpread.LABEL);
+        var ended = "{\"status\":{\"conditions\":[{\"type\":\"Progressing\",\"reason\":\"NewReplicaSetAvailable\","
+                + "\"lastUpdateTime\":\"2026-11-30T07:00:05Z\"}]},";
+        given.there(DnsSpread.DEPLOYMENT, ended + coredns(label).substring(1));
+        given.there(DnsSpread.PODS, pods("2026-11-30T07:00:04Z", "2026-11-30T07:00:05Z"));
+        assertInstanceOf(Decision.Satisfied.class, given.decide(new DnsSpread()), "the scheduler wants them there");
+        given.there(DnsSpread.PODS, pods("2026-11-30T07:00:06Z", "2026-11-30T07:00:07Z"));
+        assertInstanceOf(Decision.Change.class, given.decide(new DnsSpread()));
+    }
+
+    @Test
     void dnsIsRestartedAfterARestoreOntoBareHosts() {
         var two = ApiDocs.nodes("m1", "m2");
         var given = dns("m1", "former").there(NodesReady.NODES, two);
@@ -269,7 +284,7 @@ class StepsTest {
                 dns("m1", "m1").there(NodesReady.NODES, two).absent(DnsSpread.DEPLOYMENT))) {
             assertInstanceOf(Decision.Satisfied.class, given.decide(new DnsSpread()));
         }
-        for (var key : List.of("node-role.kubernetes.io/control-plane", "node.kubernetes.io/not-ready")) {
+        for (var key : List.of("node-role.kubernetes.io/control-plane", "node.kubernetes.io/not-ready", "node.kubernetes.io/unschedulable")) {
             var given = dns("m1", "m1").there(NodesReady.NODES, with("m2", taint(key)));
             assertInstanceOf(Decision.Change.class, given.decide(new DnsSpread()), key);
         }
