@@ -3,6 +3,7 @@ package io.kha.k8s.internal.cluster;
 import io.kha.Cluster;
 import io.kha.Dns;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.k8s.internal.client.Wait;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.ObjectOps;
@@ -82,13 +83,14 @@ final class DnsSet extends ApiStep implements MaintenanceStep {
         return Decision.of(reason.isEmpty() ? "the definition has other settings than kha has noted" : reason, ops);
     }
 
-    /** Where a restore is about to bring an older record, the next plan undoes what that one has beyond the definition. */
+    /** If only the record that a restore brings has settings, the next plan undoes them. */
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
         var cluster = fleet.cluster();
         var wanted = DnsChanges.settings(cluster.dns()).keySet();
         var noted = Records.ifKnown(() -> noted(seen));
-        var both = union(noted.orElse(Set.of()), wanted);
+        var now = Records.ifKnown(() -> noted(PlannedFleet.unchanged(fleet).seen(Fleet.API)));
+        var both = union(now.orElse(Set.of()), wanted);
         if (both.isEmpty()) {
             return Decision.satisfied();
         }

@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import io.kha.Cluster;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.Doc;
+import io.kha.k8s.internal.json.UnexpectedAnswer;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
@@ -48,6 +49,8 @@ final class Records {
                 throw u;
             }
             return Optional.empty();
+        } catch (UnexpectedAnswer e) {
+            return Optional.empty(); // an API that fails must not keep a restore from being planned
         }
     }
 
