@@ -83,7 +83,10 @@ class DnsDefinitionTest {
         var random = new Random(1);
         for (int i = 0; i < 200; i++) {
             long n = 1L + random.nextInt(5000);
-            assertEquals(0, BigDecimal.valueOf(n << 20).compareTo(Quantities.amount(n + "Mi").orElseThrow()));
+            assertEquals(
+                    0,
+                    BigDecimal.valueOf(n << 20)
+                            .compareTo(Quantities.amount(n + "Mi").orElseThrow()));
             assertEquals(Quantities.amount(n + "Gi"), Quantities.amount(n * 1024 + "Mi"));
             assertEquals(Quantities.amount(n + "M"), Quantities.amount(n + "e6"));
             assertEquals(Quantities.amount(n + "k"), Quantities.amount(n + "000"));

@@ -104,13 +104,15 @@ final class Replicas {
                 .put("status", "True")
                 .put("reason", "FailedCreate")
                 .put("message", message));
-        progress(deployment, ready).ifPresent(condition -> status.withArray("/conditions").add(condition));
+        progress(deployment, ready)
+                .ifPresent(condition -> status.withArray("/conditions").add(condition));
         objects.put(Controllers.path("apps/v1", "deployments", deployment), next);
     }
 
     /** The condition of a rollout that has ended. It stays as it is until the template changes. */
     private Optional<JsonNode> progress(ObjectNode deployment, int ready) {
-        var message = "ReplicaSet \"" + name(deployment) + "-" + hash(deployment.at("/spec/template")) + "\" has successfully progressed.";
+        var message = "ReplicaSet \"" + name(deployment) + "-" + hash(deployment.at("/spec/template"))
+                + "\" has successfully progressed.";
         var old = Lists.stream(deployment.at("/status/conditions"))
                 .filter(condition -> condition.path("message").asText().equals(message))
                 .findFirst();

@@ -65,11 +65,15 @@ class DnsTest {
     }
 
     private Doc resources() {
-        return get(DNS).at("spec", "template", "spec", "containers").items().get(0).at("resources");
+        return get(DNS).at("spec", "template", "spec", "containers")
+                .items()
+                .get(0)
+                .at("resources");
     }
 
     private void patch(String path, String patch) {
-        assertTrue(fleet.ask("PATCH", path, "application/strategic-merge-patch+json", patch).found());
+        assertTrue(fleet.ask("PATCH", path, "application/strategic-merge-patch+json", patch)
+                .found());
     }
 
     private static void says(Object text, String words) {
@@ -87,7 +91,8 @@ class DnsTest {
     void theDefinitionWins_whatItDropsGoesBack_andAllElseStaysTheUsers() {
         var plain = at("1.34.3");
         given(Built.fleet(plain));
-        var own = "# ours\n.:53 {\n    log\n    forward . /etc/resolv.conf\n}\nown.example {\n    forward . 10.2.0.2\n}\n";
+        var own =
+                "# ours\n.:53 {\n    log\n    forward . /etc/resolv.conf\n}\nown.example {\n    forward . 10.2.0.2\n}\n";
         patch(MAPS + "coredns", Doc.of(Map.of("data", Map.of("Corefile", own))).toString());
         patch(DNS, "{spec: {template: {spec: {containers: [{name: coredns, resources: {requests: {cpu: 250m}}}]}}}}");
 
@@ -128,7 +133,8 @@ class DnsTest {
 
     @Test
     void aNewClusterFromBinariesHasThem_alsoWithAnotherImage() {
-        var cluster = with(at("1.34.3"), ALL).with(c -> c.programs(Built.PROGRAMS).binaries(Binaries.units()));
+        var cluster =
+                with(at("1.34.3"), ALL).with(c -> c.programs(Built.PROGRAMS).binaries(Binaries.units()));
         given(SimulatedFleet.of(cluster));
         Converged.to(kha, cluster);
         hasAll();
@@ -149,7 +155,8 @@ class DnsTest {
         var plain = at("1.34.3");
         given(Built.fleet(plain));
         says(
-                kha.plan(with(plain, Dns.defaults().requests(Map.of("memory", "200Mi")))).errors(),
+                kha.plan(with(plain, Dns.defaults().requests(Map.of("memory", "200Mi"))))
+                        .errors(),
                 "would request 200Mi of memory, above their limit of 170Mi");
         patch(MAPS + "coredns", "{data: {Corefile: \".:53 {\\n}\\ncorp.example b.example {\\n}\\n\"}}");
         says(kha.plan(with(plain, ALL)).errors(), "has corp.example in one block with other zones");

@@ -25,7 +25,10 @@ final class DnsCheck implements Check {
         }
         var binaries = draft.binaries();
         if (binaries != null && !binaries.hasDns()) {
-            findings.error("dns", "the cluster has no DNS that could take these settings", "remove dns, or let binaries install the DNS");
+            findings.error(
+                    "dns",
+                    "the cluster has no DNS that could take these settings",
+                    "remove dns, or let binaries install the DNS");
         } else if (draft.version().filter(v -> !new Release(v).hasCoreDns()).isPresent()) {
             findings.error(
                     "dns",
@@ -38,7 +41,10 @@ final class DnsCheck implements Check {
         dns.requests().forEach((name, request) -> {
             var limit = dns.limits().getOrDefault(name, "");
             if (Quantities.exceeds(request, limit)) {
-                findings.error("dns.requests", "the request " + request + " is above the limit " + limit, "raise the limit, or lower the request");
+                findings.error(
+                        "dns.requests",
+                        "the request " + request + " is above the limit " + limit,
+                        "raise the limit, or lower the request");
             }
         });
         servers("dns.upstream", dns.upstream(), draft, findings);
@@ -47,22 +53,28 @@ final class DnsCheck implements Check {
 
     private static void replicas(int pods, Findings findings) {
         if (pods < 1 || pods > MOST_PODS) {
-            findings.error("dns.replicas", "the DNS cannot have " + pods + " pods", "give a number from 1 to " + MOST_PODS);
+            findings.error(
+                    "dns.replicas", "the DNS cannot have " + pods + " pods", "give a number from 1 to " + MOST_PODS);
         }
     }
 
     private static void quantities(String where, Map<String, String> quantities, Findings findings) {
         quantities.forEach((name, text) -> {
-            var amount = Quantities.amount(text).filter(a -> a.signum() > 0 && a.scale() <= 3); // the API rounds finer ones
+            var amount =
+                    Quantities.amount(text).filter(a -> a.signum() > 0 && a.scale() <= 3); // the API rounds finer ones
             if (!RESOURCES.contains(name)) {
-                findings.error(where, Shown.quoted(name) + " is no resource of the DNS", "use " + String.join(", ", RESOURCES));
+                findings.error(
+                        where,
+                        Shown.quoted(name) + " is no resource of the DNS",
+                        "use " + String.join(", ", RESOURCES));
             } else if (amount.isEmpty()) {
                 findings.error(
                         where,
                         Shown.quoted(text) + " is not an amount of " + name,
                         name.equals("cpu") ? "write it as 200m or 0.2" : "write it as 200Mi or 1Gi");
             } else if (name.equals("memory") && amount.get().compareTo(LEAST_MEMORY) < 0) {
-                findings.error(where, "CoreDNS needs more memory than " + text, "give 16Mi or more, with the unit Mi or Gi");
+                findings.error(
+                        where, "CoreDNS needs more memory than " + text, "give 16Mi or more, with the unit Mi or Gi");
             }
         });
     }
@@ -77,7 +89,10 @@ final class DnsCheck implements Check {
                     "the servers of " + zone + " would be asked for the cluster's own names in svc." + domain,
                     "name zones that do not overlap with it, or make these servers the upstream ones");
         } else if (servers.isEmpty()) {
-            findings.error("dns.zones", "the zone " + zone + " has no name server", "give it the address of one, or remove the zone");
+            findings.error(
+                    "dns.zones",
+                    "the zone " + zone + " has no name server",
+                    "give it the address of one, or remove the zone");
         }
         servers("dns.zones", servers, draft, findings);
     }
@@ -88,7 +103,8 @@ final class DnsCheck implements Check {
 
     private static void servers(String where, List<String> servers, Draft draft, Findings findings) {
         if (servers.size() > MOST_SERVERS) {
-            findings.error(where, "CoreDNS takes " + MOST_SERVERS + " servers at most, not " + servers.size(), "remove some");
+            findings.error(
+                    where, "CoreDNS takes " + MOST_SERVERS + " servers at most, not " + servers.size(), "remove some");
         }
         var own = Ip.network(draft.serviceSubnet()).map(subnet -> draft.clusterDns());
         for (var server : servers) {

@@ -381,7 +381,9 @@ public record Release(Version version) {
 
     /** The names of the images of the cluster's DNS. */
     public List<String> dnsImages() {
-        return hasCoreDns() ? List.of("coredns") : List.of("k8s-dns-kube-dns", "k8s-dns-dnsmasq-nanny", "k8s-dns-sidecar");
+        return hasCoreDns()
+                ? List.of("coredns")
+                : List.of("k8s-dns-kube-dns", "k8s-dns-dnsmasq-nanny", "k8s-dns-sidecar");
     }
 
     // Units from binaries, whose flags are in ControlPlaneFlags and NodeFlags

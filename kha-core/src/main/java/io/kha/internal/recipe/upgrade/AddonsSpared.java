@@ -101,7 +101,8 @@ public final class AddonsSpared extends NamedStep implements MaintenanceStep {
                         "kubeadm " + cluster.kubernetes() + " takes back your changes of " + String.join(", ", lost),
                         "save them with `kubectl -n kube-system get " + addon.kind() + ",ConfigMap " + addon.name()
                                 + " -o yaml`, and make them again after the apply"
-                                + (addon.name().equals("coredns") && !cluster.dns().equals(Dns.defaults())
+                                + (addon.name().equals("coredns")
+                                                && !cluster.dns().equals(Dns.defaults())
                                         ? "; what the definition's dns says, the apply sets again at its end"
                                         : "")));
     }

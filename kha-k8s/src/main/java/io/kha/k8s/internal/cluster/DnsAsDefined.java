@@ -26,7 +26,8 @@ final class DnsAsDefined extends ApiCheck {
 
     @Override
     void find(Seen api, Fleet fleet, Findings findings) {
-        if (Doc.object(api, DnsSpread.DEPLOYMENT).isEmpty() && Doc.object(api, DnsChanges.KUBE_DNS).isEmpty()) {
+        if (Doc.object(api, DnsSpread.DEPLOYMENT).isEmpty()
+                && Doc.object(api, DnsChanges.KUBE_DNS).isEmpty()) {
             return; // dns/pods tells that there is no DNS
         }
         var changes = new DnsChanges(fleet.cluster().dns(), List.of(), api);

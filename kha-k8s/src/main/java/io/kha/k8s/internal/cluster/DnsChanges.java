@@ -31,7 +31,16 @@ final class DnsChanges {
 
     /** Those of kubeadm and of kha's own manifest. Any other setting is absent by default, which an empty value stands for. */
     private static final Map<String, String> DEFAULTS = Map.of(
-            REPLICAS, "2", "requests.cpu", "100m", "requests.memory", "70Mi", "limits.memory", "170Mi", UPSTREAM, "/etc/resolv.conf");
+            REPLICAS,
+            "2",
+            "requests.cpu",
+            "100m",
+            "requests.memory",
+            "70Mi",
+            "limits.memory",
+            "170Mi",
+            UPSTREAM,
+            "/etc/resolv.conf");
 
     private final List<String> differences = new ArrayList<>();
     private final List<Problem> obstacles = new ArrayList<>();
@@ -119,10 +128,12 @@ final class DnsChanges {
         } else if (corefile.shares(zone)) {
             obstacle(
                     "dns." + name,
-                    "the Corefile of CoreDNS has " + zone + " in one block with other zones or ports, which would change too",
+                    "the Corefile of CoreDNS has " + zone
+                            + " in one block with other zones or ports, which would change too",
                     "give it a block of its own " + edit);
         } else if (differs(name, has, servers)) {
-            corefile = servers.isEmpty() ? corefile.without(zone) : corefile.forwarding(zone, List.of(servers.split(" ")));
+            corefile =
+                    servers.isEmpty() ? corefile.without(zone) : corefile.forwarding(zone, List.of(servers.split(" ")));
         }
     }
 
@@ -142,7 +153,8 @@ final class DnsChanges {
             if (Quantities.exceeds(request, limit)) {
                 obstacle(
                         "dns",
-                        "the pods of CoreDNS would request " + request + " of " + name + ", above their limit of " + limit,
+                        "the pods of CoreDNS would request " + request + " of " + name + ", above their limit of "
+                                + limit,
                         "set both dns.requests and dns.limits for " + name);
             }
         }
@@ -156,14 +168,18 @@ final class DnsChanges {
 
     /** A digest of the settings that are in the Corefile; empty if there are none. */
     private static String forwards(SortedMap<String, String> settings) {
-        var lines = settings.entrySet().stream().filter(each -> isInCorefile(each.getKey())).toList();
+        var lines = settings.entrySet().stream()
+                .filter(each -> isInCorefile(each.getKey()))
+                .toList();
         return lines.isEmpty() ? "" : digest(lines.toString());
     }
 
     /** CoreDNS reloads its file only after minutes, and keeps the old one if the new one is wrong. New pods show that it works. */
     private void restart(String forwards) {
         var before = deployment.text("spec", "template", "metadata", "annotations", STARTED_WITH);
-        if (forwards.isEmpty() ? before.isEmpty() : before.startsWith(forwards) && corefile().isEmpty()) {
+        if (forwards.isEmpty()
+                ? before.isEmpty()
+                : before.startsWith(forwards) && corefile().isEmpty()) {
             return;
         }
         if (corefile().isEmpty() && obstacles.isEmpty()) {

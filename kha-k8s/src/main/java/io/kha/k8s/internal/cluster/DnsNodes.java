@@ -12,8 +12,11 @@ final class DnsNodes {
      * The taints that keep no pod of kubeadm's DNS away: it tolerates those of masters ({@code master} before 1.25), and the last two stay for a
      * moment on a node that has become Ready, or takes pods again.
      */
-    private static final Set<String> NO_MATTER =
-            Set.of(NodeRoles.CONTROL_PLANE, NodeRoles.MASTER, "node.kubernetes.io/not-ready", "node.kubernetes.io/unschedulable");
+    private static final Set<String> NO_MATTER = Set.of(
+            NodeRoles.CONTROL_PLANE,
+            NodeRoles.MASTER,
+            "node.kubernetes.io/not-ready",
+            "node.kubernetes.io/unschedulable");
 
     private DnsNodes() {}
 

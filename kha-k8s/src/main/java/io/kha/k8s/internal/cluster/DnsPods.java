@@ -42,7 +42,8 @@ final class DnsPods extends ApiCheck {
                     "the cluster has no DNS",
                     cluster.binaries().isPresent() ? "apply the cluster" : installing("coredns"));
         }
-        if (CloudInitialized.isAwaited(api, fleet) && DnsNodes.of(api).isEmpty()
+        if (CloudInitialized.isAwaited(api, fleet)
+                && DnsNodes.of(api).isEmpty()
                 && pods.stream().allMatch(pod -> pod.text("spec", "nodeName").isEmpty())) {
             return; // cloud/nodes tells why no node takes them
         }

@@ -104,9 +104,10 @@ final class DnsSet extends ApiStep implements MaintenanceStep {
         }
         ops.add(deployment(new Content.Later("the settings that differ")));
         if (unsure || !wanted.equals(both)) {
-            ops.add(wanted.isEmpty()
-                    ? Records.write(NOTE, RECORD, wanted, true, cluster)
-                    : Records.writeLater(NOTE, RECORD, true, cluster));
+            ops.add(
+                    wanted.isEmpty()
+                            ? Records.write(NOTE, RECORD, wanted, true, cluster)
+                            : Records.writeLater(NOTE, RECORD, true, cluster));
         }
         if (ApiRecipe.hasNetwork(cluster)) {
             ops.add(rolledOut());

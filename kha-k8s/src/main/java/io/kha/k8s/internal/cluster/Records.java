@@ -62,7 +62,9 @@ final class Records {
         var map = new JsonObject();
         map.addProperty("apiVersion", "v1");
         map.addProperty("kind", "ConfigMap");
-        map.add("metadata", Doc.parse("{\"labels\":{\"io.kha/record\":\"true\"}}").json());
+        map.add(
+                "metadata",
+                Doc.parse("{\"labels\":{\"io.kha/record\":\"true\"}}").json());
         map.getAsJsonObject("metadata").addProperty("name", PREFIX + name);
         map.add("data", new JsonObject());
         map.getAsJsonObject("data").addProperty("lines", String.join("\n", lines) + "\n");

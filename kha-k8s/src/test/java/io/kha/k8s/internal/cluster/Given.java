@@ -183,7 +183,8 @@ final class Given implements Fleet, Seen {
     public <A> A get(Read<A> read) {
         if (asked != null && !answers.containsKey(read)) {
             try {
-                answers.putAll(asked.execute(Batch.reading(List.of(read)), Watch.NONE).answers());
+                answers.putAll(
+                        asked.execute(Batch.reading(List.of(read)), Watch.NONE).answers());
             } catch (InterruptedException e) {
                 throw new IllegalStateException(e);
             }

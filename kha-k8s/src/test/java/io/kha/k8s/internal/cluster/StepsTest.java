@@ -229,7 +229,9 @@ class StepsTest {
     @Test
     void dnsThatADrainHasMovedAtOnceIsRestarted() {
         var given = dns("m1", "m1").there(NodesReady.NODES, ApiDocs.nodes("m1", "m2"));
-        var roll = assertInstanceOf(Decision.Change.class, given.decide(new DnsSpread())).ops().get(0);
+        var roll = assertInstanceOf(Decision.Change.class, given.decide(new DnsSpread()))
+                .ops()
+                .get(0);
         var label = Doc.parse(((Content.Text) ((Op.Api) roll).body()).text())
                 .text("spec", "template", "metadata", "labels", DnsSpread.LABEL);
         var ended = "{\"status\":{\"conditions\":[{\"type\":\"Progressing\",\"reason\":\"NewReplicaSetAvailable\","
@@ -284,7 +286,10 @@ class StepsTest {
                 dns("m1", "m1").there(NodesReady.NODES, two).absent(DnsSpread.DEPLOYMENT))) {
             assertInstanceOf(Decision.Satisfied.class, given.decide(new DnsSpread()));
         }
-        for (var key : List.of("node-role.kubernetes.io/control-plane", "node.kubernetes.io/not-ready", "node.kubernetes.io/unschedulable")) {
+        for (var key : List.of(
+                "node-role.kubernetes.io/control-plane",
+                "node.kubernetes.io/not-ready",
+                "node.kubernetes.io/unschedulable")) {
             var given = dns("m1", "m1").there(NodesReady.NODES, with("m2", taint(key)));
             assertInstanceOf(Decision.Change.class, given.decide(new DnsSpread()), key);
         }

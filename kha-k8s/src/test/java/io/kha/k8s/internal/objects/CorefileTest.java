@@ -33,7 +33,8 @@ class CorefileTest {
                     .get(random.nextInt(3)));
             Collections.shuffle(lines, random);
             var blocks = new ArrayList<>(List.of(
-                    List.of(".", ".:53", "dns://.:53").get(random.nextInt(3)) + " {\n" + String.join("\n", lines) + "\n}\n",
+                    List.of(".", ".:53", "dns://.:53").get(random.nextInt(3)) + " {\n" + String.join("\n", lines)
+                            + "\n}\n",
                     ".:5353 {\n forward . 10.7.7.7\n}\n",
                     "(snippet) {\n forward . 10.6.6.6\n}\n",
                     "import custom/*.server\n"));
@@ -42,7 +43,9 @@ class CorefileTest {
             var file = new Corefile(text.replace("@", "/etc/resolv.conf"));
 
             assertEquals(List.of("/etc/resolv.conf"), file.servers(Corefile.ROOT), text);
-            assertEquals(text.replace("@", String.join(" ", SERVERS)), file.forwarding(Corefile.ROOT, SERVERS).text());
+            assertEquals(
+                    text.replace("@", String.join(" ", SERVERS)),
+                    file.forwarding(Corefile.ROOT, SERVERS).text());
             var zoned = file.forwarding("corp.example", SERVERS);
             assertEquals(SERVERS, zoned.servers("corp.example"));
             assertEquals(file, zoned.without("corp.example"));
@@ -53,7 +56,9 @@ class CorefileTest {
     void aBlockThatDoesNotForwardGetsTheLine() {
         assertEquals(
                 ".:53 {\n    errors\n    forward . 10.0.0.2\n}",
-                new Corefile(".:53 {\n    errors\n}").forwarding(Corefile.ROOT, List.of("10.0.0.2")).text());
+                new Corefile(".:53 {\n    errors\n}")
+                        .forwarding(Corefile.ROOT, List.of("10.0.0.2"))
+                        .text());
     }
 
     @Test
