@@ -1,5 +1,6 @@
 package io.kha;
 
+import java.time.Instant;
 import io.kha.internal.model.Shown;
 import java.util.List;
 import java.util.Optional;
@@ -51,6 +52,11 @@ public final class EtcdMemberStatus {
         return List.copyOf(values.alarms);
     }
 
+    /** When the member's timer took its newest snapshot. Empty also if the definition has no {@link SnapshotTimer}. */
+    public Optional<Instant> snapshot() {
+        return Optional.ofNullable(values.snapshot);
+    }
+
     /** Returns the name and the state, such as {@code master-1: healthy}. */
     @Override
     public String toString() {
@@ -77,6 +83,9 @@ public final class EtcdMemberStatus {
         @Nullable
         private String version;
 
+        @Nullable
+        private Instant snapshot;
+
         Builder(String name, UnaryOperator<String> shown) {
             this.shown = shown;
             this.name = Shown.visible(name);
@@ -90,6 +99,7 @@ public final class EtcdMemberStatus {
             leader = other.leader;
             learner = other.learner;
             version = other.version;
+            snapshot = other.snapshot;
         }
 
         /** Sets whether the member has a quorum. */
@@ -119,6 +129,12 @@ public final class EtcdMemberStatus {
         /** Sets the size of the database in bytes. */
         public Builder size(long bytes) {
             this.size = bytes;
+            return this;
+        }
+
+        /** Sets when the member's timer took its newest snapshot. */
+        public Builder snapshot(Instant taken) {
+            this.snapshot = taken;
             return this;
         }
 

@@ -5,7 +5,8 @@ import java.time.Instant;
 import java.util.Objects;
 
 /**
- * A snapshot of etcd with the cluster's keys, which kha has kept on a master before an upgrade, a rotation or a restore. Immutable.
+ * A snapshot of etcd on one of the cluster's hosts. Either kha has kept it with the cluster's keys before an upgrade, a rotation or a
+ * restore, or a {@link SnapshotTimer} has taken it. Immutable.
  *
  * @see Kha#snapshots
  */
@@ -18,24 +19,29 @@ public final class KeptSnapshot {
         this.name = name;
     }
 
-    /** The master that has the snapshot. */
+    /** The host that has the snapshot: a master, or for one of a timer a member of etcd. */
     public Host master() {
         return master;
     }
 
-    /** The name of the snapshot's folder in {@code /var/lib/kha/backups}. */
+    /** The name of the snapshot's folder in {@code /var/lib/kha/backups}, or in the timer's folder. */
     public String name() {
         return name.toString();
     }
 
-    /** When the snapshot was taken, by the master's clock. */
+    /** When the snapshot was taken, by its host's clock. */
     public Instant taken() {
         return name.taken();
     }
 
-    /** What kha was about to do: {@code upgrade}, {@code rotation} or {@code restore}. */
+    /** What kha was about to do: {@code upgrade}, {@code rotation} or {@code restore}. For a snapshot of a timer, {@code timer}. */
     public String before() {
         return name.kind();
+    }
+
+    /** Whether a timer took the snapshot. It has no keys then, and gets those of a master when it is copied or restored. */
+    public boolean byTimer() {
+        return name.byTimer();
     }
 
     SnapshotName folder() {

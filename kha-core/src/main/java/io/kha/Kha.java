@@ -493,8 +493,8 @@ public final class Kha implements AutoCloseable {
     }
 
     /**
-     * Returns the snapshots that kha has kept before upgrades, rotations and restores, the newest first. Masters that do not answer are left
-     * out. A reset deletes a master's snapshots, so {@link #copy} one first.
+     * Returns the snapshots that kha has kept before upgrades, rotations and restores, and those of a {@link SnapshotTimer}, the newest first.
+     * Hosts that do not answer are left out. A reset deletes a host's snapshots, so {@link #copy} one first.
      */
     public synchronized List<KeptSnapshot> snapshots(Cluster cluster) {
         return calls.run(() -> new KeptSnapshots(engine, resources.resolved(cluster)).list(KeptSnapshot::new)).stream()
@@ -503,7 +503,8 @@ public final class Kha implements AutoCloseable {
     }
 
     /**
-     * Writes a kept snapshot with its keys into a new backup file, and checks the file. Needs only the snapshot's master.
+     * Writes a kept snapshot with its keys into a new backup file, and checks the file. Needs only the snapshot's host, and for one of
+     * a timer a master with the keys.
      *
      * @return the size of the snapshot in bytes, without compression
      */

@@ -15,6 +15,9 @@ public final class Loss {
     /** The data of an etcd member is replaced by another state, as in a restore. The name is the host's. */
     public static final String ETCD_DATA = "etcd-data";
 
+    /** The snapshots that a member's timer has taken are deleted. The name is the host's. */
+    public static final String SNAPSHOTS = "snapshots";
+
     /** A pod is deleted that no controller creates again. The name is {@code namespace/pod}. */
     public static final String POD = "pod";
 

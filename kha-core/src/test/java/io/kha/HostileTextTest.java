@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
@@ -74,6 +75,7 @@ class HostileTextTest {
                         new Part(Images.pulled(), (c, v) -> c.images((Images) v)),
                         new Part(Dns.defaults(), (c, v) -> c.dns(d -> (Dns) v)),
                         new Part(Maintenance.defaults(), (c, v) -> c.maintenance(m -> (Maintenance) v)),
+                        new Part(SnapshotTimer.every(Duration.ofHours(1)), (c, v) -> c.maintenance(m -> m.snapshots((SnapshotTimer) v))),
                         new Part(Kubeadm.defaults(), (c, v) -> c.kubeadm((Kubeadm) v)))
                 .flatMap(Part::setters);
     }
@@ -98,7 +100,7 @@ class HostileTextTest {
                 "[AptPrograms.key, AptPrograms.uri, AptPrograms.version, Binaries.dnsImage, Binaries.flanneld, Binaries.packages, Builder.controlPlane, Builder.dnsDomain,"
                         + " Builder.kubernetes, Builder.leaving, Builder.masters, Builder.serviceSubnet, Builder.workers, Cni.backend,"
                         + " Cni.image, Cni.pluginImage, Cni.podSubnet, Dns.upstream, Etcd.dataDir, Etcd.image, Etcd.members, Images.repository, Kubeadm.auditPolicy, Kubeadm.certSans, Kubeadm.certificatesDir,"
-                        + " Kubeadm.ignorePreflight, Kubeadm.kubectlUsers, Maintenance.hostUpdate, Maintenance.maxUnavailable, Nginx.image, Vip.on]",
+                        + " Kubeadm.ignorePreflight, Kubeadm.kubectlUsers, Maintenance.hostUpdate, Maintenance.maxUnavailable, Nginx.image, SnapshotTimer.folder, Vip.on]",
                 names.toString());
     }
 

@@ -52,6 +52,7 @@ final class ClusterPrograms {
                         argv.get(1).equals("-s") ? new HostScripts().run(host, argv, input) : bash(fleet, host, argv));
         fleet.programWhenInstalled("kubectl", new KubectlProgram());
         fleet.program("sh", (host, argv, input) -> sh(fleet, host, argv, input));
+        fleet.program("journalctl", SnapshotTimers::journal);
         fleet.program("ip", (host, argv, input) -> ip(fleet, host, argv));
     }
 
@@ -160,6 +161,9 @@ final class ClusterPrograms {
 
     /** Knows the wait for keepalived's check, the search for closed ports, and connecting to an address and port. */
     private static CommandAnswer bash(SimulatedFleet fleet, SimulatedHost host, List<String> argv) {
+        if (argv.size() == 2) {
+            return SnapshotTimers.run(host, argv.get(1));
+        }
         if (argv.get(2).startsWith("[ ! -e \"$0\" ] || exit 0")) {
             return Program.ok(""); // no firewall
         }

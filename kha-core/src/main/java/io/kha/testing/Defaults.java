@@ -1,5 +1,6 @@
 package io.kha.testing;
 
+import java.util.stream.Stream;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.FileState.Kind;
 import java.util.List;
@@ -26,6 +27,13 @@ final class Defaults {
         fleet.program("df", Defaults::df);
         fleet.program("cat", Defaults::cat);
         fleet.program("ls", Defaults::ls);
+        fleet.program("rm", (host, argv, input) -> {
+            if (!argv.get(1).equals("-rf")) {
+                return unknown(argv);
+            }
+            argv.stream().filter(word -> word.startsWith("/")).forEach(host::delete);
+            return Program.ok("");
+        });
         fleet.program("test", Defaults::test);
         fleet.program("ln", (host, argv, input) -> {
             if (!argv.get(1).equals("-sfn")) {
@@ -135,7 +143,15 @@ final class Defaults {
             return text == null ? Program.failed(1, "No files found for " + argv.get(2) + ".\n") : Program.ok(text);
         }
         if (argv.get(1).equals("restart")) {
-            host.parts().units.restart(argv.get(2), false);
+            host.parts().units.restart(argv.get(argv.size() - 1), false);
+            return Program.ok("");
+        }
+        if (List.of("stop", "reset-failed").contains(argv.get(1)) && argv.get(2).endsWith(".*")) {
+            Stream.of("timer", "service")
+                    .map(type -> argv.get(2).replace("*", type))
+                    .filter(unit -> host.unit(unit).exists()
+                            && host.unit(unit).active().equals(argv.get(1).equals("stop") ? "active" : "failed"))
+                    .forEach(host.parts().units::stop);
             return Program.ok("");
         }
         if (argv.get(1).equals("reload")) {

@@ -45,6 +45,7 @@ final class HostScripts implements Program {
             case "snapshot" -> Snapshots.take(host, arguments);
             case "snapshot-replay" -> Snapshots.replay(host, arguments);
             case "snapshot-keep" -> Snapshots.keep(host, arguments, new String(input, StandardCharsets.UTF_8));
+            case "snapshot-now" -> SnapshotTimers.now(host, arguments.get(0));
             case "restore-prepare" -> Snapshots.prepare(host, arguments);
             case "restore-swap" -> Snapshots.swap(host, arguments.get(0));
             case "restore-alarms" -> RestoreScripts.removeAlarms(host, arguments.get(0));

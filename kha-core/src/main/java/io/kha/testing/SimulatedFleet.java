@@ -303,6 +303,7 @@ public final class SimulatedFleet implements Transport {
     /** Lets time pass. */
     public void advance(Duration by) {
         Kubelet.live(this, by, part -> changing(() -> clock.advance(part)));
+        changing(() -> SnapshotTimers.fire(this, by));
     }
 
     /** How many remote executions each host has seen, {@code kubernetes-api} among them, in the hosts' order. */

@@ -100,7 +100,7 @@ final class Snapshots {
                 .orElseGet(() -> Program.failed(2, "cd: can't cd to " + member + "/wal"));
     }
 
-    private static void save(SimulatedHost host, String folder, EtcdCluster cluster) {
+    static void save(SimulatedHost host, String folder, EtcdCluster cluster) {
         host.write(
                 folder + "/nodes",
                 cluster.objects.all().values().stream()

@@ -200,6 +200,10 @@ final class Units {
     }
 
     private void launch(String name, UnitFile unit) {
+        if (name.endsWith(".timer")) {
+            remain(new Launch(name, List.of(name), Map.of(), Map.of(), false));
+            return;
+        }
         var environment = unit.environment(files::text);
         var argv = unit.argv(environment);
         var complete = unit.all("EnvironmentFile").stream().allMatch(f -> f.startsWith("-") || files.isFile(f));
@@ -234,9 +238,13 @@ final class Units {
         if (!host.fleet().runProgram(host, launch.argv(), new byte[0]).ok()) {
             failed.add(name);
         } else if (remains) {
-            changes.mark();
-            running.put(name, new Process(launch, (h, l) -> Daemon.State.ACTIVE, "", false));
+            remain(launch);
         }
+    }
+
+    private void remain(Launch launch) {
+        changes.mark();
+        running.put(launch.name(), new Process(launch, (h, l) -> Daemon.State.ACTIVE, "", false));
     }
 
     private void halt(String name) {

@@ -82,6 +82,7 @@ public final class StatusDocument {
                 .put("version", member.version().orElse(null))
                 .put("size", member.size().isPresent() ? (Long) member.size().getAsLong() : null);
         texts(json.putArray("alarms"), member.alarms());
+        member.snapshot().ifPresent(taken -> json.put("snapshot", taken.toString()));
     }
 
     private static void write(CertificateStatus certificate, ObjectNode json) {

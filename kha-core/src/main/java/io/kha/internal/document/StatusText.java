@@ -35,7 +35,7 @@ public final class StatusText {
             text.append("\nNodes that are not in the definition:\n")
                     .append(hosts(status.otherNodes(), status.apiVersion()));
         }
-        text.append('\n').append(etcd(status.etcd()));
+        text.append('\n').append(etcd(status.etcd(), status.at()));
         if (!status.certificates().isEmpty()) {
             text.append('\n').append(certificates(status.certificates(), status.at()));
         }
@@ -141,7 +141,7 @@ public final class StatusText {
         return os.replace(" GNU/Linux", "").replaceFirst(" \\([^)]*\\)$", "");
     }
 
-    private static String etcd(List<EtcdMemberStatus> members) {
+    private static String etcd(List<EtcdMemberStatus> members, Instant at) {
         var table = new TextTable().row("ETCD", "STATE", "VERSION", "DATABASE");
         for (var member : members) {
             var missing = member.healthy().orElse(true) ? UNKNOWN : "-"; // a stopped member has no version to know
@@ -153,6 +153,9 @@ public final class StatusText {
             if (!member.alarms().isEmpty()) {
                 table.note("alarm: " + String.join(", ", member.alarms()));
             }
+            member.snapshot()
+                    .ifPresent(taken -> table.note("newest snapshot: " + MINUTE.format(taken) + ", "
+                            + Math.max(0, Duration.between(taken, at).toMinutes()) + " min old"));
         }
         return table.toString();
     }

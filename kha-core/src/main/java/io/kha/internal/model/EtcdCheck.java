@@ -138,6 +138,11 @@ final class EtcdCheck implements Check {
         }
     }
 
+    /** Whether a reboot empties the folder of an absolute path. */
+    static boolean isVolatile(String path) {
+        return VOLATILE_FOLDERS.contains(path.split("/", -1)[1]);
+    }
+
     private static void dataDir(String dir, Findings findings) {
         if (!NameForms.path(dir)) {
             findings.error(
@@ -149,7 +154,7 @@ final class EtcdCheck implements Check {
                     "etcd.dataDir",
                     dir + " is used for other files",
                     "use a folder for etcd alone, such as /var/lib/etcd");
-        } else if (VOLATILE_FOLDERS.contains(dir.split("/", -1)[1])) {
+        } else if (isVolatile(dir)) {
             findings.error(
                     "etcd.dataDir",
                     dir + " does not survive a reboot",

@@ -1,5 +1,7 @@
 package io.kha.internal.operations;
 
+import io.kha.internal.recipe.backup.TimerSnapshot;
+import io.kha.internal.util.Lists;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Backup;
 import io.kha.Cluster;
@@ -109,7 +111,7 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
         return bytes;
     }
 
-    /** A backup of a snapshot that a master keeps. */
+    /** A backup of a snapshot that a host keeps. */
     public long copy(Host master, SnapshotName name) throws InterruptedException {
         var folder = new SnapshotFolder(name.path());
         return made(part -> {
@@ -119,6 +121,13 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
                         + " any more; kha.snapshots(cluster) lists what is there");
             }
             var about = new ObjectMapper().readTree(text);
+            if (name.byTimer()) {
+                var snapshot = new TimerSnapshot(name, master);
+                var fleet = read(
+                        Lists.with(cluster.masters(), master).stream().distinct().toList(),
+                        host -> snapshot.reads(host, cluster));
+                return write(part, snapshot.contents(about, fleet), master, folder);
+            }
             var paths = new ArrayList<String>();
             about.path("keys").forEach(path -> paths.add(path.asText()));
             var seen = read(master, paths.stream().map(folder::key).toList());
@@ -139,18 +148,25 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
         }
     }
 
-    /** Reads masters and members; once more if an apiserver names a file that the definition does not. */
+    /** Reads masters and members. */
     private Fleet read(boolean logs) throws InterruptedException {
+        return read(Where.mastersAndEtcd(cluster), host -> {
+            var reads = new ArrayList<>(BackupSnapshot.firstReads(new Scope(host, cluster, inventory)));
+            if (cluster.etcdMembers().contains(host)) {
+                reads.addAll(RestoreProgress.READS);
+                if (logs) {
+                    reads.add(SurvivingMembers.log(cluster));
+                }
+            }
+            return reads;
+        });
+    }
+
+    /** Reads hosts, all masters among them; once more if an apiserver names a file that the definition does not. */
+    private Fleet read(List<Host> hosts, Function<Host, List<Read<?>>> first) throws InterruptedException {
         var reads = new LinkedHashMap<Host, List<Read<?>>>();
-        Where.mastersAndEtcd(cluster)
-                .forEach(host -> reads.put(
-                        host, new ArrayList<>(BackupSnapshot.firstReads(new Scope(host, cluster, inventory)))));
+        hosts.forEach(host -> reads.put(host, new ArrayList<>(first.apply(host))));
         Function<Host, List<Read<?>>> wanted = host -> Objects.requireNonNull(reads.get(host));
-        cluster.etcdMembers().forEach(member -> wanted.apply(member).addAll(RestoreProgress.READS));
-        if (logs) {
-            cluster.etcdMembers().forEach(member -> wanted.apply(member).add(SurvivingMembers.log(cluster)));
-        }
-        var hosts = List.copyOf(reads.keySet());
         var fleet = engine.read(cluster, inventory, hosts, wanted);
         var again = false;
         for (var master : fleet.answering(cluster.masters())) {

@@ -1,5 +1,8 @@
 package io.kha.internal.operations;
 
+import io.kha.internal.recipe.backup.TimerFiles;
+import io.kha.internal.recipe.base.Where;
+import java.util.ArrayList;
 import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Host;
@@ -16,27 +19,34 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.BiFunction;
 
-/** Finds the snapshots that masters keep, and plans a restore from one. */
+/** Finds the snapshots that masters and members keep, and plans a restore from one. */
 public record KeptSnapshots(Engine engine, Cluster cluster) {
-    /** The snapshots on the cluster's masters that answer. */
+    /** The snapshots on the cluster's hosts that answer. */
     public <T> List<T> list(BiFunction<Host, SnapshotName, T> as) throws InterruptedException {
-        var fleet = engine.read(cluster, cluster.masters(), host -> Lists.with(Ownership.READS, SnapshotName.LIST));
+        var hosts = Where.mastersAndEtcd(cluster);
+        var fleet = engine.read(cluster, hosts, host -> Lists.with(Ownership.READS, SnapshotName.LIST, TimerFiles.FOLDERS));
         if (fleet.answering(cluster.masters()).isEmpty()) {
             throw new KhaException(
                     "no master of " + cluster.name() + " answers: make one reachable, then list the snapshots again");
         }
-        cluster.masters().stream()
-                .flatMap(master -> Ownership.refusal(master, fleet).stream())
+        hosts.stream()
+                .flatMap(host -> Ownership.refusal(host, fleet).stream())
                 .findFirst()
                 .ifPresent(problem -> {
                     throw new KhaException("the kept snapshots cannot be listed: " + problem);
                 });
         try {
-            return cluster.masters().stream()
-                    .filter(master -> Ownership.isOurs(master, fleet))
-                    .flatMap(master ->
-                            SnapshotName.on(fleet.seen(master)).stream().map(name -> as.apply(master, name)))
-                    .toList();
+            var all = new ArrayList<T>();
+            for (var host : hosts) {
+                if (Ownership.isOurs(host, fleet)) {
+                    SnapshotName.on(fleet.seen(host)).forEach(name -> all.add(as.apply(host, name)));
+                    for (var folder : TimerFiles.folders(fleet.seen(host))) {
+                        var listed = engine.read(cluster, List.of(host), any -> List.of(SnapshotName.list(folder)));
+                        SnapshotName.ofTimer(listed.seen(host), folder).forEach(name -> all.add(as.apply(host, name)));
+                    }
+                }
+            }
+            return all;
         } catch (UnknownRead e) {
             throw new KhaException("the kept snapshots cannot be listed: " + e.getMessage(), e);
         }

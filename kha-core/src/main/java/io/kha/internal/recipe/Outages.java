@@ -57,7 +57,7 @@ public final class Outages {
                                 .filter(Taint::isStrict)
                                 .allMatch(cluster.node(host).taints()::contains));
             case APISERVER_RESTART -> apiservers(fleet).equals(List.of(host));
-            case ETCD_RESTART ->
+            case ETCD_RESTART, ETCD_DEFRAGMENTED ->
                 cluster.etcdMembers().size() < 3 && !apiservers(fleet).isEmpty();
             default -> true;
         };

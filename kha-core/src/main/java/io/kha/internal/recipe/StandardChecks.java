@@ -1,6 +1,8 @@
 package io.kha.internal.recipe;
 
 import io.kha.internal.recipe.addons.ChartsCheck;
+import io.kha.internal.recipe.backup.TimerCheck;
+import io.kha.internal.recipe.backup.TimerPart;
 import io.kha.internal.recipe.binaries.ControllerManagerCheck;
 import io.kha.internal.recipe.binaries.UnitsCheck;
 import io.kha.internal.recipe.certificates.CertificatesCheck;
@@ -41,6 +43,7 @@ public final class StandardChecks {
                 new HostFitCheck(),
                 new IdentityCheck(),
                 new EtcdCheck(),
+ new TimerCheck(),
                 new ExistingEtcdReached(),
                 new EtcdServersCheck(),
                 new VipCheck(),
@@ -63,6 +66,6 @@ public final class StandardChecks {
 
     /** The parts of a status that need no Kubernetes API. */
     public static List<StatusPart> statusParts() {
-        return List.of(new OsPart(), new EtcdPart(), new VipPart(), new CertificatesPart());
+        return List.of(new OsPart(), new EtcdPart(), new TimerPart(), new VipPart(), new CertificatesPart());
     }
 }

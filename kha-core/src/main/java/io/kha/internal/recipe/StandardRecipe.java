@@ -4,6 +4,9 @@ import static io.kha.internal.recipe.base.Order.inTurn;
 import static io.kha.internal.recipe.base.Order.oneAtATime;
 import static io.kha.step.Placement.on;
 
+import io.kha.internal.recipe.etcd.EtcdShrunk;
+import io.kha.internal.recipe.backup.TimerSet;
+import io.kha.internal.recipe.backup.TimerTried;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Balancer;
@@ -190,7 +193,7 @@ public final class StandardRecipe {
 
     // spotless:off
     /** After these steps etcd is healthy and accepts writes. */
-    private static final String[] ETCD = {EtcdFlagsKnown.ID, "etcd/healthy", "stacked/flags", "etcd/defragmented", "etcd/writable", "stacked/flags-stored", EtcdDataOurs.ID};
+    private static final String[] ETCD = {EtcdFlagsKnown.ID, "etcd/healthy", "stacked/flags", EtcdShrunk.ID, "etcd/defragmented", "etcd/writable", "stacked/flags-stored", EtcdDataOurs.ID};
     /** The steps that change settings or certificates. */
     private static final String[] SETTINGS = {NodeBack.ID, "kubeadm/renewed", "settings/control-plane", "settings/endpoint", "settings/address", "settings/kubelet", KubeletServes.ID, ServingCertificateRead.ID, "encryption/keys", "encryption/first"};
     /** After these steps the control plane is as defined, and hosts can join it. */
@@ -300,9 +303,10 @@ public final class StandardRecipe {
             List.of(
                 oneAtATime(Where.existingEtcd(MASTERS), new EtcdFilesPlaced()),
                 on(Where.existingEtcd(MASTERS), new EtcdDataOurs())),
-            // A stacked etcd gets its flags, and an etcd that has reached its quota accepts writes again.
+            // A stacked etcd gets its flags, members give unused space back, and an etcd that has reached its quota accepts writes again.
             inTurn(List.of(EtcdFlagsKnown.ID, "etcd/healthy"), List.of(
                 oneAtATime(STACKED_MASTERS, new StackedFlagsSet()),
+                on(MEMBERS, new EtcdShrunk()),
                 oneAtATime(MEMBERS, new EtcdDefragmented()),
                 on(MEMBERS, new EtcdAlarmLifted()),
                 on(Where.stacked(theApi), new StackedFlagsStored()))),
@@ -384,12 +388,21 @@ public final class StandardRecipe {
                 oneAtATime(SettingNotes.on(MASTERS), new AddonsSet()),
                 oneAtATime(MASTERS, new VipReleased()))),
             List.of(on(HOSTS, new DroppedFilesRemoved()).after(and(and(CONTROL_PLANE, NODES_CHANGED), "stacked/flags", "binaries/control-plane-set"))),
+            // The timer labels its snapshots with the definition, so it changes after the cluster has.
+            List.of(on(Where::mastersAndEtcd, new TimerSet()).after(ETCD).after(CONTROL_PLANE).after("encryption/rewritten", Names.NODE_UNITS_STEP)),
             // Last come the steps on the API, which kha-k8s brings, and the add-ons.
             AddonRecipe.around(api).stream().map(StandardRecipe::afterHosts).toList(),
-            List.of(on(theApi, ended(DRAINS)).after(NODES_CHANGED).after(RUNTIME.id())))
+            List.of(on(theApi, ended(DRAINS)).after(NODES_CHANGED).after(RUNTIME.id())),
+            // A snapshot that fails holds up nothing else.
+            List.of(oneAtATime(TimerTried::members, new TimerTried()).after(ids(api)).after(NODES_CHANGED).after(TimerSet.ID, Names.JOIN_MASTER_STEP, "kubeadm/join-stacked", "kubeadm/join", "leaving/reset")))
         .flatMap(List::stream).toList();
     }
     // spotless:on
+
+    private static String[] ids(@Nullable ClusterApi api) {
+        return AddonRecipe.around(api).stream().map(placement -> placement.step().id())
+                .toArray(String[]::new);
+    }
 
     private static Step allowed(List<DrainingStep> drains) {
         return new MaintenanceAllowed(drains, Cluster::leaving);

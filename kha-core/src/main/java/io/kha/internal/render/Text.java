@@ -20,6 +20,8 @@ public enum Text {
     STARTED_WITH("started-with.conf"),
     POD_ROUTES("pod-routes"),
     POD_ROUTES_UNIT("pod-routes.service"),
+    SNAPSHOT_UNIT("snapshot.service"),
+    SNAPSHOT_TIMER("snapshot.timer"),
     TIMELINE("timeline.html"),
     NOTHING_APPLIED("nothing.html");
 

@@ -73,7 +73,7 @@ class InjectionTest {
                     + " Kubeadm.ignorePreflight, Kubeadm.kubeProxy key, Kubeadm.kubeProxy value, Kubeadm.kubectlUsers, Kubeadm.kubelet key,"
                     + " Kubeadm.kubelet value, Nginx.image, OperatingSystem.repository, Pki.clusterCa, Pki.etcdCa, Pki.frontProxyCa,"
                     + " Pool.hosts, Pool.hosts address, Pool.hosts name, Pool.kubelet key, Pool.kubelet value, Pool.kubeletArgs key, Pool.kubeletArgs value,"
-                    + " Pool.labels key, Pool.labels value, Pool.maxUnavailable, Pool.named, Pool.taints, Vip.on]";
+                    + " Pool.labels key, Pool.labels value, Pool.maxUnavailable, Pool.named, Pool.taints, SnapshotTimer.folder, Vip.on]";
 
     /** Settings that take no text of these, hostile or harmless, or whose text goes into no file and no command, and why. */
     private static final Map<String, String> NOWHERE = Map.ofEntries(

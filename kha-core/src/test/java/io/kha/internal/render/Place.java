@@ -1,5 +1,7 @@
 package io.kha.internal.render;
 
+import java.time.Duration;
+import io.kha.SnapshotTimer;
 import io.kha.Binaries;
 import io.kha.CloudProvider;
 import io.kha.Cluster;
@@ -130,6 +132,7 @@ record Place(String name, Part part, Method method, UnaryOperator<Object> argume
                 new Part("kubeadm", Kubeadm.class, Kubeadm.defaults(), (c, v) -> c.kubeadm((Kubeadm) v)),
                 new Part("binaries", Binaries.class, Binaries.units(), (c, v) -> c.binaries((Binaries) v)
                         .programs(Programs.present())),
+                new Part("maintenance", SnapshotTimer.class, SnapshotTimer.every(Duration.ofHours(1)), (c, v) -> c.maintenance(m -> m.snapshots((SnapshotTimer) v))),
                 new Part("pki", Pki.class, Pki.generated(), (c, v) -> c.pki((Pki) v)),
                 new Part(
                         "system",

@@ -202,6 +202,27 @@ public record BackupContents(
                 Map.of());
     }
 
+    /** All but the keys and the identity, for a cluster that runs as it is defined. */
+    static BackupContents defined(Fleet fleet) {
+        var cluster = fleet.cluster();
+        var settings = new TreeMap<>(settings(cluster));
+        if (!cluster.kubeadm().encryptionKeys().isEmpty()) {
+            settings.put(ENCRYPTION, String.join(" ", EncryptionConfig.names(cluster)));
+        }
+        return new BackupContents(
+                fleet.now(),
+                settings,
+                cluster.endpoint().hostPort(),
+                Where.nodes(cluster).stream().map(Host::name).toList(),
+                Map.of());
+    }
+
+    BackupContents with(ClusterIdentity identity) {
+        var more = new TreeMap<>(settings);
+        more.put(IDENTITY, identity.text().strip());
+        return new BackupContents(taken, more, endpoint, nodes, keys);
+    }
+
     /** Takes the settings and keys from a master that {@link #source} has chosen. */
     public static BackupContents of(Seen master, Fleet fleet) {
         var keys = new TreeMap<String, Secret>();

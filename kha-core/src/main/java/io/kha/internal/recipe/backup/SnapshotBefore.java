@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.backup;
 
+import io.kha.internal.recipe.etcdmember.FreeSpace;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.recipe.base.CommandOutput;
@@ -49,11 +50,7 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements Safeguard {
     /** How long a snapshot serves an operation that has not changed anything yet. */
     private static final Duration FRESH = Duration.ofHours(1);
 
-    /** What stays free, as in the scripts' function {@code room}: a full disk would stop etcd. */
-    private static final long SPARE_MIB = 512;
-
-    private static final Read.Command SPACE = Read.passing("df", "-Pk", "/var/lib/kha");
-    private static final Pattern FREE = Pattern.compile("\\s(-?\\d{1,18})\\s+\\S+%\\s");
+    private static final FreeSpace SPACE = new FreeSpace("/var/lib/kha");
 
     /**
      * The step, and one at which every host waits for it. No other step names them, so a recipe may leave them out.
@@ -108,7 +105,7 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements Safeguard {
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<>(RunningSettings.reads());
         reads.addAll(Ownership.READS);
-        reads.addAll(List.of(EncryptionFile.READ, SnapshotName.LIST, SPACE));
+        reads.addAll(List.of(EncryptionFile.READ, SnapshotName.LIST, SPACE.read()));
         Stream.concat(BackupContents.PATHS.stream(), BackupContents.paths(scope.cluster()).stream())
                 .map(Read::file)
                 .forEach(reads::add);
@@ -146,9 +143,9 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements Safeguard {
         }
         var source = EtcdMember.of(sources.get(0), fleet);
         var status = EtcdStatus.of(fleet.seen(source.host()).get(source.statusRead()));
-        long needed = ((2 * status.size()) >> 20) + SPARE_MIB;
+        long needed = FreeSpace.neededMib(2 * status.size());
         var keeper = able.stream()
-                .filter(master -> free(fleet.seen(master)) >= needed)
+                .filter(master -> SPACE.mib(fleet.seen(master)) >= needed)
                 .findFirst();
         if (keeper.isEmpty()) {
             return Decision.refused(
@@ -156,7 +153,7 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements Safeguard {
                     "kha keeps a snapshot of etcd on a master before the " + occasion.kind() + ", which needs " + needed
                             + " MiB in /var/lib/kha, but the disks are too full: "
                             + able.stream()
-                                    .map(master -> master + " has " + free(fleet.seen(master)) + " MiB free")
+                                    .map(master -> master + " has " + SPACE.mib(fleet.seen(master)) + " MiB free")
                                     .collect(Collectors.joining(", ")),
                     "make room on one of these masters. Earlier snapshots are in " + Notes.SNAPSHOTS
                             + "; kha.copy(cluster, snapshot, backup) saves one before you delete its folder");
@@ -188,14 +185,6 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements Safeguard {
     private boolean serves(Host host, Fleet fleet) {
         var health = fleet.seen(host).get(EtcdMember.of(host, fleet).healthRead());
         return health.ok() || health.exit() == CommandAnswer.NO_PROGRAM && !occasion.mendsEtcd();
-    }
-
-    private static long free(Seen master) {
-        return FREE.matcher(CommandOutput.of(master, SPACE))
-                .results()
-                .findFirst()
-                .map(found -> Long.parseLong(found.group(1)) >> 10)
-                .orElseThrow(() -> CommandOutput.unknown(master, SPACE));
     }
 
     private static List<String> keys(Seen master, Cluster cluster) {

@@ -15,44 +15,56 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The name of a snapshot that a master keeps, such as {@code 20261226T011500Z-upgrade-to-1.35.0}.
+ * The name of a snapshot that a host keeps, such as {@code 20261226T011500Z-upgrade-to-1.35.0} or {@code 20261226T011500Z-timer}.
  *
  * @param operation its kind, then what tells it from other operations of that kind
+ * @param folder the folder that has the snapshot
  */
-public record SnapshotName(Instant taken, String operation) {
+public record SnapshotName(Instant taken, String operation, String folder) {
 
     /** The read for {@link #on}. Only whole snapshots have a name. */
-    public static final Read.Command LIST = Read.passing("ls", "-1", Notes.SNAPSHOTS);
+    public static final Read.Command LIST = list(Notes.SNAPSHOTS);
 
+    private static final String TIMER = "timer";
     private static final String FAILED = ".failed";
-    private static final Pattern NAME = Pattern.compile("(\\d{8}T\\d{6}Z)-((?:upgrade|rotation|restore)-[\\w.-]+)");
+    private static final Pattern NAME = Pattern.compile("(\\d{8}T\\d{6}Z)-((?:upgrade|rotation|restore)-[\\w.-]+|timer)");
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
+    /** The read for {@link #ofTimer}. */
+    public static Read.Command list(String folder) {
+        return Read.passing("ls", "-1", folder);
+    }
+
+    /** The snapshots that a member's timer has taken, the oldest first. */
+    public static List<SnapshotName> ofTimer(Seen member, String folder) {
+        return listed(member, folder).filter(SnapshotName::byTimer).toList();
+    }
+
     /** A master's snapshots, the oldest first. */
     public static List<SnapshotName> on(Seen master) {
-        return listed(master).filter(name -> !name.operation().endsWith(FAILED)).toList();
+        return listed(master, Notes.SNAPSHOTS).filter(name -> !name.operation().endsWith(FAILED)).toList();
     }
 
     /** The snapshots that etcd has failed to give. */
     static List<SnapshotName> failedOn(Seen master) {
-        return listed(master)
+        return listed(master, Notes.SNAPSHOTS)
                 .filter(name -> name.operation().endsWith(FAILED))
-                .map(name -> new SnapshotName(name.taken(), name.operation().replace(FAILED, "")))
+                .map(name -> new SnapshotName(name.taken(), name.operation().replace(FAILED, ""), name.folder()))
                 .toList();
     }
 
-    private static Stream<SnapshotName> listed(Seen master) {
-        return master.get(LIST).err().contains("No such file")
+    private static Stream<SnapshotName> listed(Seen host, String folder) {
+        return host.get(list(folder)).err().contains("No such file")
                 ? Stream.empty()
-                : CommandOutput.of(master, LIST).lines().sorted().flatMap(line -> parse(line).stream());
+                : CommandOutput.of(host, list(folder)).lines().sorted().flatMap(line -> parse(line, folder).stream());
     }
 
-    private static Optional<SnapshotName> parse(String text) {
+    private static Optional<SnapshotName> parse(String text, String folder) {
         var parts = NAME.matcher(text);
         try {
             return parts.matches()
-                    ? Optional.of(new SnapshotName(TIME.parse(parts.group(1), Instant::from), parts.group(2)))
+                    ? Optional.of(new SnapshotName(TIME.parse(parts.group(1), Instant::from), parts.group(2), folder))
                     : Optional.empty();
         } catch (DateTimeParseException e) {
             return Optional.empty(); // somebody else's file
@@ -60,11 +72,15 @@ public record SnapshotName(Instant taken, String operation) {
     }
 
     public String kind() {
-        return operation.substring(0, operation.indexOf('-'));
+        return operation.replaceFirst("-.*", "");
+    }
+
+    public boolean byTimer() {
+        return operation.equals(TIMER);
     }
 
     public String path() {
-        return Notes.SNAPSHOTS + "/" + this;
+        return folder + "/" + this;
     }
 
     @Override

@@ -75,10 +75,18 @@ public record HostScript(String name, List<String> arguments, String functions) 
         return exec(name, limit, makes);
     }
 
+    /** The script with its arguments, as the text of a file that the host runs by itself. */
+    public String asFile() {
+        return "# Written by kha.\n" + text(Words.quote(arguments));
+    }
+
+    /** One function, so that bash has read all before a program could read the same input. */
+    private String text(String words) {
+        return ScriptText.of("common") + functions + "main() {\n" + ScriptText.of(name) + "}\nmain " + words + " </dev/null\n";
+    }
+
     private Op.Exec exec(@Nullable String run, Duration limit, Map<Read<?>, Object> makes) {
-        // One function, so that bash has read all before a program could read the same input.
-        var text = ScriptText.of("common") + functions + "main() {\n" + ScriptText.of(name)
-                + "}\nmain \"${@:2}\" </dev/null\n";
+        var text = text("\"${@:2}\"");
         var argv = Lists.concat(List.of("bash", "-s", name), arguments);
         return new Op.Exec(argv, Content.of(text), run, limit, makes);
     }

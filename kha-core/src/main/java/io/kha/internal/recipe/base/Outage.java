@@ -35,6 +35,10 @@ public enum Outage {
     /** Felt only if the other members are no quorum. */
     ETCD_RESTART(
             "the API is away while a member of etcd restarts, because etcd has fewer than three members",
+            "choose the time of the apply"),
+    /** Felt only if the other members are no quorum. */
+    ETCD_DEFRAGMENTED(
+            "the API waits while a member of etcd is defragmented, because etcd has fewer than three members",
             "choose the time of the apply");
 
     private final String what;

@@ -20,6 +20,7 @@ import org.semver4j.Semver;
  * @param version of etcd, such as {@code 3.5.30}
  * @param storage the version of the data, which follows the oldest member during an upgrade; before 3.6, that of the member
  * @param size of the database in bytes; 0 if unknown
+ * @param used how many of these bytes hold data; 0 if unknown, as before etcd 3.4
  * @param revision the newest revision of the data; empty if unknown
  * @param full IDs of members whose database has reached its quota
  * @param corrupt IDs of members whose data differ from the other members
@@ -31,6 +32,7 @@ public record EtcdStatus(
         String version,
         String storage,
         long size,
+        long used,
         String revision,
         Set<String> full,
         Set<String> corrupt) {
@@ -59,6 +61,7 @@ public record EtcdStatus(
                 status.path("version").asText(),
                 status.path("storageVersion").asText(status.path("version").asText()),
                 status.path("dbSize").asLong(),
+                status.path("dbSizeInUse").asLong(),
                 status.at("/header/revision").asText(),
                 alarmed(status, "NOSPACE"),
                 alarmed(status, "CORRUPT"));

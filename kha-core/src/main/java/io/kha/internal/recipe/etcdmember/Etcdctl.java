@@ -60,8 +60,8 @@ public record Etcdctl(Cluster cluster, List<String> program) {
                         image));
     }
 
-    /** How a member's host runs any of etcd's programs with the member's folders and kha's. Only a stacked member has to run for that. */
-    public static List<String> tools(Seen seen, Fleet fleet) {
+    /** How a member's host runs any of etcd's programs with the member's folders, kha's, and those named. Only a stacked member has to run for that. */
+    public static List<String> tools(Seen seen, Fleet fleet, String... folders) {
         var cluster = fleet.cluster();
         if (cluster.etcd().isStacked()) {
             return StackedEtcd.TOOLS;
@@ -74,7 +74,7 @@ public record Etcdctl(Cluster cluster, List<String> program) {
         }
         var argv = new ArrayList<>(
                 List.of("docker", "run", "--rm", "--network=host", "--env=ETCDCTL_API=3", "--entrypoint="));
-        Stream.of(PkiFiles.ETCD_FOLDER, cluster.etcd().dataDir(), "/var/lib/kha")
+        Stream.concat(Stream.of(PkiFiles.ETCD_FOLDER, cluster.etcd().dataDir(), "/var/lib/kha"), Stream.of(folders))
                 .forEach(folder -> argv.add("--volume=" + folder + ":" + folder));
         argv.add(new EtcdContainer(cluster, seen.host(), fleet.inventory()).image(seen));
         return argv;

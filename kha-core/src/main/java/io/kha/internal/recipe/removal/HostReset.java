@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.removal;
 
+import io.kha.internal.recipe.backup.TimerFiles;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Loss;
@@ -98,6 +99,7 @@ public record HostReset(String id, String title) implements MaintenanceStep, Des
         }
         // With the marker one operation less is left, by which a saved plan knows that the host's changes are its own.
         var ops = new ArrayList<Op>(NeededOps.text(seen, Notes.RESET_BEGUN, ""));
+        ops.addAll(TimerFiles.removed(seen));
         if (cluster.runtime().engine() == Engine.DOCKER) {
             ops.addAll(new DockerLogins(cluster).removed(seen));
         }

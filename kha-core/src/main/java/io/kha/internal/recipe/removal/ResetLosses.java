@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.removal;
 
+import io.kha.internal.recipe.backup.TimerFiles;
 import io.kha.Cluster;
 import io.kha.Loss;
 import io.kha.internal.recipe.base.Notes;
@@ -25,7 +26,7 @@ public final class ResetLosses {
 
     /** The reads for {@link #wiped}. */
     static List<Read<?>> reads(Cluster cluster) {
-        return Stream.<Read<?>>concat(MEMBER.stream(), Stream.of(data(cluster), SNAPSHOTS))
+        return Stream.<Read<?>>concat(MEMBER.stream(), Stream.of(data(cluster), SNAPSHOTS, TimerFiles.FOLDERS))
                 .toList();
     }
 
@@ -38,6 +39,9 @@ public final class ResetLosses {
         if (seen.get(SNAPSHOTS).exists()) {
             including.add("the snapshots in " + SNAPSHOTS.path());
         }
+        TimerFiles.folders(seen).stream()
+                .filter(folder -> !folder.startsWith(Notes.SNAPSHOTS + "/"))
+                .forEach(folder -> including.add("the snapshots in " + folder));
         var host = seen.host().name();
         return List.of(Loss.of(
                 Loss.HOST,

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.restore;
 import static io.kha.step.Placement.on;
 import static io.kha.step.Placement.onApi;
 
+import io.kha.internal.recipe.etcd.EtcdShrunk;
 import io.kha.Cluster;
 import io.kha.KhaException;
 import io.kha.Plan;
@@ -72,6 +73,8 @@ public final class RestoreRecipe {
                             List.of(
                                     on(Where.when(cluster -> replaces, Cluster::hosts), new RestoreAllowed(origin)),
                                     with(placement, new EtcdDataChecked(restore.swaps())));
+                        // The sizes that the plan sees are not those of the restored data.
+                        case EtcdShrunk.ID -> List.of(on(cluster -> List.of(), placement.step()));
                         case "host/claim" ->
                             List.of(with(
                                     placement, new HostClaim(restore.backup().isPresent())));

@@ -4,6 +4,7 @@ import static io.kha.internal.recipe.base.Order.oneAtATime;
 import static io.kha.step.Placement.on;
 import static io.kha.step.Placement.onApi;
 
+import io.kha.internal.recipe.backup.TimerFiles;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Plan;
@@ -121,6 +122,12 @@ public final class RotationRecipe {
         }
         all.add(on(oneMaster, new PodsListed(stage)));
         all.add(onApi(new WorkloadsRestarted(stage, "the pods" + verb + state)));
+        if (stage == Rotation.DISTRUST_OLD) {
+            all.add(oneAtATime(
+                    Cluster::etcdMembers,
+                    new RotationStep(
+                            stage, "timer", "the timer's snapshots tell that the keys have changed", work -> TimerFiles.rotated(work.seen()))));
+        }
         return all;
     }
 

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.rotation;
 
+import io.kha.internal.recipe.backup.TimerFiles;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Rotation;
@@ -56,6 +57,9 @@ record RotationStep(Rotation stage, String name, String title, Function<Rotation
             reads.addAll(List.of(
                     EtcdMember.of(scope).membersRead(), EtcdMember.of(scope).healthRead()));
             reads.addAll(EtcdMember.of(scope).reads());
+        }
+        if (name.equals("timer")) {
+            reads.addAll(List.of(TimerFiles.FOLDERS, TimerFiles.ROTATIONS));
         }
         reads.addAll(Components.of(scope.cluster()).reads(scope));
         UnitCertificates.all(scope.host(), scope.cluster()).forEach(leaf -> reads.addAll(leaf.reads()));

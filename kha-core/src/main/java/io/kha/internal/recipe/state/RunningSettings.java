@@ -81,7 +81,16 @@ public record RunningSettings(Seen master, Cluster cluster) {
 
     /** What the keys of Kubernetes' objects begin with in etcd. */
     public String etcdPrefix() {
-        return ("/" + flag(APISERVER, "etcd-prefix").orElse("registry"))
+        return etcdPrefix(flag(APISERVER, "etcd-prefix"));
+    }
+
+    /** The same for a cluster that runs as it is defined. */
+    public static String definedEtcdPrefix(Cluster cluster) {
+        return etcdPrefix(Optional.ofNullable(cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER).get("etcd-prefix")));
+    }
+
+    private static String etcdPrefix(Optional<String> flag) {
+        return ("/" + flag.orElse("registry"))
                 .replaceAll("/+", "/")
                 .replaceFirst("/$", "");
     }

@@ -1,0 +1,121 @@
+package io.kha.internal.recipe.backup;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.Loss;
+import io.kha.SnapshotTimer;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.util.Lists;
+import io.kha.step.Seen;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What a member has for its snapshots by a timer, and how it all goes again. */
+public final class TimerFiles {
+    public static final String SERVICE = "kha-snapshot.service";
+    public static final String TIMER = "kha-snapshot.timer";
+    static final String UNITS = "/etc/systemd/system/";
+
+    /** The folder with the program, and with the files that each snapshot gets a copy of. */
+    static final String OWN = "/etc/kha/snapshots";
+
+    static final String PROGRAM = OWN + "/take";
+    static final String ABOUT = OWN + "/backup.json";
+
+    /** Exists until the timer's present files have given a snapshot. */
+    static final Read.File UNTRIED = Read.text(OWN + "/untried");
+
+    /** Has a line for each rotation that has ended since the member got its timer. */
+    public static final Read.File ROTATIONS = Read.text(OWN + "/rotations");
+
+    /** The folders with snapshots, one a line. It is written first and removed last, so it tells whether the host has anything of a timer. */
+    public static final Read.File FOLDERS = Read.text("/etc/kha/snapshot-folders");
+
+    private static final String DEFAULT_FOLDER = Notes.SNAPSHOTS + "/timer";
+
+    private TimerFiles() {}
+
+    /** The timer that a host is to have. */
+    static Optional<SnapshotTimer> wanted(Host host, Cluster cluster) {
+        return cluster.maintenance().snapshots().filter(any -> cluster.etcdMembers().contains(host));
+    }
+
+    /** Where a member is to keep its snapshots. The user's folder may be a share that other hosts have too. */
+    static String folder(Host member, Cluster cluster) {
+        return cluster.maintenance()
+                .snapshots()
+                .flatMap(SnapshotTimer::folder)
+                .map(folder -> folder + "/kha-" + cluster.name() + "-" + member.name())
+                .orElse(DEFAULT_FOLDER);
+    }
+
+    /** The folders in which a host has snapshots of its timer. They get deleted, so a line that kha cannot have written does not count. */
+    public static List<String> folders(Seen seen) {
+        return seen.text(FOLDERS.path())
+                .lines()
+                .filter(line -> line.equals(DEFAULT_FOLDER) || line.matches("/[\\w./-]+/kha-[\\w.-]+"))
+                .toList();
+    }
+
+    static List<Op> noted(Seen seen, List<String> folders) {
+        return NeededOps.text(seen, FOLDERS.path(), String.join("\n", folders) + "\n");
+    }
+
+    /** Takes the timer and its snapshots from a host; nothing if it has none. */
+    public static List<Op> removed(Seen seen) {
+        if (!seen.get(FOLDERS).exists()) {
+            return List.of();
+        }
+        var ops = new ArrayList<Op>();
+        if (seen.file(UNITS + TIMER).exists()) {
+            ops.add(new Op.Unit(TIMER, Op.Unit.Action.DISABLE));
+        }
+        // With a pattern, systemctl does not mind a unit that it has not loaded.
+        for (var verb : List.of("stop", "reset-failed")) {
+            ops.add(NeededOps.command(List.of("systemctl", verb, "kha-snapshot.*"), Duration.ofMinutes(3), Map.of()));
+        }
+        ops.addAll(NeededOps.removed(seen, UNITS + TIMER, UNITS + SERVICE));
+        ops.add(new Op.Unit(TIMER, Op.Unit.Action.RELOAD));
+        ops.add(deleted(Lists.with(folders(seen), OWN)));
+        ops.add(new Op.Remove(FOLDERS.path()));
+        return ops;
+    }
+
+    static Op deleted(List<String> folders) {
+        return NeededOps.command(Lists.concat(List.of("rm", "-rf", "--one-file-system"), folders), Duration.ofMinutes(10), Map.of());
+    }
+
+    static List<Loss> losses(String step, Host host, List<String> folders) {
+        return folders.isEmpty()
+                ? List.of()
+                : List.of(Loss.of(
+                        Loss.SNAPSHOTS,
+                        host.name(),
+                        host.name(),
+                        step,
+                        "the timer's snapshots in " + String.join(" and ", folders) + " are deleted"));
+    }
+
+    /**
+     * At the end of a rotation: sets the earlier snapshots apart, whose keys are gone, and has the timer take one that fits the new keys.
+     * If that one fails, verify tells; the rotation has to end all the same.
+     */
+    public static List<Op> rotated(Seen seen) {
+        if (!seen.get(FOLDERS).exists()) {
+            return List.of();
+        }
+        var ops = new ArrayList<Op>();
+        ops.add(NeededOps.written(ROTATIONS.path(), "0644", Content.of(seen.text(ROTATIONS.path()) + "ended\n")));
+        if (seen.unit(TIMER).isActive()) {
+            ops.add(NeededOps.command(List.of("systemctl", "restart", "--no-block", SERVICE), Duration.ofMinutes(1), Map.of()));
+        }
+        return ops;
+    }
+}

@@ -1,0 +1,39 @@
+package io.kha.internal.recipe.backup;
+
+import io.kha.Cluster;
+import io.kha.ClusterStatus;
+import io.kha.Host;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.StatusPart;
+import io.kha.transport.Read;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads when each member's timer took its newest snapshot. */
+public final class TimerPart implements StatusPart {
+    static Optional<Instant> newest(Seen member, Cluster cluster) {
+        return SnapshotName.ofTimer(member, TimerFiles.folder(member.host(), cluster)).stream()
+                .map(SnapshotName::taken)
+                .max(Comparator.naturalOrder());
+    }
+
+    @Override
+    public Collection<Host> hosts(Cluster cluster) {
+        return TimerTried.members(cluster);
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of(SnapshotName.list(TimerFiles.folder(scope.host(), scope.cluster())));
+    }
+
+    @Override
+    public void add(Seen seen, Fleet fleet, ClusterStatus.Builder status) {
+        newest(seen, fleet.cluster()).ifPresent(status.member(seen.host().name())::snapshot);
+    }
+}

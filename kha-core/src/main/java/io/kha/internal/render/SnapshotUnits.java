@@ -1,0 +1,37 @@
+package io.kha.internal.render;
+
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+
+/** The units with which a member of etcd takes snapshots by a timer. */
+public final class SnapshotUnits {
+    /** Under this name the journal has what the program says. */
+    public static final String IDENTIFIER = "kha-snapshot";
+
+    private SnapshotUnits() {}
+
+    public static String service(String program) {
+        return Text.SNAPSHOT_UNIT.with(Map.of("program", program, "identifier", IDENTIFIER));
+    }
+
+    /** The timer of one of so many members, which share the interval evenly. */
+    public static String timer(Duration every, int index, int members) {
+        var first = Duration.ofSeconds(every.toSeconds() * index / members);
+        var hourly = every.toHours() == 0;
+        var times = (hourly ? "*" : list(first.toHours(), every.toHours(), 24)) + ":"
+                + list(first.toMinutesPart(), hourly ? every.toMinutes() : 60, 60) + ":"
+                + list(first.toSecondsPart(), 60, 60);
+        return Text.SNAPSHOT_TIMER.with(Map.of("times", times));
+    }
+
+    private static String list(long first, long step, long end) {
+        return step == 1
+                ? "*"
+                : LongStream.iterate(first, n -> n < end, n -> n + step)
+                        .mapToObj(n -> String.format(Locale.ROOT, "%02d", n))
+                        .collect(Collectors.joining(","));
+    }
+}

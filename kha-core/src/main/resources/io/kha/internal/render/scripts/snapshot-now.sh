@@ -1,0 +1,3 @@
+# plan: have $1 take a snapshot of etcd now
+# Through its unit, so that it runs as it does for the timer, and never beside another run.
+systemctl restart "$1" || fail "the timer is set, but its snapshot has failed: $(timeout 10 journalctl --quiet --no-pager --output=cat --lines=8 "--unit=$1")"
