@@ -3,6 +3,7 @@ package io.kha.examples;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.kha.SnapshotTimer;
 import io.kha.Backup;
 import io.kha.Binaries;
 import io.kha.Cluster;
@@ -165,7 +166,9 @@ final class SampleOperations {
             add(kha.resetHosts(packaged, WORKER.name()));
             add(kha.resetCluster(packaged));
             restore(kha, fleet, packaged);
-            rotate(kha, packaged);
+            var timed = packaged.with(c -> c.maintenance(m -> m.snapshots(SnapshotTimer.every(Duration.ofHours(1)))));
+            apply(kha, kha.plan(timed));
+            rotate(kha, timed);
             fleet.host(MASTER.name()).write("/usr/local/bin/etcd", "an earlier etcd");
             fleet.host(MASTER.name())
                     .write(

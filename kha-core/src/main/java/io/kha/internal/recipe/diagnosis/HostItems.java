@@ -26,7 +26,7 @@ public final class HostItems {
     private static final List<String> TALKATIVE = List.of("kubelet", "containerd", "docker");
 
     private static final List<String> UNITS = Lists.concat(TALKATIVE, words("""
-        kha-etcd kha-nginx kha-keepalived kha-apiservers kha-pod-routes etcd nginx keepalived
+        kha-etcd kha-nginx kha-keepalived kha-apiservers kha-pod-routes kha-snapshot etcd nginx keepalived
         kube-apiserver kube-controller-manager kube-scheduler kube-proxy flanneld"""));
 
     /** Only what is named here is taken, and no key or kubeconfig is. */
