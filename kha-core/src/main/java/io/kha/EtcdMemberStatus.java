@@ -1,7 +1,7 @@
 package io.kha;
 
-import java.time.Instant;
 import io.kha.internal.model.Shown;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -9,14 +9,19 @@ import java.util.Optional;
  * returns a new value. Values are checked when a {@link Cluster} is built.
  */
 public final class Maintenance {
-    private static final Maintenance DEFAULTS = new Maintenance("1", Duration.ofMinutes(10), Optional.empty(), Optional.empty());
+    private static final Maintenance DEFAULTS =
+            new Maintenance("1", Duration.ofMinutes(10), Optional.empty(), Optional.empty());
 
     private final String maxUnavailable;
     private final Duration drainTimeout;
     private final Optional<String> hostUpdate;
     private final Optional<SnapshotTimer> snapshots;
 
-    private Maintenance(String maxUnavailable, Duration drainTimeout, Optional<String> hostUpdate, Optional<SnapshotTimer> snapshots) {
+    private Maintenance(
+            String maxUnavailable,
+            Duration drainTimeout,
+            Optional<String> hostUpdate,
+            Optional<SnapshotTimer> snapshots) {
         this.maxUnavailable = maxUnavailable;
         this.drainTimeout = drainTimeout;
         this.hostUpdate = hostUpdate;
@@ -36,7 +41,8 @@ public final class Maintenance {
 
     /** Sets the same as a share of these workers, such as {@code "25%"}. The share is rounded down, to one worker at least. */
     public Maintenance maxUnavailable(String share) {
-        return new Maintenance(Objects.requireNonNull(share, "maxUnavailable").strip(), drainTimeout, hostUpdate, snapshots);
+        return new Maintenance(
+                Objects.requireNonNull(share, "maxUnavailable").strip(), drainTimeout, hostUpdate, snapshots);
     }
 
     /** Sets how long a drain may take. Then the apply fails and names the pods; kha never deletes a pod against its budget. */
@@ -53,12 +59,14 @@ public final class Maintenance {
         return new Maintenance(
                 maxUnavailable,
                 drainTimeout,
-                Optional.of(Objects.requireNonNull(name, "hostUpdate").strip()), snapshots);
+                Optional.of(Objects.requireNonNull(name, "hostUpdate").strip()),
+                snapshots);
     }
 
     /** Has every member of etcd take snapshots by a timer. If a later definition lacks the timer, its plan deletes these snapshots. */
     public Maintenance snapshots(SnapshotTimer timer) {
-        return new Maintenance(maxUnavailable, drainTimeout, hostUpdate, Optional.of(Objects.requireNonNull(timer, "snapshots")));
+        return new Maintenance(
+                maxUnavailable, drainTimeout, hostUpdate, Optional.of(Objects.requireNonNull(timer, "snapshots")));
     }
 
     /** How many workers may be out of service at once: a number, or a share such as {@code 25%}. */
@@ -86,7 +94,8 @@ public final class Maintenance {
         return o instanceof Maintenance m
                 && maxUnavailable.equals(m.maxUnavailable)
                 && drainTimeout.equals(m.drainTimeout)
-                && hostUpdate.equals(m.hostUpdate) && snapshots.equals(m.snapshots);
+                && hostUpdate.equals(m.hostUpdate)
+                && snapshots.equals(m.snapshots);
     }
 
     @Override
@@ -97,6 +106,7 @@ public final class Maintenance {
     @Override
     public String toString() {
         return "maintenance of " + maxUnavailable + " of the workers at once"
-                + hostUpdate.map(", update "::concat).orElse("") + snapshots.map(timer -> ", " + timer).orElse("");
+                + hostUpdate.map(", update "::concat).orElse("")
+                + snapshots.map(timer -> ", " + timer).orElse("");
     }
 }

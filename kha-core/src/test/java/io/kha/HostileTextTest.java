@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.time.Duration;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -75,7 +75,9 @@ class HostileTextTest {
                         new Part(Images.pulled(), (c, v) -> c.images((Images) v)),
                         new Part(Dns.defaults(), (c, v) -> c.dns(d -> (Dns) v)),
                         new Part(Maintenance.defaults(), (c, v) -> c.maintenance(m -> (Maintenance) v)),
-                        new Part(SnapshotTimer.every(Duration.ofHours(1)), (c, v) -> c.maintenance(m -> m.snapshots((SnapshotTimer) v))),
+                        new Part(
+                                SnapshotTimer.every(Duration.ofHours(1)),
+                                (c, v) -> c.maintenance(m -> m.snapshots((SnapshotTimer) v))),
                         new Part(Kubeadm.defaults(), (c, v) -> c.kubeadm((Kubeadm) v)))
                 .flatMap(Part::setters);
     }

@@ -34,7 +34,8 @@ class SnapshotTimerDefinitionTest {
 
     @Test
     void itIsWrittenAndReadAgain() {
-        for (var timer : List.of(HOURLY, SnapshotTimer.every(Duration.ofDays(1)).keep(7).folder("/srv/snapshots"))) {
+        for (var timer :
+                List.of(HOURLY, SnapshotTimer.every(Duration.ofDays(1)).keep(7).folder("/srv/snapshots"))) {
             var cluster = with(timer).build();
             assertEquals(cluster, Definition.parse(Definition.toYaml(cluster)));
         }

@@ -1,10 +1,10 @@
 package io.kha.testing;
 
-import java.util.stream.Stream;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.FileState.Kind;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The programs of a bare Debian that steps ask. */
 final class Defaults {

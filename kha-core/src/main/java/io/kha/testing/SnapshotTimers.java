@@ -22,7 +22,8 @@ final class SnapshotTimers {
         for (var host : fleet.hosts()) {
             var units = host.parts().units;
             var text = units.active(TimerFiles.TIMER, Daemon.State.ACTIVE) ? units.definition(TimerFiles.TIMER) : null;
-            if (text != null && wasDue(new UnitFile(text).last("OnCalendar"), host.now().minus(passed), host.now())) {
+            if (text != null
+                    && wasDue(new UnitFile(text).last("OnCalendar"), host.now().minus(passed), host.now())) {
                 units.start(TimerFiles.SERVICE, false);
             }
         }
@@ -41,7 +42,9 @@ final class SnapshotTimers {
     }
 
     private static IntStream values(String field, int end) {
-        return field.equals("*") ? IntStream.range(0, end) : Stream.of(field.split(",")).mapToInt(Integer::parseInt);
+        return field.equals("*")
+                ? IntStream.range(0, end)
+                : Stream.of(field.split(",")).mapToInt(Integer::parseInt);
     }
 
     /** The script {@code snapshot-now UNIT}. */
@@ -77,11 +80,14 @@ final class SnapshotTimers {
         var etcd = host.fleet().world().etcd;
         var restoring = host.file(Notes.RESTORE_BEGUN).exists();
         var member = etcd.at(Flags.value(etcdctl, "--endpoints"), host)
-                .filter(at -> !at.member().learner && etcd.hasQuorum(at.cluster()) && !at.cluster().alarms.containsValue("CORRUPT"));
+                .filter(at -> !at.member().learner
+                        && etcd.hasQuorum(at.cluster())
+                        && !at.cluster().alarms.containsValue("CORRUPT"));
         if (member.isEmpty() && restoring) {
             return;
         }
-        var cluster = member.orElseThrow(() -> new OpFailure(1, "the member of etcd does not answer, or has no quorum")).cluster();
+        var cluster = member.orElseThrow(() -> new OpFailure(1, "the member of etcd does not answer, or has no quorum"))
+                .cluster();
         if (host.diskFull()) {
             throw new OpFailure(1, top + " has 0 MiB free, and 512 MiB are needed: make room there");
         }
@@ -92,7 +98,8 @@ final class SnapshotTimers {
         var folder = folder(top, time);
         var identity = host.text(Notes.IDENTITY);
         var older = host.below(top).stream()
-                .filter(path -> path.endsWith("Z-timer/identity") && host.text(path).equals(identity))
+                .filter(path ->
+                        path.endsWith("Z-timer/identity") && host.text(path).equals(identity))
                 .sorted()
                 .toList();
         host.parts().files.mkdir(top, "0700", "root:root");
@@ -100,8 +107,11 @@ final class SnapshotTimers {
         Stream.of("backup.json", "rotations")
                 .filter(name -> host.file(OWN + name).exists())
                 .forEach(name -> host.write(folder + "/" + name, host.text(OWN + name)));
-        var status = Stream.concat(etcdctl.stream(), Stream.of("endpoint", "status")).toList();
-        host.write(folder + "/status", new EtcdctlProgram(etcd).run(host, status, new byte[0]).out());
+        var status =
+                Stream.concat(etcdctl.stream(), Stream.of("endpoint", "status")).toList();
+        host.write(
+                folder + "/status",
+                new EtcdctlProgram(etcd).run(host, status, new byte[0]).out());
         Snapshots.save(host, folder, cluster);
         older.stream()
                 .limit(restoring ? 0 : Math.max(0, older.size() + 1 - keep))

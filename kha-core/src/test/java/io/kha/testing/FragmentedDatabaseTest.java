@@ -56,7 +56,9 @@ class FragmentedDatabaseTest {
         assertTrue(lab.plan().isEmpty());
         sizes(300, 599, 600, 600);
         lab.fleet.host("ip-10-0-0-3").fillDisk();
-        assertEquals("etcd's database is fragmented: ip-10-0-0-2 uses 300 of 600 MiB", lab.plan().steps().get(0).reason());
+        assertEquals(
+                "etcd's database is fragmented: ip-10-0-0-2 uses 300 of 600 MiB",
+                lab.plan().steps().get(0).reason());
         lab.fleet.host("ip-10-0-0-3").freeDisk();
         assertEquals(List.of(1, 2), apply(lab.plan()));
     }

@@ -3,7 +3,6 @@ package io.kha.examples;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.kha.SnapshotTimer;
 import io.kha.Backup;
 import io.kha.Binaries;
 import io.kha.Cluster;
@@ -21,6 +20,7 @@ import io.kha.Pool;
 import io.kha.Programs;
 import io.kha.Rotation;
 import io.kha.Secret;
+import io.kha.SnapshotTimer;
 import io.kha.testing.Executed;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;

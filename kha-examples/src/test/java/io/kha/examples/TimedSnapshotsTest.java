@@ -25,16 +25,20 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Tag("bare")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TimedSnapshotsTest extends OnTheLab {
-    private static final SnapshotTimer TIMER = SnapshotTimer.every(Duration.ofMinutes(1)).keep(2);
+    private static final SnapshotTimer TIMER =
+            SnapshotTimer.every(Duration.ofMinutes(1)).keep(2);
     private static final String KUBECTL = "kubectl --kubeconfig /etc/kubernetes/admin.conf ";
-    private static final String ETCDCTL = "p=/proc/$(pgrep -o '^etcd'); e() { $(ls $p/root/usr/local/bin/etcdctl /usr/bin/etcdctl 2>/dev/null | head -n 1)"
-            + " --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt"
-            + " --key=/etc/kubernetes/pki/etcd/server.key --endpoints=https://127.0.0.1:2379 --command-timeout=60s \"$@\"; }; ";
+    private static final String ETCDCTL =
+            "p=/proc/$(pgrep -o '^etcd'); e() { $(ls $p/root/usr/local/bin/etcdctl /usr/bin/etcdctl 2>/dev/null | head -n 1)"
+                    + " --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt"
+                    + " --key=/etc/kubernetes/pki/etcd/server.key --endpoints=https://127.0.0.1:2379 --command-timeout=60s \"$@\"; }; ";
 
     private final Host master = cluster.masters().get(0);
     private final Cluster single = cluster.with(c -> c.masters(master).workers(List.<Host>of()));
-    private final Cluster external = single.with(c -> c.etcd(cluster.etcd().members(cluster.masters())).maintenance(m -> m.snapshots(TIMER)));
-    private final Cluster stacked = lab.stacked(single).with(c -> c.maintenance(m -> m.snapshots(TIMER.folder("/srv/snapshots"))));
+    private final Cluster external =
+            single.with(c -> c.etcd(cluster.etcd().members(cluster.masters())).maintenance(m -> m.snapshots(TIMER)));
+    private final Cluster stacked =
+            lab.stacked(single).with(c -> c.maintenance(m -> m.snapshots(TIMER.folder("/srv/snapshots"))));
 
     private String onMaster(String command) {
         return script.ssh(master.name(), command).strip();
@@ -61,12 +65,15 @@ class TimedSnapshotsTest extends OnTheLab {
 
     /** All objects that the test makes or deletes, each with its UID and its data. */
     private String objects() {
-        return onMaster(KUBECTL + "-n default get secrets -o 'jsonpath={range .items[*]}{.metadata.name} {.metadata.uid} {.data}{\"\\n\"}{end}'");
+        return onMaster(
+                KUBECTL
+                        + "-n default get secrets -o 'jsonpath={range .items[*]}{.metadata.name} {.metadata.uid} {.data}{\"\\n\"}{end}'");
     }
 
     private void isRestoredFromItsTimer(Cluster defined) {
-        onMaster("for i in $(seq 20); do printf -- '---\\n{apiVersion: v1, kind: Secret, metadata: {name: s%s}, stringData: {a: b%s}}\\n' $i $i; done"
-                + " | " + KUBECTL + "create --validate=false -f -");
+        onMaster(
+                "for i in $(seq 20); do printf -- '---\\n{apiVersion: v1, kind: Secret, metadata: {name: s%s}, stringData: {a: b%s}}\\n' $i $i; done"
+                        + " | " + KUBECTL + "create --validate=false -f -");
         var objects = objects();
         assertEquals(20, objects.lines().count(), objects);
         var made = onMaster("date -u +%Y%m%dT%H%M%SZ-timer");
@@ -85,7 +92,8 @@ class TimedSnapshotsTest extends OnTheLab {
     }
 
     private void isDefragmented(Cluster defined) {
-        onMaster(ETCDCTL + "head -c 1300000 /dev/zero | tr '\\0' a >big; for i in $(seq 90); do e put big <big >/dev/null || exit; done;"
+        onMaster(ETCDCTL
+                + "head -c 1300000 /dev/zero | tr '\\0' a >big; for i in $(seq 90); do e put big <big >/dev/null || exit; done;"
                 + " e compact --physical $(e del big -w json | grep -oE '\"revision\":[0-9]+' | cut -d: -f2)");
         eventually("the plan defragments every member", Duration.ofMinutes(1), () -> {
             var plan = kha.plan(defined);
@@ -121,14 +129,19 @@ class TimedSnapshotsTest extends OnTheLab {
     void anExternalEtcdIsRestoredFromItsTimer() {
         reach(external);
         assertEquals(List.of(), ofEtcd(external));
-        assertEquals(external.etcdMembers().size(), taken(external).stream().map(KeptSnapshot::master).distinct().count());
+        assertEquals(
+                external.etcdMembers().size(),
+                taken(external).stream().map(KeptSnapshot::master).distinct().count());
         var first = taken(external);
         isRestoredFromItsTimer(external);
         eventually("the first snapshots are gone, and each member has two", Duration.ofMinutes(3), () -> {
             var all = taken(external);
             System.out.println("    " + all);
             pause(Duration.ofSeconds(3));
-            return all.size() == 2 * external.etcdMembers().size() && all.stream().noneMatch(first::contains) ? "" : all.toString();
+            return all.size() == 2 * external.etcdMembers().size()
+                            && all.stream().noneMatch(first::contains)
+                    ? ""
+                    : all.toString();
         });
         assertEquals("", onMaster("find /var/lib/kha/backups/timer/*-timer -perm /077"));
     }

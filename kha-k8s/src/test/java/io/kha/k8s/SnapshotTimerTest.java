@@ -112,7 +112,9 @@ class SnapshotTimerTest extends WithSnapshots {
         Cluster timed = cluster;
         cluster = cluster.with(c -> c.maintenance(m -> Maintenance.defaults()));
         var dropped = kha.plan(cluster);
-        assertEquals(List.of(Loss.SNAPSHOTS), dropped.destroys().stream().map(Loss::kind).toList());
+        assertEquals(
+                List.of(Loss.SNAPSHOTS),
+                dropped.destroys().stream().map(Loss::kind).toList());
         become(dropped);
         fleet.advance(HOUR);
         assertEquals(List.of(), leftOn(0));
@@ -175,7 +177,8 @@ class SnapshotTimerTest extends WithSnapshots {
         for (int round = 0; round < 3; round++) {
             var earlier = taken();
             fleet.advance(Duration.ofMinutes(20));
-            assertEquals(1, taken().stream().filter(each -> !earlier.contains(each)).count());
+            assertEquals(
+                    1, taken().stream().filter(each -> !earlier.contains(each)).count());
         }
         cluster = cluster.with(c -> c.masters(hosts.get(0)).leaving(hosts.subList(1, 3)));
         apply(kha.plan(cluster));

@@ -1,8 +1,8 @@
 package io.kha.internal.definition;
 
+import io.kha.Maintenance;
 import io.kha.SnapshotTimer;
 import java.time.Duration;
-import io.kha.Maintenance;
 
 /** The keys for taking nodes out of service, and for snapshots by a timer. */
 final class MaintenanceSettings {
@@ -14,7 +14,13 @@ final class MaintenanceSettings {
                     Scalars.TIME_SPAN,
                     (SnapshotTimer timer) -> timer.every(),
                     interval -> SnapshotTimer.every(interval))
-            .key("keep", "5", "How many snapshots each member keeps. Default: 5.", Scalars.NUMBER, SnapshotTimer::keep, SnapshotTimer::keep)
+            .key(
+                    "keep",
+                    "5",
+                    "How many snapshots each member keeps. Default: 5.",
+                    Scalars.NUMBER,
+                    SnapshotTimer::keep,
+                    SnapshotTimer::keep)
             .optional(
                     "folder",
                     "/srv/snapshots",

@@ -1,9 +1,9 @@
 package io.kha.internal.model;
 
 import io.kha.SnapshotTimer;
+import java.time.Duration;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import java.time.Duration;
 
 /** Checks the settings for taking nodes out of service, and the timer for snapshots. */
 final class MaintenanceCheck implements Check {
@@ -34,19 +34,26 @@ final class MaintenanceCheck implements Check {
                     "give whole minutes that divide an hour, or whole hours that divide a day, such as 30 minutes or 6 hours");
         }
         if (timer.keep() < 1 || timer.keep() > 1000) {
-            findings.error(where + ".keep", "a member cannot keep " + timer.keep() + " snapshots", "give a number from 1 to 1000");
+            findings.error(
+                    where + ".keep",
+                    "a member cannot keep " + timer.keep() + " snapshots",
+                    "give a number from 1 to 1000");
         }
         timer.folder().ifPresent(folder -> {
             var remedy = "use a folder such as /srv/snapshots, or give none";
             if (!NameForms.path(folder)) {
-                findings.error(where + ".folder", Shown.quoted(folder) + " is not an absolute path of letters, digits, ., _ and -", remedy);
+                findings.error(
+                        where + ".folder",
+                        Shown.quoted(folder) + " is not an absolute path of letters, digits, ., _ and -",
+                        remedy);
             } else if (EtcdCheck.isVolatile(folder)) {
                 findings.error(where + ".folder", folder + " does not survive a reboot", remedy);
             } else {
                 Stream.of(draft.etcd().dataDir(), "/etc", "/var/lib/kha", "/var/lib/kubelet")
                         .filter(taken -> (folder + "/").startsWith(taken + "/"))
                         .limit(1)
-                        .forEach(taken -> findings.error(where + ".folder", taken + " is used for other files", remedy));
+                        .forEach(
+                                taken -> findings.error(where + ".folder", taken + " is used for other files", remedy));
             }
         });
     }

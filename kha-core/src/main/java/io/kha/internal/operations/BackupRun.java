@@ -1,7 +1,5 @@
 package io.kha.internal.operations;
 
-import io.kha.internal.recipe.backup.TimerSnapshot;
-import io.kha.internal.util.Lists;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Backup;
 import io.kha.Cluster;
@@ -17,6 +15,7 @@ import io.kha.internal.recipe.backup.BackupSnapshot;
 import io.kha.internal.recipe.backup.SavedEtcd;
 import io.kha.internal.recipe.backup.SnapshotFolder;
 import io.kha.internal.recipe.backup.SnapshotName;
+import io.kha.internal.recipe.backup.TimerSnapshot;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.etcd.EtcdAlarms;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
@@ -25,6 +24,7 @@ import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
 import io.kha.internal.recipe.restore.RestoreFinished;
 import io.kha.internal.recipe.restore.RestoreProgress;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Placement;
@@ -124,7 +124,9 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
             if (name.byTimer()) {
                 var snapshot = new TimerSnapshot(name, master);
                 var fleet = read(
-                        Lists.with(cluster.masters(), master).stream().distinct().toList(),
+                        Lists.with(cluster.masters(), master).stream()
+                                .distinct()
+                                .toList(),
                         host -> snapshot.reads(host, cluster));
                 return write(part, snapshot.contents(about, fleet), master, folder);
             }

@@ -1,8 +1,5 @@
 package io.kha.internal.operations;
 
-import io.kha.internal.recipe.backup.TimerFiles;
-import io.kha.internal.recipe.base.Where;
-import java.util.ArrayList;
 import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Host;
@@ -12,10 +9,13 @@ import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.Job;
 import io.kha.internal.inventory.TemporaryFolder;
 import io.kha.internal.recipe.backup.SnapshotName;
+import io.kha.internal.recipe.backup.TimerFiles;
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.util.Lists;
 import io.kha.step.UnknownRead;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 
@@ -24,7 +24,8 @@ public record KeptSnapshots(Engine engine, Cluster cluster) {
     /** The snapshots on the cluster's hosts that answer. */
     public <T> List<T> list(BiFunction<Host, SnapshotName, T> as) throws InterruptedException {
         var hosts = Where.mastersAndEtcd(cluster);
-        var fleet = engine.read(cluster, hosts, host -> Lists.with(Ownership.READS, SnapshotName.LIST, TimerFiles.FOLDERS));
+        var fleet =
+                engine.read(cluster, hosts, host -> Lists.with(Ownership.READS, SnapshotName.LIST, TimerFiles.FOLDERS));
         if (fleet.answering(cluster.masters()).isEmpty()) {
             throw new KhaException(
                     "no master of " + cluster.name() + " answers: make one reachable, then list the snapshots again");

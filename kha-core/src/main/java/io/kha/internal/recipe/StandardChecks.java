@@ -43,7 +43,7 @@ public final class StandardChecks {
                 new HostFitCheck(),
                 new IdentityCheck(),
                 new EtcdCheck(),
- new TimerCheck(),
+                new TimerCheck(),
                 new ExistingEtcdReached(),
                 new EtcdServersCheck(),
                 new VipCheck(),

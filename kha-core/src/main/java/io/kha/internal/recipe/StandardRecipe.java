@@ -4,9 +4,6 @@ import static io.kha.internal.recipe.base.Order.inTurn;
 import static io.kha.internal.recipe.base.Order.oneAtATime;
 import static io.kha.step.Placement.on;
 
-import io.kha.internal.recipe.etcd.EtcdShrunk;
-import io.kha.internal.recipe.backup.TimerSet;
-import io.kha.internal.recipe.backup.TimerTried;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Balancer;
@@ -15,6 +12,8 @@ import io.kha.internal.model.Release;
 import io.kha.internal.recipe.addons.AddonRecipe;
 import io.kha.internal.recipe.backup.SnapshotBefore;
 import io.kha.internal.recipe.backup.SnapshotOccasion;
+import io.kha.internal.recipe.backup.TimerSet;
+import io.kha.internal.recipe.backup.TimerTried;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.binaries.FlagsKnown;
@@ -58,6 +57,7 @@ import io.kha.internal.recipe.etcd.EtcdMembersKnown;
 import io.kha.internal.recipe.etcd.EtcdMovedToUnit;
 import io.kha.internal.recipe.etcd.EtcdQuorum;
 import io.kha.internal.recipe.etcd.EtcdRenewed;
+import io.kha.internal.recipe.etcd.EtcdShrunk;
 import io.kha.internal.recipe.etcd.EtcdUndivided;
 import io.kha.internal.recipe.etcd.LeavingMembersRemoved;
 import io.kha.internal.recipe.etcd.StackedEtcdFollows;
@@ -400,7 +400,8 @@ public final class StandardRecipe {
     // spotless:on
 
     private static String[] ids(@Nullable ClusterApi api) {
-        return AddonRecipe.around(api).stream().map(placement -> placement.step().id())
+        return AddonRecipe.around(api).stream()
+                .map(placement -> placement.step().id())
                 .toArray(String[]::new);
     }
 

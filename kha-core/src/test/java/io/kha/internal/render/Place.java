@@ -1,7 +1,5 @@
 package io.kha.internal.render;
 
-import java.time.Duration;
-import io.kha.SnapshotTimer;
 import io.kha.Binaries;
 import io.kha.CloudProvider;
 import io.kha.Cluster;
@@ -22,6 +20,7 @@ import io.kha.Pool;
 import io.kha.Programs;
 import io.kha.Secret;
 import io.kha.ServiceProxy;
+import io.kha.SnapshotTimer;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -29,6 +28,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -132,7 +132,11 @@ record Place(String name, Part part, Method method, UnaryOperator<Object> argume
                 new Part("kubeadm", Kubeadm.class, Kubeadm.defaults(), (c, v) -> c.kubeadm((Kubeadm) v)),
                 new Part("binaries", Binaries.class, Binaries.units(), (c, v) -> c.binaries((Binaries) v)
                         .programs(Programs.present())),
-                new Part("maintenance", SnapshotTimer.class, SnapshotTimer.every(Duration.ofHours(1)), (c, v) -> c.maintenance(m -> m.snapshots((SnapshotTimer) v))),
+                new Part(
+                        "maintenance",
+                        SnapshotTimer.class,
+                        SnapshotTimer.every(Duration.ofHours(1)),
+                        (c, v) -> c.maintenance(m -> m.snapshots((SnapshotTimer) v))),
                 new Part("pki", Pki.class, Pki.generated(), (c, v) -> c.pki((Pki) v)),
                 new Part(
                         "system",

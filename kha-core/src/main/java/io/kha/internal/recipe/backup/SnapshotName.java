@@ -27,7 +27,8 @@ public record SnapshotName(Instant taken, String operation, String folder) {
 
     private static final String TIMER = "timer";
     private static final String FAILED = ".failed";
-    private static final Pattern NAME = Pattern.compile("(\\d{8}T\\d{6}Z)-((?:upgrade|rotation|restore)-[\\w.-]+|timer)");
+    private static final Pattern NAME =
+            Pattern.compile("(\\d{8}T\\d{6}Z)-((?:upgrade|rotation|restore)-[\\w.-]+|timer)");
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -43,7 +44,9 @@ public record SnapshotName(Instant taken, String operation, String folder) {
 
     /** A master's snapshots, the oldest first. */
     public static List<SnapshotName> on(Seen master) {
-        return listed(master, Notes.SNAPSHOTS).filter(name -> !name.operation().endsWith(FAILED)).toList();
+        return listed(master, Notes.SNAPSHOTS)
+                .filter(name -> !name.operation().endsWith(FAILED))
+                .toList();
     }
 
     /** The snapshots that etcd has failed to give. */

@@ -21,8 +21,13 @@ import java.util.Optional;
 /** Checks that each member's timer runs and has a recent snapshot, and tells why one has failed. */
 public final class TimerCheck extends NamedCheck {
     /** The program's last words. Those of systemd about the unit have another identifier. */
-    private static final Read.Command SAID =
-            Read.passing("journalctl", "--quiet", "--no-pager", "--output=cat", "--lines=1", "--identifier=" + SnapshotUnits.IDENTIFIER);
+    private static final Read.Command SAID = Read.passing(
+            "journalctl",
+            "--quiet",
+            "--no-pager",
+            "--output=cat",
+            "--lines=1",
+            "--identifier=" + SnapshotUnits.IDENTIFIER);
 
     /** For taking a snapshot, and for clocks that differ. */
     private static final Duration GRACE = Duration.ofMinutes(5);
@@ -61,25 +66,34 @@ public final class TimerCheck extends NamedCheck {
         var cluster = fleet.cluster();
         var folder = TimerFiles.folder(seen.host(), cluster);
         var timer = seen.unit(TIMER);
-        if (!timer.isActive() || !timer.enabled().equals("enabled") || !TimerFiles.folders(seen).contains(folder)) {
-            return Optional.of(error(host, "the definition's timer for snapshots does not run, or would not after a reboot", "apply a plan"));
+        if (!timer.isActive()
+                || !timer.enabled().equals("enabled")
+                || !TimerFiles.folders(seen).contains(folder)) {
+            return Optional.of(error(
+                    host,
+                    "the definition's timer for snapshots does not run, or would not after a reboot",
+                    "apply a plan"));
         }
         var every = cluster.maintenance().snapshots().orElseThrow().every();
         var age = TimerPart.newest(seen, cluster).map(taken -> Duration.between(taken, fleet.now()));
         var state = age.map(old -> "the timer's newest snapshot is " + Math.max(0, old.toMinutes()) + " min old")
                 .orElse("the timer has no snapshot in " + folder);
         // One may be missed while the member restarts.
-        var recent = age.filter(old -> old.compareTo(every.multipliedBy(2).plus(GRACE)) <= 0).isPresent();
+        var recent = age.filter(old -> old.compareTo(every.multipliedBy(2).plus(GRACE)) <= 0)
+                .isPresent();
         var again = "run `systemctl start " + SERVICE + "` on the host";
         if (!seen.unit(SERVICE).active().equals("failed")) {
             return recent
                     ? Optional.empty()
                     : Optional.of(error(
-                            host, state + ", although one is due every " + every.toMinutes() + " min", "apply a plan, check the host's clock, and " + again));
+                            host,
+                            state + ", although one is due every " + every.toMinutes() + " min",
+                            "apply a plan, check the host's clock, and " + again));
         }
         var said = seen.get(SAID).out().strip();
         var what = state + ", and its last run has failed" + (said.isEmpty() ? "" : ": " + said);
-        var remedy = "remove the cause, which `journalctl -u " + SERVICE + "` shows in full; then wait for the timer, or " + again;
+        var remedy = "remove the cause, which `journalctl -u " + SERVICE
+                + "` shows in full; then wait for the timer, or " + again;
         return Optional.of(recent ? warning(host, what, remedy) : error(host, what, remedy));
     }
 }

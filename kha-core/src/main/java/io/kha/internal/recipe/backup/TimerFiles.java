@@ -44,7 +44,8 @@ public final class TimerFiles {
 
     /** The timer that a host is to have. */
     static Optional<SnapshotTimer> wanted(Host host, Cluster cluster) {
-        return cluster.maintenance().snapshots().filter(any -> cluster.etcdMembers().contains(host));
+        return cluster.maintenance().snapshots().filter(any -> cluster.etcdMembers()
+                .contains(host));
     }
 
     /** Where a member is to keep its snapshots. The user's folder may be a share that other hosts have too. */
@@ -89,7 +90,8 @@ public final class TimerFiles {
     }
 
     static Op deleted(List<String> folders) {
-        return NeededOps.command(Lists.concat(List.of("rm", "-rf", "--one-file-system"), folders), Duration.ofMinutes(10), Map.of());
+        return NeededOps.command(
+                Lists.concat(List.of("rm", "-rf", "--one-file-system"), folders), Duration.ofMinutes(10), Map.of());
     }
 
     static List<Loss> losses(String step, Host host, List<String> folders) {
@@ -114,7 +116,8 @@ public final class TimerFiles {
         var ops = new ArrayList<Op>();
         ops.add(NeededOps.written(ROTATIONS.path(), "0644", Content.of(seen.text(ROTATIONS.path()) + "ended\n")));
         if (seen.unit(TIMER).isActive()) {
-            ops.add(NeededOps.command(List.of("systemctl", "restart", "--no-block", SERVICE), Duration.ofMinutes(1), Map.of()));
+            ops.add(NeededOps.command(
+                    List.of("systemctl", "restart", "--no-block", SERVICE), Duration.ofMinutes(1), Map.of()));
         }
         return ops;
     }

@@ -13,10 +13,10 @@ import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.render.SnapshotUnits;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.internal.step.NamedStep;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
@@ -49,7 +49,8 @@ public final class TimerSet extends NamedStep implements MaintenanceStep, Destru
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         return TimerFiles.wanted(seen.host(), fleet.cluster())
-                .map(timer -> Decision.of("the timer is missing, stopped, or was set for another definition", set(timer, seen, fleet)))
+                .map(timer -> Decision.of(
+                        "the timer is missing, stopped, or was set for another definition", set(timer, seen, fleet)))
                 .orElseGet(() -> Decision.of("the definition has no timer for this host", TimerFiles.removed(seen)));
     }
 
@@ -65,12 +66,14 @@ public final class TimerSet extends NamedStep implements MaintenanceStep, Destru
         var members = cluster.etcdMembers();
         var folder = TimerFiles.folder(seen.host(), cluster);
         var ops = new ArrayList<>(TimerFiles.noted(
-                seen, Lists.with(TimerFiles.folders(seen), folder).stream().distinct().toList()));
+                seen,
+                Lists.with(TimerFiles.folders(seen), folder).stream().distinct().toList()));
         var service = NeededOps.text(seen, UNITS + SERVICE, SnapshotUnits.service(TimerFiles.PROGRAM));
         var times = NeededOps.text(
                 seen, UNITS + TIMER, SnapshotUnits.timer(timer.every(), members.indexOf(seen.host()), members.size()));
         var files = Lists.concat(
-                NeededOps.text(seen, TimerFiles.ABOUT, BackupContents.defined(fleet).about() + "\n"),
+                NeededOps.text(
+                        seen, TimerFiles.ABOUT, BackupContents.defined(fleet).about() + "\n"),
                 NeededOps.text(seen, TimerFiles.PROGRAM, program(timer, folder, seen, fleet)),
                 service);
         var state = seen.unit(TIMER);
@@ -80,7 +83,10 @@ public final class TimerSet extends NamedStep implements MaintenanceStep, Destru
         ops.addAll(files);
         ops.addAll(times);
         // A running timer takes its new times from the reload.
-        if (!service.isEmpty() || !times.isEmpty() || state.needsReload() || seen.unit(SERVICE).needsReload()) {
+        if (!service.isEmpty()
+                || !times.isEmpty()
+                || state.needsReload()
+                || seen.unit(SERVICE).needsReload()) {
             ops.add(new Op.Unit(TIMER, Op.Unit.Action.RELOAD));
         }
         ops.addAll(NeededOps.enabled(seen, TIMER));

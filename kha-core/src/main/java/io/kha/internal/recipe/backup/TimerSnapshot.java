@@ -36,21 +36,25 @@ public record TimerSnapshot(SnapshotName name, Host member) {
     public BackupContents contents(JsonNode about, Fleet fleet) {
         var seen = fleet.seen(member);
         if (BackupContents.masters(fleet).isEmpty()) {
-            throw refused("it has no keys, and no master that answers has the cluster's: bring one back, or restore a backup");
+            throw refused(
+                    "it has no keys, and no master that answers has the cluster's: bring one back, or restore a backup");
         }
         var master = BackupContents.source(fleet);
         var own = ClusterIdentity.of(seen.text(file("identity").path()), Stream.empty());
         var masters = ClusterIdentity.of(master);
         if (own.id().isEmpty() || !own.id().equals(masters.id())) {
-            throw refused("it is of another cluster (" + own + ") than " + master.host() + " (" + masters + "): take a snapshot of this cluster");
+            throw refused("it is of another cluster (" + own + ") than " + master.host() + " (" + masters
+                    + "): take a snapshot of this cluster");
         }
         if (!seen.text(file("rotations").path()).equals(seen.text(TimerFiles.ROTATIONS.path()))) {
-            throw refused("it has no keys, and a rotation has replaced those of its time: take a later snapshot, or the one that kha kept"
-                    + " with the keys before that rotation; kha.snapshots(cluster) lists them");
+            throw refused(
+                    "it has no keys, and a rotation has replaced those of its time: take a later snapshot, or the one that kha kept"
+                            + " with the keys before that rotation; kha.snapshots(cluster) lists them");
         }
         var keys = BackupContents.of(master, fleet).keys();
         var status = EtcdStatus.of(new CommandAnswer(0, seen.text(file("status").path()), ""));
-        return SavedEtcd.withState(BackupContents.from(about, name.taken(), keys).with(own), status);
+        return SavedEtcd.withState(
+                BackupContents.from(about, name.taken(), keys).with(own), status);
     }
 
     private KhaException refused(String why) {

@@ -1,22 +1,22 @@
 package io.kha.internal.recipe.backup;
 
-import io.kha.internal.recipe.base.HostScript;
-import java.time.Duration;
-import java.util.Map;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Loss;
+import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.internal.step.NamedStep;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Has a new or changed timer take a snapshot at once. That proves it, and earlier snapshots may not fit the cluster any more, as after an
@@ -34,7 +34,9 @@ public final class TimerTried extends NamedStep implements MaintenanceStep, Dest
 
     private static List<String> former(Seen seen, Cluster cluster) {
         var folder = TimerFiles.folder(seen.host(), cluster);
-        return TimerFiles.folders(seen).stream().filter(each -> !each.equals(folder)).toList();
+        return TimerFiles.folders(seen).stream()
+                .filter(each -> !each.equals(folder))
+                .toList();
     }
 
     @Override

@@ -82,7 +82,8 @@ public record HostScript(String name, List<String> arguments, String functions) 
 
     /** One function, so that bash has read all before a program could read the same input. */
     private String text(String words) {
-        return ScriptText.of("common") + functions + "main() {\n" + ScriptText.of(name) + "}\nmain " + words + " </dev/null\n";
+        return ScriptText.of("common") + functions + "main() {\n" + ScriptText.of(name) + "}\nmain " + words
+                + " </dev/null\n";
     }
 
     private Op.Exec exec(@Nullable String run, Duration limit, Map<Read<?>, Object> makes) {

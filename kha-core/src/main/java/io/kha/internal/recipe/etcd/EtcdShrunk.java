@@ -12,9 +12,9 @@ import io.kha.internal.recipe.etcdmember.EtcdStatus;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.recipe.etcdmember.FreeSpace;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.internal.step.NamedStep;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
@@ -58,16 +58,20 @@ public final class EtcdShrunk extends NamedStep implements MaintenanceStep, Disr
         if (!seen.host().equals(members.get(0)) || !fleet.answering(members).equals(members)) {
             return Decision.satisfied();
         }
-        var told = Settled.unlessPending(() -> members.stream().map(host -> FullEtcd.status(host, fleet)).toList())
+        var told = Settled.unlessPending(() -> members.stream()
+                        .map(host -> FullEtcd.status(host, fleet))
+                        .toList())
                 .orElse(List.of());
-        return told.stream().anyMatch(EtcdShrunk::gains) && told.stream().noneMatch(status -> status.member().isEmpty())
+        return told.stream().anyMatch(EtcdShrunk::gains)
+                        && told.stream().noneMatch(status -> status.member().isEmpty())
                 ? shrink(seen, fleet)
                 : Decision.satisfied();
     }
 
     private static Read.Command status(Host member, Etcdctl etcdctl) {
         var url = Etcdctl.url(member.address(), etcdctl.cluster());
-        return Read.passing(etcdctl.command(url, "endpoint", "status", "-w", "json").toArray(String[]::new));
+        return Read.passing(
+                etcdctl.command(url, "endpoint", "status", "-w", "json").toArray(String[]::new));
     }
 
     /** Asks all members again from this host, because only its answers are read anew after its operations. */
@@ -87,17 +91,23 @@ public final class EtcdShrunk extends NamedStep implements MaintenanceStep, Disr
         var due = told.entrySet().stream()
                 .filter(each -> gains(each.getValue()))
                 // etcd writes a copy of the data, and may end if that fails.
-                .filter(each -> space.mib(fleet.seen(each.getKey())) >= FreeSpace.neededMib(each.getValue().used()))
-                .sorted(Comparator.comparing(each -> each.getValue().leader().equals(each.getValue().member())))
+                .filter(each -> space.mib(fleet.seen(each.getKey()))
+                        >= FreeSpace.neededMib(each.getValue().used()))
+                .sorted(Comparator.comparing(
+                        each -> each.getValue().leader().equals(each.getValue().member())))
                 .toList();
         if (due.isEmpty()) {
             return Decision.satisfied();
         }
-        var wait = new Op.Await("all members of etcd are healthy", healthy, Duration.ofMinutes(3), Duration.ofSeconds(1));
+        var wait =
+                new Op.Await("all members of etcd are healthy", healthy, Duration.ofMinutes(3), Duration.ofSeconds(1));
         var ops = new ArrayList<Op>(List.of(wait));
         for (var each : due) {
             var url = Etcdctl.url(each.getKey().address(), cluster);
-            ops.add(NeededOps.command(etcdctl.command(url, "--command-timeout=20m", "defrag"), Duration.ofMinutes(21), Map.of(status(each.getKey(), etcdctl), Op.Unsettled.UNSETTLED)));
+            ops.add(NeededOps.command(
+                    etcdctl.command(url, "--command-timeout=20m", "defrag"),
+                    Duration.ofMinutes(21),
+                    Map.of(status(each.getKey(), etcdctl), Op.Unsettled.UNSETTLED)));
             ops.add(wait);
         }
         return Decision.change(

@@ -1,10 +1,10 @@
 package io.kha.internal.recipe.removal;
 
-import io.kha.internal.recipe.backup.TimerFiles;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Loss;
 import io.kha.internal.model.IpFamily;
+import io.kha.internal.recipe.backup.TimerFiles;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Names;

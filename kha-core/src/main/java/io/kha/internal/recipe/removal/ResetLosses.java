@@ -1,8 +1,8 @@
 package io.kha.internal.recipe.removal;
 
-import io.kha.internal.recipe.backup.TimerFiles;
 import io.kha.Cluster;
 import io.kha.Loss;
+import io.kha.internal.recipe.backup.TimerFiles;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.step.Seen;
 import io.kha.transport.Read;

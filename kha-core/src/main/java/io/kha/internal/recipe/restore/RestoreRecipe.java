@@ -3,7 +3,6 @@ package io.kha.internal.recipe.restore;
 import static io.kha.step.Placement.on;
 import static io.kha.step.Placement.onApi;
 
-import io.kha.internal.recipe.etcd.EtcdShrunk;
 import io.kha.Cluster;
 import io.kha.KhaException;
 import io.kha.Plan;
@@ -14,6 +13,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.endpoint.KeepalivedRuns;
 import io.kha.internal.recipe.etcd.EtcdDataChecked;
 import io.kha.internal.recipe.etcd.EtcdQuorum;
+import io.kha.internal.recipe.etcd.EtcdShrunk;
 import io.kha.internal.recipe.etcd.EtcdUndivided;
 import io.kha.internal.recipe.host.HostClaim;
 import io.kha.internal.recipe.identity.ClusterIdentity;

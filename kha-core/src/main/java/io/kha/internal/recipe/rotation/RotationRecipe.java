@@ -4,7 +4,6 @@ import static io.kha.internal.recipe.base.Order.oneAtATime;
 import static io.kha.step.Placement.on;
 import static io.kha.step.Placement.onApi;
 
-import io.kha.internal.recipe.backup.TimerFiles;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Plan;
@@ -12,6 +11,7 @@ import io.kha.PlannedStep;
 import io.kha.Rotation;
 import io.kha.internal.recipe.backup.SnapshotBefore;
 import io.kha.internal.recipe.backup.SnapshotOccasion;
+import io.kha.internal.recipe.backup.TimerFiles;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Order;
 import io.kha.internal.recipe.base.Where;
@@ -126,7 +126,10 @@ public final class RotationRecipe {
             all.add(oneAtATime(
                     Cluster::etcdMembers,
                     new RotationStep(
-                            stage, "timer", "the timer's snapshots tell that the keys have changed", work -> TimerFiles.rotated(work.seen()))));
+                            stage,
+                            "timer",
+                            "the timer's snapshots tell that the keys have changed",
+                            work -> TimerFiles.rotated(work.seen()))));
         }
         return all;
     }

@@ -1,9 +1,9 @@
 package io.kha.internal.recipe.rotation;
 
-import io.kha.internal.recipe.backup.TimerFiles;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Rotation;
+import io.kha.internal.recipe.backup.TimerFiles;
 import io.kha.internal.recipe.base.BatchedStep;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.NeededOps;

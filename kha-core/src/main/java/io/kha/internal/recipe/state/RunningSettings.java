@@ -86,13 +86,12 @@ public record RunningSettings(Seen master, Cluster cluster) {
 
     /** The same for a cluster that runs as it is defined. */
     public static String definedEtcdPrefix(Cluster cluster) {
-        return etcdPrefix(Optional.ofNullable(cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER).get("etcd-prefix")));
+        return etcdPrefix(Optional.ofNullable(
+                cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER).get("etcd-prefix")));
     }
 
     private static String etcdPrefix(Optional<String> flag) {
-        return ("/" + flag.orElse("registry"))
-                .replaceAll("/+", "/")
-                .replaceFirst("/$", "");
+        return ("/" + flag.orElse("registry")).replaceAll("/+", "/").replaceFirst("/$", "");
     }
 
     public String version() {
