@@ -1,0 +1,161 @@
+package io.kha.internal.operations;
+
+import io.kha.KhaException;
+import io.kha.Secret;
+import io.kha.internal.model.GivenFile;
+import io.kha.internal.model.GivenText;
+import io.kha.internal.util.Lists;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.representer.Representer;
+
+/** Puts a kubeconfig into a file of this machine, which is new or has others. No message has a part of either. */
+public final class KubeconfigFile {
+    private static final List<String> LISTS = List.of("clusters", "users", "contexts");
+
+    private KubeconfigFile() {}
+
+    /** Returns the name of the context. */
+    public static String merge(Secret kubeconfig, Path given) {
+        try {
+            var file = Files.exists(given) ? given.toRealPath() : given.toAbsolutePath();
+            var folder = Files.createDirectories(Objects.requireNonNullElse(file.getParent(), file));
+            var lock = Files.createFile(Path.of(given + ".lock")); // as kubectl does
+            try {
+                var all = Files.exists(file) ? read(file) : new LinkedHashMap<Object, Object>();
+                var context = add(parse(kubeconfig.revealText(), "the cluster's kubeconfig"), all, file);
+                var part = Files.createTempFile(folder, ".kha-kubeconfig-", ".part"); // for its owner alone
+                try {
+                    Files.writeString(part, yaml().dump(all), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+                    Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+                } finally {
+                    Files.deleteIfExists(part);
+                }
+                return context;
+            } finally {
+                Files.delete(lock);
+            }
+        } catch (IOException e) {
+            throw new KhaException(
+                    given + " was not changed: "
+                            + (e instanceof FileAlreadyExistsException && Files.exists(Path.of(given + ".lock"))
+                                    ? "another program is writing it; try again, or remove " + given
+                                            + ".lock if none is"
+                                    : e),
+                    e);
+        }
+    }
+
+    private static Yaml yaml() {
+        var options = new DumperOptions();
+        options.setDefaultFlowStyle(DumperOptions.FlowStyle.BLOCK);
+        options.setSplitLines(false);
+        return new Yaml(new SafeConstructor(new LoaderOptions()), new Representer(options), options);
+    }
+
+    private static Map<Object, Object> read(Path file) {
+        var given = GivenFile.read(file, 16 << 20).asText(file);
+        if (!given.trouble().isEmpty()) {
+            throw new KhaException("the kubeconfig was not changed: " + given.trouble());
+        }
+        return parse(GivenText.of(given.bytes()), file.toString());
+    }
+
+    private static Map<Object, Object> parse(String text, String name) {
+        var refusal = new KhaException(
+                name + " is not a kubeconfig, and nothing was written: correct it, or name another file");
+        Object read;
+        try {
+            read = Objects.requireNonNullElse(yaml().load(text), Map.of());
+        } catch (YAMLException e) {
+            throw refusal; // without the cause, which repeats lines of the file
+        }
+        if (!(read instanceof Map<?, ?> fields)
+                || !(fields.isEmpty()
+                        || "Config".equals(fields.get("kind"))
+                        || LISTS.stream().anyMatch(fields::containsKey))
+                || LISTS.stream().map(fields::get).anyMatch(list -> list != null && !(list instanceof List))) {
+            throw refusal;
+        }
+        return new LinkedHashMap<>(fields);
+    }
+
+    private static String add(Map<Object, Object> own, Map<Object, Object> all, Path file) {
+        var cluster = only(own, "clusters");
+        var user = only(own, "users");
+        var name = String.valueOf(cluster.get("name"));
+        // Every cluster of kubeadm has a user of the same name.
+        var context = user.get("name") + "@" + name;
+        // A rotation changes the authority and a move the server, but only another cluster differs in both.
+        if (entries(all, "clusters")
+                .anyMatch(other -> name.equals(field(other, "name"))
+                        && Stream.of("server", "certificate-authority-data")
+                                .noneMatch(key -> field(field(other, "cluster"), key)
+                                        .equals(field(field(cluster, "cluster"), key))))) {
+            throw new KhaException(file + " has another cluster named " + name
+                    + ", and was not changed: name another file, or first run kubectl config delete-cluster " + name);
+        }
+        all.putIfAbsent("apiVersion", "v1");
+        all.putIfAbsent("kind", "Config");
+        put(all, "cluster", name, field(cluster, "cluster"));
+        put(all, "user", context, field(user, "user"));
+        var settings = new LinkedHashMap<Object, Object>(); // the user may have chosen a namespace
+        entries(all, "contexts")
+                .filter(other -> context.equals(field(other, "name")))
+                .forEach(other -> settings.putAll(fields(field(other, "context"))));
+        settings.put("cluster", name);
+        settings.put("user", context);
+        put(all, "context", context, settings);
+        if (field(all, "current-context").equals("")) {
+            all.put("current-context", context);
+        }
+        return context;
+    }
+
+    private static Map<?, ?> only(Map<Object, Object> kubeconfig, String list) {
+        var entries = entries(kubeconfig, list).toList();
+        if (entries.size() != 1) {
+            throw new KhaException(
+                    "the cluster's kubeconfig has " + entries.size() + " " + list + ", and one was expected");
+        }
+        return fields(entries.get(0));
+    }
+
+    private static void put(Map<Object, Object> all, String kind, String name, Object value) {
+        var entries = new ArrayList<Object>(entries(all, kind + "s").toList());
+        var entry = new TreeMap<>(Map.of("name", name, kind, value));
+        entries.replaceAll(other -> name.equals(field(other, "name")) ? entry : other);
+        all.put(kind + "s", entries.contains(entry) ? entries : Lists.with(entries, entry));
+    }
+
+    private static Stream<?> entries(Map<Object, Object> kubeconfig, String list) {
+        return kubeconfig.get(list) instanceof List<?> entries
+                ? entries.stream().filter(Objects::nonNull)
+                : Stream.empty();
+    }
+
+    private static Map<?, ?> fields(Object mapping) {
+        return mapping instanceof Map<?, ?> fields ? fields : Map.of();
+    }
+
+    /** An empty text if there is no such field. */
+    private static Object field(Object mapping, String name) {
+        return Objects.requireNonNullElse(fields(mapping).get(name), "");
+    }
+}
