@@ -24,7 +24,8 @@ module io.kha.core {
     exports io.kha.internal.step to
             io.kha.k8s;
     exports io.kha.internal.util to
-            io.kha.k8s;
+            io.kha.k8s,
+            io.kha.ssh;
 
     opens io.kha.internal.document to
             com.fasterxml.jackson.databind;

@@ -13,6 +13,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import javax.net.SocketFactory;
 import net.schmizz.keepalive.KeepAliveRunner;
@@ -46,6 +47,22 @@ final class Dial {
 
     /** Connects, verifies the host's key and logs in, perhaps by way of another host, whose connection is then a part of this one. */
     SshShell connect(@Nullable Share way) throws InterruptedException {
+        return connect(way, true);
+    }
+
+    /** Looks at the host's key without logging in, and returns it if it is unknown. */
+    Optional<HostKey> unknownKey(@Nullable Share way) throws InterruptedException {
+        try {
+            connect(way, false).close();
+        } catch (TransportException e) {
+            if (check.unknownKey().isEmpty()) {
+                throw e;
+            }
+        }
+        return check.unknownKey();
+    }
+
+    private SshShell connect(@Nullable Share way, boolean login) throws InterruptedException {
         SSHClient client = client(way);
         var shell = new SshShell(host, client, this::breakOff, way, background);
         boolean connected = false;
@@ -56,7 +73,9 @@ final class Dial {
                     settings.connectTimeout.plus(LOGIN),
                     () -> {
                         client.connect(host.address(), host.port());
-                        new Login(settings, host, background).in(client);
+                        if (login) {
+                            new Login(settings, host, background).in(client);
+                        }
                         return client;
                     },
                     shell::breakOff);

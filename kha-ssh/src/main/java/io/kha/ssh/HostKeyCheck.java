@@ -11,6 +11,7 @@ import java.security.interfaces.RSAKey;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import net.schmizz.sshj.common.Buffer;
@@ -38,6 +39,7 @@ final class HostKeyCheck implements HostKeyVerifier {
     private final List<Path> files;
     private final KnownHosts known;
     private volatile @Nullable TransportException refusal;
+    private volatile @Nullable HostKey unknown;
 
     /** @throws TransportException when a known_hosts file cannot be read or has a malformed line */
     HostKeyCheck(Settings settings, Host host) {
@@ -61,6 +63,11 @@ final class HostKeyCheck implements HostKeyVerifier {
     @Nullable
     TransportException refusal() {
         return refusal;
+    }
+
+    /** The host's key, if nothing is known for it or against it. */
+    Optional<HostKey> unknownKey() {
+        return Optional.ofNullable(unknown);
     }
 
     @Override
@@ -137,6 +144,7 @@ final class HostKeyCheck implements HostKeyVerifier {
                     + KnownHosts.name(host.address(), host.port())
                     + "') and add the new key; otherwise somebody may be intercepting the connection.";
         }
+        unknown = key;
         return unknownAccepted ? null : unknown(key);
     }
 

@@ -3,6 +3,7 @@ package io.kha.ssh;
 import io.kha.Host;
 import io.kha.Secret;
 import io.kha.internal.shell.Elevation;
+import io.kha.internal.util.Lists;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -16,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /** All that can be set of {@link Ssh}. Changed only while {@link #with} makes it. */
 final class Settings {
     private static final int USUAL_PORT = 22;
+
+    static final List<Path> MACHINES_KNOWN_HOSTS =
+            List.of(Path.of("/etc/ssh/ssh_known_hosts"), Path.of("/etc/ssh/ssh_known_hosts2"));
 
     String user;
     int port = USUAL_PORT;
@@ -31,11 +35,14 @@ final class Settings {
     Secret password;
 
     Elevation elevation = Elevation.NONE;
-    List<Path> knownHosts = List.of(
-            expand(Path.of("~/.ssh/known_hosts")),
-            expand(Path.of("~/.ssh/known_hosts2")),
-            Path.of("/etc/ssh/ssh_known_hosts"),
-            Path.of("/etc/ssh/ssh_known_hosts2"));
+    List<Path> knownHosts = Lists.concat(
+            List.of(expand(Path.of("~/.ssh/known_hosts")), expand(Path.of("~/.ssh/known_hosts2"))),
+            MACHINES_KNOWN_HOSTS);
+
+    @Nullable
+    String keyAlias; // the name by which the host's key is known, whatever its address and port
+
+    List<ConfigLine> config = List.of();
     Pins pins = Pins.NONE;
     boolean unknownAccepted;
     Map<String, Address> addresses = Map.of(); // to dial, by those that hosts have
@@ -64,6 +71,8 @@ final class Settings {
         password = s.password;
         elevation = s.elevation;
         knownHosts = s.knownHosts;
+        keyAlias = s.keyAlias;
+        config = s.config;
         pins = s.pins;
         unknownAccepted = s.unknownAccepted;
         addresses = s.addresses;
@@ -92,11 +101,14 @@ final class Settings {
     Reached reached(Host host, Optional<String> dnsName) {
         int own = host.port() == USUAL_PORT ? port : host.port();
         var other = dnsName.map(addresses::get).orElse(addresses.get(Address.canonical(host.address())));
-        if (other != null) {
-            var there = new Host(host.name(), other.name(), other.port() == 0 ? own : other.port());
-            return new Reached(there, there);
+        var dialled = other == null
+                ? host.port(own)
+                : new Host(host.name(), other.name(), other.port() == 0 ? own : other.port());
+        if (keyAlias != null) {
+            return new Reached(dialled, Host.of(host.name(), keyAlias));
         }
-        return new Reached(host.port(own), new Host(host.name(), dnsName.orElse(host.address()), own));
+        return new Reached(
+                dialled, other == null ? new Host(host.name(), dnsName.orElse(host.address()), own) : dialled);
     }
 
     /** The login that was set for this very host. */

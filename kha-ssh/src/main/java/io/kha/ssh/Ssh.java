@@ -5,6 +5,7 @@ import io.github.resilience4j.retry.Retry;
 import io.github.resilience4j.retry.RetryConfig;
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.Inventory;
 import io.kha.Pool;
 import io.kha.Secret;
 import io.kha.internal.shell.BackgroundThreads;
@@ -18,7 +19,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -37,7 +42,7 @@ import net.schmizz.sshj.Config;
  *
  * <p>A host's key must be known before anything is sent to it: by OpenSSH's files ({@code ~/.ssh/known_hosts}, {@code known_hosts2} and
  * their likes in {@code /etc/ssh}) unless others are named, or by its fingerprint. It is judged as OpenSSH does with strict checking,
- * and a malformed line is an error. Nothing else is read of the user's own SSH settings, and no agent is asked but by {@link #agent}.
+ * and a malformed line is an error. The user's other SSH settings are read only by {@link #config}, and no agent is asked unless it is named.
  *
  * <p>Connecting is tried three times, to a jump host too, the rest not at all. A host that goes silent is noticed within five
  * {@link #keepAlive keepAlives}, 25 seconds unless set otherwise.
@@ -51,11 +56,13 @@ public final class Ssh implements Transport {
     private final Settings settings;
     private final Config config;
     private final BackgroundThreads background;
+    private final ConfiguredLogins configured;
 
     private Ssh(Settings settings, Config config, BackgroundThreads background) {
         this.settings = settings;
         this.config = config;
         this.background = background;
+        this.configured = new ConfiguredLogins(settings, login -> new Ssh(login, config, background));
     }
 
     /** Logs in as this user. A user other than root needs {@link #sudo()} or {@link #sudoPassword}. */
@@ -99,6 +106,34 @@ public final class Ssh implements Transport {
     /** Reaches the hosts of a {@link Pool} with another login, as {@link #forHost} does. Hosts that are leaving are in no pool. */
     public Ssh forPool(String pool, Ssh login) {
         return with(s -> s.pools = Settings.with(s.pools, name("pool", pool), Objects.requireNonNull(login, "login")));
+    }
+
+    /**
+     * Follows a configuration of OpenSSH, such as {@code ~/.ssh/config}, which is read now. What it says of a host's name, user, port, jump
+     * hosts, agent and known hosts goes before the settings of this value, and its keys are tried first. A host is looked up by its node's name
+     * if a {@code Host} line has that very name, and otherwise by its DNS name or address. Where kha cannot follow the file, as with
+     * {@code Match exec}, the connection is refused with the line.
+     *
+     * @throws IllegalArgumentException if the file, or one that it includes, cannot be read or has a malformed line
+     */
+    public Ssh config(Path file) {
+        return with(s -> s.config = ConfigLine.read(Settings.expand(file)));
+    }
+
+    /**
+     * Gives each host of an inventory the login that its variables name, over the settings that this value has now: user, private key, sudo,
+     * and {@code ansible_host} where that is not the node's address.
+     */
+    public Ssh logins(Inventory inventory) {
+        var logins = new HashMap<>(settings.hosts);
+        for (var host : inventory.hosts()) {
+            var login = inventory.user(host).map(this::user).orElse(this);
+            login = inventory.keyFile(host).map(login::key).orElse(login);
+            login = inventory.becomesRoot(host) && settings.elevation.equals(Elevation.NONE) ? login.sudo() : login;
+            var other = inventory.loginAddress(host);
+            logins.putIfAbsent(host.name(), other.isPresent() ? login.reachedAt(host.address(), other.get()) : login);
+        }
+        return with(s -> s.hosts = Map.copyOf(logins));
     }
 
     /**
@@ -204,6 +239,28 @@ public final class Ssh implements Transport {
     }
 
     /**
+     * Asks the hosts of a cluster for their keys, one after the other and without logging in. Whoever answers at a host's address chooses
+     * the key, so compare each with what {@code ssh-keygen -l} prints on the host's console before you {@linkplain #pin(String, String) pin} it.
+     *
+     * @return for each host whose key is neither known nor pinned, the two arguments of {@code pin}: the address, and the fingerprint with
+     *     the key's type
+     * @throws TransportException if a host does not answer, its key has changed, or a jump host's key is unknown
+     */
+    public Map<String, String> unknownHostKeys(Cluster cluster) throws InterruptedException {
+        var unknown = new LinkedHashMap<String, String>();
+        for (var host : cluster.hosts()) {
+            var login = loginOf(host, cluster).configured(host, cluster.dnsName(host)).settings;
+            var reached = login.reached(host, cluster.dnsName(host));
+            var known =
+                    KnownHosts.name(reached.known().address(), reached.known().port());
+            new Dial(login, config, reached, background)
+                    .unknownKey(login.jump == null ? null : login.jump.take())
+                    .ifPresent(key -> unknown.put(known, key.fingerprint() + " (" + key.type() + ")"));
+        }
+        return Collections.unmodifiableMap(unknown);
+    }
+
+    /**
      * Reaches the host with this address or DNS name, which it has in the cluster, at another one: a cloud's floating address or a DNS name, with a
      * port ({@code [address]:port}) where that is another than the host's. It is then looked up in known_hosts, among pins and in host
      * certificates by that one.
@@ -256,19 +313,29 @@ public final class Ssh implements Transport {
     /** Connects to the address that the cluster has for the host. If that comes from a DNS name, the host's key must be known by the name. */
     @Override
     public Connection connect(Host host, Cluster cluster) throws TransportException, InterruptedException {
-        var dnsName = cluster.dnsName(host);
-        return settings.loginOf(host, dnsName)
+        return loginOf(host, cluster).open(host, cluster.dnsName(host));
+    }
+
+    private Ssh loginOf(Host host, Cluster cluster) {
+        return settings.loginOf(host, cluster.dnsName(host))
                 .or(() -> cluster.node(host).pool().map(Pool::name).map(settings.pools::get))
-                .orElse(this)
-                .open(host, dnsName);
+                .orElse(this);
+    }
+
+    private Ssh configured(Host host, Optional<String> dnsName) {
+        try {
+            return settings.config.isEmpty() ? this : new Ssh(configured.of(host, dnsName), config, background);
+        } catch (IllegalArgumentException e) {
+            throw new TransportException(Kind.REFUSED, host.name(), String.valueOf(e.getMessage()));
+        }
     }
 
     private Connection open(Host host, Optional<String> dnsName) throws InterruptedException {
-        return new ShellConnection(reach(host, dnsName), settings.elevation);
+        return new ShellConnection(configured(host, dnsName).reach(host, dnsName), settings.elevation);
     }
 
     SshShell reach(Host host) throws InterruptedException {
-        return reach(host, Optional.empty());
+        return configured(host, Optional.empty()).reach(host, Optional.empty());
     }
 
     /** Connects and logs in, as often as it may be tried. */

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Texts with a range of numbers, as in Ansible's inventories: {@code w[08:10]} stands for w08, w09 and w10. */
-final class HostRange {
+public final class HostRange {
     /** As many nodes as Kubernetes supports. */
     static final int MOST = 5000;
 
@@ -22,7 +22,7 @@ final class HostRange {
      *
      * @throws IllegalArgumentException if the range is malformed; the message is the end of a sentence that begins with the text
      */
-    static List<String> expand(String text) {
+    public static List<String> expand(String text) {
         var range = RANGE.matcher(text);
         if (!range.matches()) {
             if (MEANT.matcher(text).find()) {

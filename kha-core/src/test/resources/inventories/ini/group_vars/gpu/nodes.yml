@@ -1,0 +1,3 @@
+node_labels:
+  example.org/gpu: "true"
+node_taints: ["gpu=true:NoSchedule"]

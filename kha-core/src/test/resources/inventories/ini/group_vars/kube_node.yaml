@@ -1,0 +1,2 @@
+ansible_ssh_private_key_file: ~/.ssh/cluster
+ansible_become: "no"
