@@ -22,7 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
-import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -146,12 +146,12 @@ class ChartsOnHostsTest extends OnTheLab {
     private void nothingShowsTheSecret(Cluster wanted) throws IOException {
         hasNoSecret(script.ssh(
                 MASTER, "journalctl --no-pager | grep -F horse; grep -rF horse /var/lib/kha /run/kha /var/log; true"));
-        var archive = file("diagnosis.tar.gz");
+        var archive = file("diagnosis.zip");
         kha.diagnose(wanted, archive);
-        try (var in = new GZIPInputStream(Files.newInputStream(archive))) {
-            assertFalse(
-                    new String(in.readAllBytes(), StandardCharsets.UTF_8).contains(PASSWORD),
-                    "the diagnosis has the secret");
+        try (var in = new ZipInputStream(Files.newInputStream(archive))) {
+            for (var entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
+                assertFalse(new String(in.readAllBytes(), StandardCharsets.UTF_8).contains(PASSWORD), entry.getName());
+            }
         }
     }
 

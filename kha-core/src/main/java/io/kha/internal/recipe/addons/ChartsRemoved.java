@@ -61,7 +61,7 @@ final class ChartsRemoved extends NamedStep implements MaintenanceStep, Destruct
                     .with(List.of("--ignore-not-found"));
             var purged = purged(last, fleet);
             ops.add(Helm.ended(TIMEOUT));
-            if (!last.is("deployed")) {
+            if (!last.is("deployed") && !last.is("uninstalled")) {
                 ops.addAll(Helm.objects("delete", last.blockingHooks()));
             }
             if (purged.isEmpty()) {
