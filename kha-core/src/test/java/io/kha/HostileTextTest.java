@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.time.Duration;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -114,6 +115,12 @@ class HostileTextTest {
             refused(good().endpoint(Endpoint.existing(text, 6443)), text);
             refused(good().network(Cni.bridge(text)), text);
             refused(good().dns(d -> d.zone(text, text).limits(java.util.Map.of(text, text, "cpu", text))), text);
+            var helm = Addons.none().helm(Path.of("/bin/sh"));
+            var chart = Chart.of("a", "oci://example.org", "a", "1.0.0");
+            Stream.of(chart.name(text), chart.namespace(text), chart.secretValue(text, Secret.of("a")),
+                            Chart.of("a", text, "a", "1.0.0"), Chart.of("a", "oci://example.org", text, "1.0.0"), Chart.of("a", "oci://example.org", "a", text))
+                    .forEach(bad -> refused(good().addons(helm.install(List.of(bad))), text));
+            refused(good().addons(helm.purge(text)), text);
             refused(good().workers(Host.of(text, "10.0.0.2")), text);
             refused(good().pki(p -> p.clusterCa(text, Secret.of(text))), text);
             refused(good().kubeadm(k -> k.kubeProxy(java.util.Map.of(text, 1))), text);

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.kha.Backup;
 import io.kha.Binaries;
+import io.kha.Addons;
+import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.ContainerRuntime;
@@ -164,6 +166,8 @@ final class SampleOperations {
                     .kubelet(Map.of("maxPods", 30))))));
             add(kha.plan(packaged.with(c -> c.pki(p -> p.kubeletServingCertificates(true)))));
             add(kha.resetHosts(packaged, WORKER.name()));
+            add(kha.plan(packaged.with(c -> c.addons(Addons.of(Chart.of("shop", "oci://example.org", "shop", "1.0.0"))
+                    .helm(folder.resolve("kubectl"))))));
             add(kha.resetCluster(packaged));
             restore(kha, fleet, packaged);
             var timed = packaged.with(c -> c.maintenance(m -> m.snapshots(SnapshotTimer.every(Duration.ofHours(1)))));

@@ -1,6 +1,7 @@
 package io.kha.internal.definition;
 
 import io.kha.CloudProvider;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -13,17 +14,10 @@ final class CloudSettings {
                     "controller",
                     "cloud-controller-manager.yaml",
                     "The manifest of the cloud-controller-manager: a file on the machine that runs kha, an http or https URL, or its text."
-                            + " Default: you install it, and an apply does not wait for it.",
-                    ManifestCodec.CONTROLLER,
-                    cloud -> cloud.controller().map(text -> cloud),
+                            + " Or its Helm chart, with the keys of a chart among the add-ons. Default: you install it, and an apply does not wait for it.",
+                    new ControllerCodec(),
+                    cloud -> Optional.of(cloud).filter(c -> c.controller().isPresent() || c.controllerChart().isPresent()),
                     (none, given) -> given)
-            .optional(
-                    "chart",
-                    "{name: hccm, namespace: kube-system, chart: hcloud-cloud-controller-manager-1.26.0.tgz}",
-                    "The Helm chart of the cloud-controller-manager, in place of controller, with the same keys as a chart among the add-ons.",
-                    AddonSettings.CHART,
-                    CloudProvider::controllerChart,
-                    CloudProvider::controller)
             .key(
                     "providerId",
                     "{worker-1: \"hcloud://4711\"}",
@@ -47,6 +41,28 @@ final class CloudSettings {
             .or("external", CloudProvider.external());
 
     private CloudSettings() {}
+
+    /** A mapping is a chart, and any other value a manifest. */
+    private static final class ControllerCodec implements Codec<CloudProvider> {
+        @Override
+        public Optional<CloudProvider> read(Value value, String example, ReadContext context) {
+            return value instanceof Value.Fields
+                    ? AddonSettings.CHART.read(value, example, context).map(CloudProvider.external()::controller)
+                    : ManifestCodec.CONTROLLER.read(value, example, context);
+        }
+
+        @Override
+        public Object write(CloudProvider cloud, String where, SecretReferences references) {
+            return cloud.controllerChart()
+                    .map(chart -> AddonSettings.CHART.write(chart, where, references))
+                    .orElseGet(() -> ManifestCodec.CONTROLLER.write(cloud, where, references));
+        }
+
+        @Override
+        public Map<String, Object> schema() {
+            return Schema.of("anyOf", List.of(ManifestCodec.CONTROLLER.schema(), AddonSettings.CHART.schema()));
+        }
+    }
 
     private static CloudProvider withIds(CloudProvider cloud, Map<String, String> ids) {
         var with = cloud;

@@ -48,7 +48,7 @@ final class AddonCheck implements Check {
         var all = new LinkedHashMap<String, Addon>();
         Optional.ofNullable(draft.cloudProvider())
                 .flatMap(CloudProvider::controllerChart)
-                .ifPresent(chart -> all.put("cloudProvider.chart", chart));
+                .ifPresent(chart -> all.put("cloudProvider.controller", chart));
         Optional.ofNullable(draft.network()).flatMap(Cni::chart).ifPresent(chart -> all.put("network.chart", chart));
         var listed = draft.addons().all();
         for (int i = 0; i < listed.size(); i++) {

@@ -60,10 +60,10 @@ class InjectionTest {
             "-----BEGIN PGP PUBLIC KEY BLOCK-----\n\nbenign\n-----END PGP PUBLIC KEY BLOCK-----\n");
 
     private static final String NAMES =
-            "[AptPrograms.key, AptPrograms.uri, AptPrograms.version, Binaries.dnsImage, Binaries.flanneld, Binaries.packages, Builder.controlPlane,"
+            "[Addons.purge, AptPrograms.key, AptPrograms.uri, AptPrograms.version, Binaries.dnsImage, Binaries.flanneld, Binaries.packages, Builder.controlPlane,"
                     + " Builder.controlPlane address, Builder.controlPlane name, Builder.dnsDomain, Builder.kubernetes, Builder.leaving, Builder.leaving address, Builder.leaving name,"
                     + " Builder.masters, Builder.masters address, Builder.masters name, Builder.serviceSubnet, Builder.workers,"
-                    + " Builder.workers address, Builder.workers name, CloudProvider.controller, CloudProvider.providerId, Cluster.name, Cni.backend, Cni.bridge, Cni.flannel,"
+                    + " Builder.workers address, Builder.workers name, CloudProvider.controller, CloudProvider.providerId, Cluster.name, Cni.backend, Cni.bridge, Cni.chart, Cni.flannel,"
                     + " Cni.image, Cni.manifest, Cni.none, Cni.pluginImage, Cni.podSubnet,"
                     + " Dns.limits key, Dns.limits value, Dns.requests key, Dns.requests value, Dns.upstream, Dns.zone,"
                     + " DualStack.address, DualStack.of, DualStack.podSubnet, DualStack.serviceSubnet, Endpoint.existing, Endpoint.vip, Etcd.dataDir, Etcd.external, Etcd.extraArgs key,"
@@ -93,6 +93,7 @@ class InjectionTest {
             Map.entry(
                     "Pki.clusterCa",
                     "a certificate and its key, which are taken together and as they are: PkiCheckTest"),
+            Map.entry("Addons.purge", "it is only compared with the names of add-ons"),
             Map.entry("Pki.etcdCa", "the same"),
             Map.entry("Pki.frontProxyCa", "the same"),
             Map.entry("CloudProvider.controller", "a whole manifest, which only the API gets"),

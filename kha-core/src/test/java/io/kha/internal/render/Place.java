@@ -1,6 +1,8 @@
 package io.kha.internal.render;
 
+import io.kha.Addons;
 import io.kha.Binaries;
+import io.kha.Chart;
 import io.kha.CloudProvider;
 import io.kha.Cluster;
 import io.kha.Cni;
@@ -66,6 +68,9 @@ record Place(String name, Part part, Method method, UnaryOperator<Object> argume
         var arguments = Arrays.stream(method.getGenericParameterTypes())
                 .map(t -> given(t, text, argument))
                 .toArray();
+        if (method.getName().equals("chart")) {
+            builder.addons(Addons.none().helm(Path.of("/bin/sh")));
+        }
         if (method.getName().equals("providerId")) {
             arguments[0] = Samples.W1.name();
         }
@@ -120,6 +125,7 @@ record Place(String name, Part part, Method method, UnaryOperator<Object> argume
                         CloudProvider.class,
                         CloudProvider.external(),
                         (c, v) -> c.cloudProvider((CloudProvider) v)),
+                new Part("addons", Addons.class, Addons.none(), (c, v) -> c.addons((Addons) v)),
                 new Part("endpoint", Endpoint.class, vip, (c, v) -> c.endpoint((Endpoint) v)),
                 new Part("endpoint", vip.getClass(), vip, (c, v) -> c.endpoint((Endpoint) v)),
                 new Part("nginx", Nginx.class, vip.loadBalancer(), (c, v) -> c.endpoint(vip.nginx(n -> (Nginx) v))),
@@ -206,6 +212,8 @@ record Place(String name, Part part, Method method, UnaryOperator<Object> argume
             return new Host[] {(Host) form.apply(text)};
         } else if (type == Secret.class) {
             return Secret.of(text);
+        } else if (type == Chart.class) { // ChartDefinitionTest has its own texts
+            return Chart.of("network", "https://charts.example.org", "network", "1.0.0");
         } else if (type == int.class) {
             return 6443;
         } else if (type instanceof ParameterizedType p && p.getRawType() == Map.class) {
