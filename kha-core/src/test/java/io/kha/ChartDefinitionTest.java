@@ -1,21 +1,22 @@
 package io.kha;
 
-import io.kha.internal.model.ChartValues;
-import java.util.stream.Collectors;
-import java.time.Duration;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.nio.file.Path;
-import java.util.Random;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.internal.model.ChartValues;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Charts in a definition. */
 class ChartDefinitionTest {
@@ -39,22 +40,27 @@ class ChartDefinitionTest {
                 .secretValue("auth.a\\.b", Secret.of("swordfish"))
                 .timeout(Duration.ofMinutes(20))
                 .takeOver(true);
-        var full = PLAIN.with(c -> c.network(Cni.chart("10.244.0.0/16", REMOTE.name("net").values("a: null\nb: [1.5, '2']")))
-                .cloudProvider(CloudProvider.external().controller(REMOTE.name("cloud").values(Map.of("a", Map.of("b", "no")))))
-                .addons(HELM.install(List.of(local, REMOTE)).purge("old")));
+        var full = PLAIN.with(
+                c -> c.network(Cni.chart("10.244.0.0/16", REMOTE.name("net").values("a: null\nb: [1.5, '2']")))
+                        .cloudProvider(CloudProvider.external()
+                                .controller(REMOTE.name("cloud").values(Map.of("a", Map.of("b", "no")))))
+                        .addons(HELM.install(List.of(local, REMOTE)).purge("old")));
         var text = Definition.toYaml(full, where -> Map.of("file", password.toString()));
         assertFalse(text.contains("swordfish"), text);
         assertEquals(full, Definition.parse(text), text);
         assertEquals(
-                "{\"size\":1,\"auth\":{\"a.b\":\"swordfish\"}}", ChartValues.of(local, full).toString());
-        var wrong = assertThrows(InvalidClusterException.class, () -> Definition.parse(text.replace("name: net", "name: Net")));
+                "{\"size\":1,\"auth\":{\"a.b\":\"swordfish\"}}",
+                ChartValues.of(local, full).toString());
+        var wrong = assertThrows(
+                InvalidClusterException.class, () -> Definition.parse(text.replace("name: net", "name: Net")));
         assertTrue(wrong.getMessage().contains(", network.chart.name"), wrong::getMessage);
     }
 
     @Test
     void allMistakesAreRefusedAtOnce() {
         var addons = Addons.of(
-                        Chart.of("shop", "https://me:swordfish@example.org", "a/b", "^1.2").values("- 1"),
+                        Chart.of("shop", "https://me:swordfish@example.org", "a/b", "^1.2")
+                                .values("- 1"),
                         Chart.of("shop", folder).namespace("A").timeout(Duration.ZERO),
                         REMOTE.name("db").values("auth: text").secretValue("auth.password", Secret.of("swordfish")))
                 .purge("db");
@@ -62,13 +68,16 @@ class ChartDefinitionTest {
         assertEquals(
                 "install[0].repository install[0].chart install[0].version install[0].values install[1].name install[1].chart"
                         + " install[1].namespace install[1].timeout install[2].secretValue purge helm",
-                refused.problems().stream().map(problem -> problem.where().replace("addons.", "")).collect(Collectors.joining(" ")));
+                refused.problems().stream()
+                        .map(problem -> problem.where().replace("addons.", ""))
+                        .collect(Collectors.joining(" ")));
         assertFalse(refused.getMessage().contains("swordfish"), refused::getMessage);
     }
 
     @Test
     void wordsHaveTheTypesThatHelmGivesThem() {
-        var values = REMOTE.values("base: &base {a: y, b: Off, c: 0755, d: 2026-01-02, e: 12:30, f: 1e3, g: ~, 1: 'on'}\nmore: {<<: *base, a: 1.10}");
+        var values = REMOTE.values(
+                "base: &base {a: y, b: Off, c: 0755, d: 2026-01-02, e: 12:30, f: 1e3, g: ~, 1: 'on'}\nmore: {<<: *base, a: 1.10}");
         assertEquals(
                 "{\"1\":\"on\",\"a\":1.1,\"b\":false,\"c\":493,\"d\":\"2026-01-02\",\"e\":\"12:30\",\"f\":1000.0,\"g\":null}",
                 ChartValues.json(Objects.requireNonNull(values.values().get("more"))));
@@ -78,13 +87,21 @@ class ChartDefinitionTest {
 
     @Test
     void anyTextReachesAParserOfYamlAsItIs() {
-        var pieces = "\"|\\|\n|\r|\t|\0|\u007f|\u0085|\u00a0|\u2028|\ufeff|\uffff|😀|ü|: | #|{{|$(|'|/|---| |a".split("\\|");
+        var pieces =
+                "\"|\\|\n|\r|\t|\0|\u007f|\u0085|\u00a0|\u2028|\ufeff|\uffff|😀|ü|: | #|{{|$(|'|/|---| |a".split("\\|");
         var random = new Random(44);
         for (int i = 0; i < 300; i++) {
             var text = random.ints(6, 0, pieces.length).mapToObj(n -> pieces[n]).collect(Collectors.joining());
             var chart = REMOTE.values(Map.of(text, List.of(text))).secretValue("key", Secret.of(text));
-            assertEquals(chart.values(), REMOTE.values(ChartValues.text(ChartValues.plain(chart, PLAIN))).values(), text);
-            assertEquals(Map.of("key", text), REMOTE.values(ChartValues.json(ChartValues.secret(chart))).values(), text);
+            assertEquals(
+                    chart.values(),
+                    REMOTE.values(ChartValues.text(ChartValues.plain(chart, PLAIN)))
+                            .values(),
+                    text);
+            assertEquals(
+                    Map.of("key", text),
+                    REMOTE.values(ChartValues.json(ChartValues.secret(chart))).values(),
+                    text);
         }
     }
 }

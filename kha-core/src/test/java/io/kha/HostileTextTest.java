@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.time.Duration;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -117,8 +117,13 @@ class HostileTextTest {
             refused(good().dns(d -> d.zone(text, text).limits(java.util.Map.of(text, text, "cpu", text))), text);
             var helm = Addons.none().helm(Path.of("/bin/sh"));
             var chart = Chart.of("a", "oci://example.org", "a", "1.0.0");
-            Stream.of(chart.name(text), chart.namespace(text), chart.secretValue(text, Secret.of("a")),
-                            Chart.of("a", text, "a", "1.0.0"), Chart.of("a", "oci://example.org", text, "1.0.0"), Chart.of("a", "oci://example.org", "a", text))
+            Stream.of(
+                            chart.name(text),
+                            chart.namespace(text),
+                            chart.secretValue(text, Secret.of("a")),
+                            Chart.of("a", text, "a", "1.0.0"),
+                            Chart.of("a", "oci://example.org", text, "1.0.0"),
+                            Chart.of("a", "oci://example.org", "a", text))
                     .forEach(bad -> refused(good().addons(helm.install(List.of(bad))), text));
             refused(good().addons(helm.purge(text)), text);
             refused(good().workers(Host.of(text, "10.0.0.2")), text);

@@ -3,9 +3,9 @@ package io.kha.examples;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.kha.Addons;
 import io.kha.Backup;
 import io.kha.Binaries;
-import io.kha.Addons;
 import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.Cni;

@@ -119,7 +119,8 @@ final class ChoiceCodec<T> implements Codec<T> {
 
     private T read(Kind<T, ?> kind, Value.Fields given, ReadContext context) {
         var main = given.fields().get(kind.name());
-        if (main instanceof Value.Fields && kind.section().keys().stream().filter(Key::required).count() == 1) {
+        if (main instanceof Value.Fields
+                && kind.section().keys().stream().filter(Key::required).count() == 1) {
             context.redirect(given.where(), main.where());
         } else if (main != null) {
             context.position(given.where(), main.position());

@@ -16,7 +16,9 @@ final class CloudSettings {
                     "The manifest of the cloud-controller-manager: a file on the machine that runs kha, an http or https URL, or its text."
                             + " Or its Helm chart, with the keys of a chart among the add-ons. Default: you install it, and an apply does not wait for it.",
                     new ControllerCodec(),
-                    cloud -> Optional.of(cloud).filter(c -> c.controller().isPresent() || c.controllerChart().isPresent()),
+                    cloud -> Optional.of(cloud)
+                            .filter(c -> c.controller().isPresent()
+                                    || c.controllerChart().isPresent()),
                     (none, given) -> given)
             .key(
                     "providerId",
