@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.kha.internal.render.KubeadmDocuments;
 import io.kha.Kubeadm.Component;
 import io.kha.internal.model.KubeletServing;
 import java.time.Duration;
@@ -50,6 +51,13 @@ class ServingDefinitionTest {
                         .pools(Pool.masters()
                                 .kubelet(Map.of("tlsPrivateKeyFile", "/c"))
                                 .kubeletArgs(Map.of("node-ip", "::")))));
+    }
+
+    @Test
+    void theApiserverFindsTheAuthorityInTheFolderThatItsPodSees() {
+        var cluster = SIGNED.with(c -> c.kubeadm(k -> k.certificatesDir("/etc/kubernetes/ssl")));
+        var flags = KubeadmDocuments.flags(cluster, cluster.masters().get(0), Component.APISERVER);
+        assertEquals("/etc/kubernetes/ssl/ca.crt", flags.get(KubeletServing.FLAG));
     }
 
     @Test

@@ -13,7 +13,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A master and a worker get serving certificates for their kubelets while they run, and keep them through a rotation of the authority. */
+/** A master and a worker get serving certificates for their kubelets while they run, and keep them through a rotation of the authority and a new join. */
 @Tag("proof")
 @Tag("kept")
 class SignedKubeletsTest extends OnTheLab {
@@ -78,7 +78,11 @@ class SignedKubeletsTest extends OnTheLab {
         rotate(signed);
         assertEquals("60", asked(worker, worker.address(), FIRST_AUTHORITY));
 
-        become(cluster);
+        kha.apply(kha.resetHosts(signed, worker.name()), Progress.console()).orThrow();
+        kha.apply(kha.plan(signed), Progress.console()).orThrow();
+        isSigned();
+
+        kha.apply(kha.plan(cluster), Progress.console()).orThrow();
         assertNotEquals("0", asked(worker, worker.address(), AUTHORITY));
         assertFalse(apiserver().contains("--kubelet-certificate-authority"));
         isReached();

@@ -35,7 +35,7 @@ public final class FoundChoices {
         }
         fields.keySet().removeAll(KubeletServing.fields().keySet());
         var flags = new TreeMap<>(cluster.kubeadm().extraArgs(Component.APISERVER));
-        flags.remove(KubeletServing.FLAG, KubeletServing.AUTHORITY);
+        flags.remove(KubeletServing.FLAG, KubeletServing.authority(cluster));
         return cluster.with(c -> c.pki(p -> p.kubeletServingCertificates(true))
                 .kubeadm(k -> k.kubelet(fields).extraArgs(Component.APISERVER, flags)));
     }

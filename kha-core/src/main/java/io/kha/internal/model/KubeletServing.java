@@ -15,10 +15,8 @@ public final class KubeletServing {
     /** Certificate and key in one file, so that a renewal replaces both or neither. */
     public static final String FILE = "/var/lib/kubelet/pki/kubelet-serving.pem";
 
-    /** The apiserver's flag, and its value. */
+    /** The apiserver's flag. */
     public static final String FLAG = "kubelet-certificate-authority";
-
-    public static final String AUTHORITY = "/etc/kubernetes/pki/ca.crt";
 
     private KubeletServing() {}
 
@@ -35,6 +33,11 @@ public final class KubeletServing {
     /** Whether kha has to add anything for it. A cluster from binaries always has such certificates. */
     public static boolean isAdded(Cluster cluster) {
         return isOn(cluster) && cluster.binaries().isEmpty();
+    }
+
+    /** The value of {@link #FLAG}. The apiserver's pod sees only kubeadm's own folder of certificates. */
+    public static String authority(Cluster cluster) {
+        return cluster.kubeadm().certificatesDir().orElse("/etc/kubernetes/pki") + "/ca.crt";
     }
 
     /** The fields of the KubeletConfiguration. */

@@ -18,7 +18,7 @@ final class Extras {
         if (component == Component.APISERVER) {
             flags.putAll(AuditLog.flags(cluster));
             if (KubeletServing.isAdded(cluster)) {
-                flags.put(KubeletServing.FLAG, KubeletServing.AUTHORITY);
+                flags.put(KubeletServing.FLAG, KubeletServing.authority(cluster));
             }
             if (!cluster.kubeadm().encryptionKeys().isEmpty()) {
                 flags.put(EncryptionConfig.FLAG, EncryptionConfig.PATH);
