@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.kha.internal.render.KubeadmDocuments;
 import io.kha.Kubeadm.Component;
 import io.kha.internal.model.KubeletServing;
+import io.kha.internal.render.KubeadmDocuments;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
