@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.model.HardenedSettings;
 import io.kha.internal.model.Draft;
 import io.kha.internal.model.Given;
 import io.kha.internal.model.MutableDraft;
@@ -29,6 +30,7 @@ public final class Cluster {
     private final List<Host> hosts;
     private final List<Host> workers;
     private final Function<Host, NodeSettings> nodes;
+    private final Kubeadm kubeadm;
     private final List<Problem> warnings;
     private final Map<String, String> dnsNames; // by address
 
@@ -45,6 +47,7 @@ public final class Cluster {
         this.hosts = draft.hosts();
         this.workers = draft.workers();
         this.nodes = NodeSettings.byHost(draft);
+        this.kubeadm = HardenedSettings.kubeadm(draft);
         this.warnings = warnings;
     }
 
@@ -200,9 +203,9 @@ public final class Cluster {
         return draft.images();
     }
 
-    /** The settings of Kubernetes' own programs. */
+    /** The settings of Kubernetes' own programs, with those that {@link #hardening()} adds. */
     public Kubeadm kubeadm() {
-        return draft.kubeadm();
+        return kubeadm;
     }
 
     /** The certificate authorities and the validity of certificates. */
@@ -243,6 +246,11 @@ public final class Cluster {
     /** The charts and manifests that run in the cluster. The default is {@link Addons#none()}. */
     public Addons addons() {
         return draft.addons();
+    }
+
+    /** How the cluster is hardened; empty if it is not. */
+    public Optional<Hardening> hardening() {
+        return Optional.ofNullable(draft.hardening());
     }
 
     /** Doubtful settings, each with its remedy. */
@@ -402,6 +410,11 @@ public final class Cluster {
         /** Gives the cluster a second family of addresses, so that it has both IPv4 and IPv6. A running cluster cannot get or lose it. */
         public Builder dualStack(DualStack dualStack) {
             return set(v -> v.dualStack = Objects.requireNonNull(dualStack, "dualStack"));
+        }
+
+        /** Hardens the cluster, new or running. The default is no hardening. */
+        public Builder hardening(Hardening hardening) {
+            return set(v -> v.hardening = Objects.requireNonNull(hardening, "hardening"));
         }
 
         /** Sets the DNS domain of the services. The default is {@code cluster.local}. */

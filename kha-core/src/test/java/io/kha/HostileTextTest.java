@@ -73,6 +73,7 @@ class HostileTextTest {
                         new Part(Cni.flannel("10.244.0.0/16"), (c, v) -> c.network((Cni) v)),
                         new Part(Programs.apt(), (c, v) -> c.programs((Programs) v)),
                         new Part(Binaries.units(), (c, v) -> c.binaries((Binaries) v)),
+                        new Part(Hardening.cis(), (c, v) -> c.hardening((Hardening) v)),
                         new Part(Images.pulled(), (c, v) -> c.images((Images) v)),
                         new Part(Dns.defaults(), (c, v) -> c.dns(d -> (Dns) v)),
                         new Part(Maintenance.defaults(), (c, v) -> c.maintenance(m -> (Maintenance) v)),
@@ -102,7 +103,7 @@ class HostileTextTest {
         assertEquals(
                 "[AptPrograms.key, AptPrograms.uri, AptPrograms.version, Binaries.dnsImage, Binaries.flanneld, Binaries.packages, Builder.controlPlane, Builder.dnsDomain,"
                         + " Builder.kubernetes, Builder.leaving, Builder.masters, Builder.serviceSubnet, Builder.workers, Cni.backend,"
-                        + " Cni.image, Cni.pluginImage, Cni.podSubnet, Dns.upstream, Etcd.dataDir, Etcd.image, Etcd.members, Images.repository, Kubeadm.auditPolicy, Kubeadm.certSans, Kubeadm.certificatesDir,"
+                        + " Cni.image, Cni.pluginImage, Cni.podSubnet, Dns.upstream, Etcd.dataDir, Etcd.image, Etcd.members, Hardening.exempt, Hardening.podSecurity, Images.repository, Kubeadm.auditPolicy, Kubeadm.certSans, Kubeadm.certificatesDir,"
                         + " Kubeadm.ignorePreflight, Kubeadm.kubectlUsers, Maintenance.hostUpdate, Maintenance.maxUnavailable, Nginx.image, SnapshotTimer.folder, Vip.on]",
                 names.toString());
     }

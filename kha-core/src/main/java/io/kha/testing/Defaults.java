@@ -22,6 +22,7 @@ final class Defaults {
                                 : argv.contains("-r") ? "6.1.0-28-amd64\n" : "Linux\n"));
         fleet.program("modprobe", (host, argv, input) -> Program.ok("")); // every module is there
         fleet.program("yum", (host, argv, input) -> Program.ok("Complete!\n"));
+        Accounts.register(fleet);
         fleet.program("grep", Defaults::grep);
         fleet.program("date", (host, argv, input) -> Program.ok(host.now().getEpochSecond() + "\n"));
         fleet.program("df", Defaults::df);

@@ -127,7 +127,7 @@ final class EtcdClusters {
                                 host.file(c).isFile() && !host.parts().validity.expired(c))) {
             return Optional.empty();
         }
-        if (!host.file(settings.database()).isFile() && !begin(host, settings, sofar)) {
+        if (!Accounts.allow(host, settings) || (!host.file(settings.database()).isFile() && !begin(host, settings, sofar))) {
             return Optional.empty();
         }
         var ids = host.text(settings.database()).strip().split(" ");
@@ -160,14 +160,14 @@ final class EtcdClusters {
         }
         var files = host.parts().files;
         if (!host.file(settings.folder()).exists()) {
-            files.mkdir(settings.folder(), "0700", "root:root");
+            files.mkdir(settings.folder(), "0700", settings.owner());
         }
-        files.mkdir(settings.folder() + "/member", "0700", "root:root");
-        files.mkdir(settings.folder() + "/member/snap", "0700", "root:root");
+        files.mkdir(settings.folder() + "/member", "0700", settings.owner());
+        files.mkdir(settings.folder() + "/member/snap", "0700", settings.owner());
         host.write(
                 settings.database(),
                 "0600",
-                "root:root",
+                settings.owner(),
                 (Long.toHexString(found.id) + " " + Long.toHexString(member.id) + "\n")
                         .getBytes(StandardCharsets.UTF_8));
         return true;

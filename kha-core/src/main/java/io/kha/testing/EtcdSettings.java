@@ -19,6 +19,7 @@ record EtcdSettings(
         String peerUrl,
         String clientUrl,
         List<String> certificates,
+        String user,
         boolean shadowed) {
 
     private static final List<String> CERTIFICATES = List.of(
@@ -38,6 +39,7 @@ record EtcdSettings(
                         .filter(path -> !path.isEmpty())
                         .map(launch::onHost)
                         .toList(),
+                launch.environment().getOrDefault(Accounts.USER, "root"),
                 launch.argv().stream()
                         .filter(argument -> argument.startsWith("--"))
                         .anyMatch(argument ->
@@ -51,6 +53,11 @@ record EtcdSettings(
 
     private static String variable(String flag) {
         return "ETCD_" + flag.toUpperCase(Locale.ROOT).replace('-', '_');
+    }
+
+    /** The owner of the files that it makes. */
+    String owner() {
+        return user + ":" + user;
     }
 
     /** Where it keeps what makes it a member. */

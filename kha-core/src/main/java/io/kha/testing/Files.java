@@ -105,6 +105,20 @@ final class Files {
         return full;
     }
 
+    boolean hasUser(String name) {
+        return users.contains(name);
+    }
+
+    /** Gives what is at a path another mode and owner. As on a host, systemd does not take that for a change. */
+    void change(String path, String mode, String owner) {
+        requireOwner(owner);
+        var old = Objects.requireNonNull(node(path));
+        var node = new Node(old.kind(), mode, owner, old.bytes());
+        node.digest = old.digest;
+        changes.mark();
+        put(path, node);
+    }
+
     void addUser(String name) {
         users.add(name);
     }

@@ -82,7 +82,8 @@ final class KubeadmCertificates {
 
     private void write(String name, Leaf leaf) {
         write(KubeadmNode.PKI + name + ".crt", "0644", leaf.certificate());
-        write(KubeadmNode.PKI + name + ".key", "0600", leaf.key().revealText());
+        var key = host.file(KubeadmNode.PKI + name + ".key"); // kubeadm writes into a file that is there
+        write(KubeadmNode.PKI + name + ".key", key.isFile() ? key.mode() : "0600", leaf.key().revealText());
     }
 
     private void write(String path, String mode, String text) {

@@ -135,6 +135,7 @@ final class KubeadmNode {
                 StaticPods.FOLDER + "/" + pod + ".yaml",
                 "0600",
                 Json.text(pod + ".yaml", values)
+                        + Accounts.kubeadmsFlags(host, pod)
                         + KubeadmConfig.networks(pod, cluster)
                         + KubeadmConfig.extraArgs(cluster.path(section))
                         + KubeadmConfig.extraVolumes(cluster.path(section)));

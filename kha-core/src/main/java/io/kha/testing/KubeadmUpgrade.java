@@ -1,5 +1,6 @@
 package io.kha.testing;
 
+import io.kha.internal.render.EtcdUser;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -25,6 +26,9 @@ record KubeadmUpgrade(SimulatedHost host) {
         }
         new KubeadmPatches(host, Flags.value(arguments, "--patches")).apply();
         host.parts().files.flush();
+        if (EtcdUser.isIn(host.text(StaticPods.FOLDER + "/etcd.yaml"))) {
+            Accounts.setStackedUser(host, "root"); // kubeadm writes the manifest anew
+        }
         KubeadmCertificates.renew(host, List.of("renew", "all"));
         host.fleet().phase(host, "upgrade/upload-config");
         configure(cluster -> cluster.put("kubernetesVersion", version));

@@ -1,5 +1,6 @@
 package io.kha.testing;
 
+import io.kha.internal.render.EtcdUser;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -43,6 +44,7 @@ final class StaticPods {
             pod.at("/spec/volumes")
                     .forEach(v -> folders.put(
                             v.path("name").asText(), v.at("/hostPath/path").asText()));
+            var user = pod.at("/spec/securityContext").has("runAsUser") ? Map.of(Accounts.USER, EtcdUser.NAME) : Map.<String, String>of();
             var launches = new ArrayList<Launch>();
             for (var container : pod.at("/spec/containers")) {
                 var argv = new ArrayList<String>();
@@ -50,7 +52,7 @@ final class StaticPods {
                 container.path("args").forEach(a -> argv.add(a.asText()));
                 if (!argv.isEmpty()) {
                     launches.add(new Launch(
-                            pod.at("/metadata/name").asText(), argv, Map.of(), mounts(container, folders), true));
+                            pod.at("/metadata/name").asText(), argv, user, mounts(container, folders), true));
                 }
             }
             return launches;

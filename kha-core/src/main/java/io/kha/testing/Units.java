@@ -205,6 +205,10 @@ final class Units {
             return;
         }
         var environment = unit.environment(files::text);
+        if (!unit.last("User").isEmpty()) {
+            environment.put(Accounts.USER, unit.last("User"));
+        }
+        Accounts.beforeStart(host, unit);
         var argv = unit.argv(environment);
         var complete = unit.all("EnvironmentFile").stream().allMatch(f -> f.startsWith("-") || files.isFile(f));
         if (!complete

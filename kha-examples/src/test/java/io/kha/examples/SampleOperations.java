@@ -1,5 +1,6 @@
 package io.kha.examples;
 
+import io.kha.Hardening;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
@@ -165,6 +166,7 @@ final class SampleOperations {
                     .taints("gpu:NoSchedule")
                     .kubelet(Map.of("maxPods", 30))))));
             add(kha.plan(packaged.with(c -> c.pki(p -> p.kubeletServingCertificates(true)))));
+            add(kha.plan(packaged.with(c -> c.hardening(Hardening.cis()))));
             add(kha.resetHosts(packaged, WORKER.name()));
             add(kha.plan(packaged.with(c -> c.addons(Addons.of(Chart.of("shop", "oci://example.org", "shop", "1.0.0"))
                     .helm(folder.resolve("kubectl"))))));

@@ -33,6 +33,9 @@ public final class Disagreements {
      * @param masters the files of the definition's masters
      */
     public static List<String> ofCluster(FoundCluster found, Cluster defined, List<NodeFiles> masters) {
+        if (defined.hardening().isPresent()) {
+            return List.of("the definition has hardening, which can be added only after the adoption");
+        }
         var obstacles = Obstacles.of(found);
         if (obstacles.isEmpty() && !named(found.hosts(true)).equals(named(defined.masters()))) {
             return List.of("the cluster's masters are " + named(found.hosts(true)));

@@ -33,6 +33,11 @@ public final class Documents {
         }
     }
 
+    /** The fields of a text's first document. */
+    public static Map<String, Object> fields(String text) {
+        return without(first(text), (path, value) -> false);
+    }
+
     static JsonNode first(String text) {
         return all(text).stream().findFirst().orElse(JSON.missingNode());
     }

@@ -208,6 +208,13 @@ final class Settings {
                     Draft::pki,
                     Cluster.Builder::pki)
             .key(
+                    "hardening",
+                    "cis",
+                    "Makes the cluster pass the automated checks of the CIS benchmark. Default: no hardening.",
+                    HardeningSettings.HARDENING,
+                    Draft::hardening,
+                    Cluster.Builder::hardening)
+            .key(
                     "system",
                     "{update: true}",
                     "What kha does with the hosts' operating system beyond what Kubernetes needs.",

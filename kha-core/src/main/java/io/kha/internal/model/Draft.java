@@ -1,6 +1,7 @@
 package io.kha.internal.model;
 
 import io.kha.Addons;
+import io.kha.Hardening;
 import io.kha.Binaries;
 import io.kha.CloudProvider;
 import io.kha.Cni;
@@ -55,6 +56,7 @@ public record Draft(
         OperatingSystem system,
         List<Host> leaving,
         Maintenance maintenance,
+        @Nullable Hardening hardening,
         @Nullable Binaries binaries) {
 
     /** A definition with a name and defaults only. */
@@ -84,6 +86,7 @@ public record Draft(
                 OperatingSystem.asFound(),
                 List.of(),
                 Maintenance.defaults(),
+                null,
                 null);
     }
 
@@ -126,6 +129,7 @@ public record Draft(
                 system,
                 normalised(leaving, change),
                 maintenance,
+                hardening,
                 binaries);
     }
 

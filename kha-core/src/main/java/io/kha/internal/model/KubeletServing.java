@@ -20,14 +20,14 @@ public final class KubeletServing {
 
     private KubeletServing() {}
 
-    /** Whether the definition asks for the certificates. */
+    /** Whether the definition asks for the certificates, by name or by its hardening. */
     public static boolean isOn(Cluster cluster) {
-        return cluster.pki().hasKubeletServingCertificates();
+        return cluster.pki().hasKubeletServingCertificates() || cluster.hardening().isPresent();
     }
 
     /** The same before the definition is checked. */
     static boolean isOn(Draft draft) {
-        return draft.pki().hasKubeletServingCertificates();
+        return draft.pki().hasKubeletServingCertificates() || draft.hardening() != null;
     }
 
     /** Whether kha has to add anything for it. A cluster from binaries always has such certificates. */

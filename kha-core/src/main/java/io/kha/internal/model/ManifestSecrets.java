@@ -1,5 +1,6 @@
 package io.kha.internal.model;
 
+import java.util.function.Consumer;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -34,29 +35,38 @@ public final class ManifestSecrets {
     /** Returns the values of all Secrets in the manifest of a valid cluster. */
     public static List<Found> in(String manifest) {
         var found = new ArrayList<Found>();
-        if (!manifest.contains("Secret")) {
-            return found;
+        if (manifest.contains("Secret")) {
+            eachObject(manifest, object -> add(object, found));
         }
+        return found;
+    }
+
+    /** Goes through the objects of a manifest, and those in its lists. */
+    static void eachObject(String manifest, Consumer<JsonNode> action) {
         if (ManifestShape.isJson(manifest)) {
             try (var documents = new JsonMapper().readerFor(JsonNode.class).<JsonNode>readValues(manifest)) {
-                documents.readAll().forEach(document -> add(document, found));
+                documents.readAll().forEach(document -> visit(document, action));
             } catch (JsonProcessingException e) {
-                return found; // a value that is too long for Jackson, and far too long for the API
+                return; // a value that is too long for Jackson, and far too long for the API
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            return found;
+            return;
         }
         var options = YamlText.unlimited();
         var documents = new Composer(new ParserImpl(new YamlText(manifest), options), new Resolver(), options);
         try {
             while (documents.checkNode()) {
-                add(tree(documents.getNode()), found);
+                visit(tree(documents.getNode()), action);
             }
         } catch (YAMLException e) {
-            return found; // the plan refuses such a manifest
+            return; // the plan refuses such a manifest
         }
-        return found;
+    }
+
+    private static void visit(JsonNode object, Consumer<JsonNode> action) {
+        object.path("items").forEach(item -> visit(item, action));
+        action.accept(object);
     }
 
     /** All values are texts, as they are written. */
@@ -76,7 +86,6 @@ public final class ManifestSecrets {
     }
 
     private static void add(JsonNode object, List<Found> found) {
-        object.path("items").forEach(item -> add(item, found));
         if (object.path("kind").asText().equals("Secret")) {
             for (var field : List.of("data", "stringData")) {
                 for (var value : object.path(field)) {

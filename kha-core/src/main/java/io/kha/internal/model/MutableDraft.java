@@ -1,6 +1,7 @@
 package io.kha.internal.model;
 
 import io.kha.Addons;
+import io.kha.Hardening;
 import io.kha.Binaries;
 import io.kha.CloudProvider;
 import io.kha.Cni;
@@ -47,6 +48,7 @@ public final class MutableDraft {
     public OperatingSystem system;
     public List<Host> leaving;
     public Maintenance maintenance;
+    public @Nullable Hardening hardening;
     public @Nullable Binaries binaries;
 
     public MutableDraft(Draft draft) {
@@ -74,6 +76,7 @@ public final class MutableDraft {
         system = draft.system();
         leaving = draft.leaving();
         maintenance = draft.maintenance();
+        hardening = draft.hardening();
         binaries = draft.binaries();
     }
 
@@ -103,6 +106,7 @@ public final class MutableDraft {
                         system,
                         leaving,
                         maintenance,
+                        hardening,
                         binaries)
                 .normalised();
     }

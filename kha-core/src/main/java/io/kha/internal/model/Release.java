@@ -168,6 +168,11 @@ public record Release(Version version) {
         return since(22);
     }
 
+    /** Whether the admission of pods by the pod security standards is stable. Docker, and so etcd in a container, ended before. */
+    public boolean hasPodSecurity() {
+        return since(25);
+    }
+
     // Keeping a cluster
 
     /** Whether kha drains and upgrades nodes and renews kubeadm's certificates. Before, kubeadm has no command for further masters. */

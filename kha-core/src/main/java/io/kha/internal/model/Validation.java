@@ -51,6 +51,7 @@ public final class Validation {
                 new BinariesCheck(),
                 new PkiCheck(now),
                 new KubeletServingCheck(),
+                new HardeningCheck(),
                 new PortCheck());
         checks.forEach(c -> c.check(draft, findings));
         return findings.all();

@@ -3,6 +3,7 @@ package io.kha.internal.recipe;
 import io.kha.internal.recipe.addons.ChartsCheck;
 import io.kha.internal.recipe.backup.TimerCheck;
 import io.kha.internal.recipe.backup.TimerPart;
+import io.kha.internal.recipe.hardening.HardeningHolds;
 import io.kha.internal.recipe.binaries.ControllerManagerCheck;
 import io.kha.internal.recipe.binaries.UnitsCheck;
 import io.kha.internal.recipe.certificates.CertificatesCheck;
@@ -61,6 +62,7 @@ public final class StandardChecks {
                 new ServingCertificatesCheck(),
                 new SigningKeys(),
                 new ChartsCheck(),
+                new HardeningHolds(),
                 new RotationCheck());
     }
 

@@ -1,5 +1,8 @@
 package io.kha.internal.recipe;
 
+import io.kha.internal.recipe.hardening.HardeningUndone;
+import io.kha.internal.recipe.hardening.StackedUserSet;
+import io.kha.internal.recipe.hardening.HostHardened;
 import static io.kha.internal.recipe.base.Order.inTurn;
 import static io.kha.internal.recipe.base.Order.oneAtATime;
 import static io.kha.step.Placement.on;
@@ -249,6 +252,7 @@ public final class StandardRecipe {
                 on(NODES, new Swap()),
                 on(HOSTS, new HostNames()),
                 on(HOSTS, new HostPackages()),
+                on(HostHardened::hosts, new HostHardened()),
                 on(HOSTS, new TimeKept()),
                 on(HOSTS, new Selinux()),
                 on(Where::withLeaving, new Firewall()),
@@ -383,8 +387,12 @@ public final class StandardRecipe {
                 on(Where.whileLeaving(MEMBERS), new LeavingMembersRemoved()),
                 on(LEAVING, new HostReset("leaving/reset", "nothing of the cluster is on the host")),
                 on(Where.whileLeaving(HOSTS), new Distrusted()))),
+            // kubeadm has written its manifests by now, and etcd has only the definition's members.
+            inTurn(List.of(and(and(CONTROL_PLANE, NODES_CHANGED), "etcd/configured", "stacked/healthy", Names.JOIN_MASTER_STEP, "kubeadm/join", "leaving/reset")), List.of(
+                oneAtATime(STACKED_MASTERS, new StackedUserSet()),
+                on(HOSTS, new HardeningUndone()))),
             // Add-ons change after lost nodes are deleted, at which the restart of a DaemonSet would stop.
-            inTurn(List.of(and(SETTINGS, Names.JOIN_MASTER_STEP, "kubeadm/join", api == null ? "leaving/drained" : "leaving/nodes")), List.of(
+            inTurn(List.of(and(SETTINGS, StackedUserSet.ID, Names.JOIN_MASTER_STEP, "kubeadm/join", api == null ? "leaving/drained" : "leaving/nodes")), List.of(
                 oneAtATime(SettingNotes.on(MASTERS), new AddonsSet()),
                 oneAtATime(MASTERS, new VipReleased()))),
             List.of(on(HOSTS, new DroppedFilesRemoved()).after(and(and(CONTROL_PLANE, NODES_CHANGED), "stacked/flags", "binaries/control-plane-set"))),
@@ -432,7 +440,7 @@ public final class StandardRecipe {
         var placed = placement
                 .after(SETTINGS)
                 .after("kubeadm/init", "upgrade/control-plane", Names.NODE_UNITS_STEP)
-                .after("upgrade/addons", "settings/addons", "settings/former-vip");
+                .after(StackedUserSet.ID, "upgrade/addons", "settings/addons", "settings/former-vip");
         return placement.after().contains("kubeadm/join") ? placed.after(NODES_CHANGED) : placed;
     }
 

@@ -58,6 +58,8 @@ public final class EtcdUnit {
                 digest,
                 "environmentFile",
                 ENVIRONMENT,
+                "user",
+                HardenedFiles.etcdUnit(cluster),
                 "program",
                 program,
                 "settings",

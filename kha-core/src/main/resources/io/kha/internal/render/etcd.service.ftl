@@ -22,7 +22,7 @@ UnsetEnvironment=ETCD_NAME ETCD_INITIAL_ADVERTISE_PEER_URLS
 ExecStart=${program}<#list arguments as argument> \
     ${argument}</#list>
 </#if>
-Restart=always
+${user}Restart=always
 RestartSec=1
 LimitNOFILE=65536
 LimitCORE=0

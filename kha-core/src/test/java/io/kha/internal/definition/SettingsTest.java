@@ -1,5 +1,6 @@
 package io.kha.internal.definition;
 
+import io.kha.Hardening;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kha.AptPrograms;
@@ -54,6 +55,7 @@ class SettingsTest {
             Nginx.class,
             Cni.class,
             CloudProvider.class,
+            Hardening.class,
             io.kha.Addons.class,
             io.kha.Chart.class,
             io.kha.Manifests.class,

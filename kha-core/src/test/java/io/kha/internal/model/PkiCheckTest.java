@@ -97,6 +97,7 @@ class PkiCheckTest {
                                 draft.system(),
                                 draft.leaving(),
                                 draft.maintenance(),
+                                null,
                                 null),
                         findings);
         return findings.all();

@@ -40,6 +40,7 @@ class ChaptersTest {
             "certificates",
             "upgrade",
             "settings",
+            "hardening",
             "foreign",
             "backup",
             "removal",

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import io.kha.Hardening;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -140,6 +141,7 @@ final class GivenCluster {
                 var ca = pems.authority(text);
                 c.pki(p -> p.etcdCa("Bag Attributes\r\n" + ca.certificate().replace("\n", "\r\n"), ca.key()));
             }
+            case "hardening" -> c.hardening(Hardening.cis());
             case "renew-before" -> c.pki(p -> p.renewBefore(Duration.ofDays(node.asInt())));
             default -> throw new IllegalArgumentException("a cluster has no " + what);
         }

@@ -69,7 +69,7 @@ class InjectionTest {
                     + " DualStack.address, DualStack.of, DualStack.podSubnet, DualStack.serviceSubnet, Endpoint.existing, Endpoint.vip, Etcd.dataDir, Etcd.external, Etcd.extraArgs key,"
                     + " Etcd.extraArgs value, Etcd.image, Etcd.members, Etcd.members address, Etcd.members name,"
                     + " ExistingEtcd.caFile, ExistingEtcd.certFile, ExistingEtcd.credentials, ExistingEtcd.endpoints, ExistingEtcd.keyFile,"
-                    + " Images.login, Images.mirror, Images.repository, Kubeadm.auditPolicy, Kubeadm.certSans, Kubeadm.certificatesDir, Kubeadm.extraArgs key, Kubeadm.extraArgs value,"
+                    + " Hardening.exempt, Hardening.podSecurity, Images.login, Images.mirror, Images.repository, Kubeadm.auditPolicy, Kubeadm.certSans, Kubeadm.certificatesDir, Kubeadm.extraArgs key, Kubeadm.extraArgs value,"
                     + " Kubeadm.ignorePreflight, Kubeadm.kubeProxy key, Kubeadm.kubeProxy value, Kubeadm.kubectlUsers, Kubeadm.kubelet key,"
                     + " Kubeadm.kubelet value, Nginx.image, OperatingSystem.repository, Pki.clusterCa, Pki.etcdCa, Pki.frontProxyCa,"
                     + " Pool.hosts, Pool.hosts address, Pool.hosts name, Pool.kubelet key, Pool.kubelet value, Pool.kubeletArgs key, Pool.kubeletArgs value,"
@@ -84,6 +84,7 @@ class InjectionTest {
                     "Binaries.dnsImage",
                     "only a manifest of kha-k8s has it, and it is checked as the name of an image"),
             Map.entry("Binaries.flanneld", "three numbers, for a cluster with Docker and flannel: BinariesTest"),
+            Map.entry("Hardening.podSecurity", "one of three words: HardeningSettingsTest"),
             Map.entry("Images.mirror", "a registry and an address, which one text is not: InvalidClusterTest"),
             Map.entry("Kubeadm.auditPolicy", "a whole document, which is a file of its own: ChangedClusterTest"),
             Map.entry("Kubeadm.kubectlUsers", "the name of a user whom the host is asked for: KubectlUsersTest"),

@@ -1,6 +1,7 @@
 package io.kha.internal.render;
 
 import io.kha.Addons;
+import io.kha.Hardening;
 import io.kha.Binaries;
 import io.kha.Chart;
 import io.kha.CloudProvider;
@@ -143,6 +144,7 @@ record Place(String name, Part part, Method method, UnaryOperator<Object> argume
                         SnapshotTimer.class,
                         SnapshotTimer.every(Duration.ofHours(1)),
                         (c, v) -> c.maintenance(m -> m.snapshots((SnapshotTimer) v))),
+                new Part("hardening", Hardening.class, Hardening.cis(), (c, v) -> c.hardening((Hardening) v)),
                 new Part("pki", Pki.class, Pki.generated(), (c, v) -> c.pki((Pki) v)),
                 new Part(
                         "system",

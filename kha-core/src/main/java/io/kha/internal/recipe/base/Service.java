@@ -48,10 +48,17 @@ public record Service(String unit, Map<String, String> files, List<String> execu
 
     /** The needed operations; empty if the unit runs with these files. */
     public List<Op> ops(Seen seen) {
+        return ops(seen, "0644");
+    }
+
+    /** The same with another mode for the files that are no programs. */
+    public List<Op> ops(Seen seen, String mode) {
         var ops = new ArrayList<Op>();
         new TreeMap<>(files)
                 .forEach((path, text) -> ops.addAll(
-                        NeededOps.file(seen, path, executable.contains(path) ? "0755" : "0644", Content.of(text))));
+                        NeededOps.file(seen, path, executable.contains(path) ? "0755" : mode, Content.of(text))));
+        // Also a unit that gets only another mode is newer than what systemd has read.
+        var newer = ops.stream().anyMatch(op -> op instanceof Op.WriteFile file && file.path().startsWith("/etc/systemd/"));
         var dropIn = uses.contains("")
                 ? List.<Op>of(NeededOps.written(
                         dropIn(), "0644", new Content.Later("the digest of the settings and certificates")))
@@ -59,7 +66,7 @@ public record Service(String unit, Map<String, String> files, List<String> execu
         ops.addAll(dropIn);
         var state = seen.unit(unit);
         ops.addAll(NeededOps.unmasked(seen, unit));
-        if (!dropIn.isEmpty() || state.needsReload()) {
+        if (newer || !dropIn.isEmpty() || state.needsReload()) {
             ops.add(new Op.Unit(unit, Op.Unit.Action.RELOAD));
         }
         if (!state.enabled().equals("enabled")) {

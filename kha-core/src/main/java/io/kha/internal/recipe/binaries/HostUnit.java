@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.binaries;
 
+import io.kha.internal.render.HardenedFiles;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
@@ -122,7 +123,7 @@ public record HostUnit(UnitProgram program, Host host, Cluster cluster, Inventor
         }
         var path = ProgramsPlaced.path(program, cluster, Machine.files(seen, inventory));
         var service = service(path, found, uses);
-        var ops = new ArrayList<>(service.ops(seen));
+        var ops = new ArrayList<>(service.ops(seen, HardenedFiles.mode(cluster)));
         ops.replaceAll(op -> known ? op : withoutDriver(op));
         var restart = new Op.Unit(program.unit(), Op.Unit.Action.RESTART);
         if (!isOff(seen) && seen.unit(program.unit()).digest().equals(service.digest())) {

@@ -1,5 +1,7 @@
 package io.kha.internal.recipe.etcdmember;
 
+import io.kha.internal.render.HardenedFiles;
+import io.kha.internal.render.EtcdUser;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.recipe.base.CommandOutput;
@@ -77,7 +79,8 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
                 container() ? null : Machine.files(seen, inventory).programs().get("etcd");
         return Digests.sha256((String.join("\n", arguments.lasting())
                                 + (container() ? "\n" + asContainer().image(seen) : "")
-                                + (sent == null ? "" : "\n" + sent.sha256()))
+                                + (sent == null ? "" : "\n" + sent.sha256())
++ (EtcdUser.isWanted(cluster) ? "\n" + EtcdUser.NAME : ""))
                         .getBytes(StandardCharsets.UTF_8))
                 .substring(0, 16);
     }
@@ -325,12 +328,12 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
 
     private List<Op> begin(Seen seen, EtcdArguments arguments, Op.Unit.Action how, boolean withEnvironment) {
         var ops = new ArrayList<Op>();
-        ops.add(new Op.MakeDirectory(cluster.etcd().dataDir(), "0700", NeededOps.ROOT));
+        ops.add(new Op.MakeDirectory(cluster.etcd().dataDir(), "0700", EtcdUser.owner(cluster)));
         if (container()) {
             ops.add(new Op.RunContainer(asContainer().spec(seen, arguments, digest(seen, arguments))));
             return ops;
         }
-        files(seen).forEach((path, text) -> ops.addAll(NeededOps.text(seen, path, text)));
+        files(seen).forEach((path, text) -> ops.addAll(NeededOps.file(seen, path, HardenedFiles.mode(cluster), Content.of(text))));
         if (withEnvironment) {
             ops.add(NeededOps.written(EtcdUnit.ENVIRONMENT, "0644", Content.of(environment())));
         }

@@ -1,5 +1,7 @@
 package io.kha.internal.recipe.node;
 
+import io.kha.transport.Content;
+import io.kha.internal.render.HardenedFiles;
 import io.kha.Cluster;
 import io.kha.Programs;
 import io.kha.internal.model.Charts;
@@ -121,9 +123,10 @@ public final class KubernetesFiles extends NamedStep {
             }
         });
         var before = ops.size();
-        ops.addAll(NeededOps.text(seen, UNIT, KubeletUnit.unit()));
+        var mode = HardenedFiles.mode(fleet.cluster());
+        ops.addAll(NeededOps.file(seen, UNIT, mode, Content.of(KubeletUnit.unit())));
         if (Release.of(fleet.cluster()).joins()) {
-            ops.addAll(NeededOps.text(seen, UnitFiles.KUBEADM_DROP_IN, KubeletUnit.dropIn()));
+            ops.addAll(NeededOps.file(seen, UnitFiles.KUBEADM_DROP_IN, mode, Content.of(KubeletUnit.dropIn())));
         }
         if (ops.size() > before || seen.unit("kubelet.service").needsReload()) {
             ops.add(new Op.Unit("kubelet.service", Op.Unit.Action.RELOAD));

@@ -1,5 +1,7 @@
 package io.kha.internal.recipe.pki;
 
+import io.kha.transport.FileState;
+import io.kha.internal.render.EtcdUser;
 import io.kha.internal.pki.Leaf;
 import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.pki.LeafRequest;
@@ -70,11 +72,21 @@ public record LeafFiles(String path, CaFiles ca, LeafRequest request) {
         if (certificate.text() == null || !key.isFile()) {
             return Optional.of("the certificate or its key is missing");
         }
-        if (!key.mode().equals("0600") || !key.owner().equals(NeededOps.ROOT)) {
+        if (!(key.mode().equals("0600") || isShared(key)) || !key.owner().equals(NeededOps.ROOT)) {
             return Optional.of("the key has the mode " + key.mode() + " and the owner " + key.owner());
         }
         return LeafCheck.reasonToRenew(
                 certificate.text(), request, seen.text(ca.certificate()), fleet.now(), renewBefore);
+    }
+
+    /** Whether etcd reads the key as {@link EtcdUser}. */
+    private boolean isShared(FileState key) {
+        return EtcdUser.KEYS.contains(key()) && key.mode().equals(EtcdUser.KEY_MODE);
+    }
+
+    /** A running member has to read its new key at once. A first key gets that mode when the member starts. */
+    private String keyMode(Seen seen) {
+        return EtcdUser.KEYS.contains(key()) && isShared(seen.file(key())) ? EtcdUser.KEY_MODE : "0600";
     }
 
     /** Whether the decision must wait, because the CA's certificate is only now being written. */
@@ -99,7 +111,7 @@ public record LeafFiles(String path, CaFiles ca, LeafRequest request) {
         if (seen.get(Read.text(certificate())).exists()) {
             ops.add(new Op.Remove(certificate()));
         }
-        ops.add(NeededOps.written(key(), "0600", fleet.cells().content(cell, leaf -> Content.of(leaf.key()))));
+        ops.add(NeededOps.written(key(), keyMode(seen), fleet.cells().content(cell, leaf -> Content.of(leaf.key()))));
         ops.add(NeededOps.written(
                 certificate(), "0644", fleet.cells().content(cell, leaf -> Content.of(leaf.certificate()))));
         return ops;

@@ -142,6 +142,7 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
         var reads = new ArrayList<>(RestoreProgress.READS);
         reads.addAll(StackedRestore.reads());
         reads.addAll(FormerCluster.reads(cluster));
+        reads.add(Read.file(cluster.etcd().dataDir()));
         Stream.of("member", "restored", "restored/member", Names.BEFORE_RESTORE, Names.UNDONE_RESTORE)
                 .forEach(name -> reads.add(Read.file(cluster.etcd().dataDir() + "/" + name)));
         return reads;

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.restore;
 
+import io.kha.internal.render.EtcdUser;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Names;
@@ -54,7 +55,9 @@ record RestoreSwap(Restore restore, Seen seen, Fleet fleet) {
         if (etcdutl != null && !cluster.etcd().containers(cluster.runtime())) {
             ops.addAll(NeededOps.file(seen, ETCDUTL, "0755", etcdutl));
         }
-        ops.add(new Op.MakeDirectory(data(), "0700", NeededOps.ROOT));
+        // The member may still run, as its own user.
+        var isEtcds = EtcdUser.isWanted(cluster) || seen.file(data()).owner().equals(EtcdUser.OWNER);
+        ops.add(new Op.MakeDirectory(data(), "0700", isEtcds ? EtcdUser.OWNER : NeededOps.ROOT));
         ops.add(NeededOps.written(Notes.SENT_BACKUP, "0600", backup.snapshot()));
         // A token of its own makes another etcd, with which no old member can talk.
         ops.add(HostScript.of(

@@ -27,7 +27,7 @@ public final class SmokeApplication extends ApiStep {
     private static final String MANIFEST = """
             apiVersion: v1
             kind: Namespace
-            metadata: {name: kha-smoke}
+            metadata: {name: kha-smoke%5$s}
             ---
             apiVersion: %s
             kind: Deployment
@@ -67,7 +67,9 @@ public final class SmokeApplication extends ApiStep {
 
     private List<Desired> desired(Cluster cluster) {
         var apps = ApiRelease.of(cluster).deployments();
-        return Desired.of(MANIFEST.formatted(apps, Doc.of(image), port, nodePort));
+        // The user's image may need root, which a hardened cluster's standard may forbid.
+        var labels = cluster.hardening().isPresent() ? ", labels: {pod-security.kubernetes.io/enforce: baseline}" : "";
+        return Desired.of(MANIFEST.formatted(apps, Doc.of(image), port, nodePort, labels));
     }
 
     @Override

@@ -1,0 +1,39 @@
+package io.kha.internal.definition;
+
+import io.kha.Hardening;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The keys for hardening. */
+final class HardeningSettings {
+    private static final Section<Hardening, Hardening> CIS = Section.of(Hardening::cis)
+            .key(
+                    "podSecurity",
+                    "restricted",
+                    "The pod security standard of namespaces that name none: baseline, restricted or privileged. Default: baseline.",
+                    Scalars.TEXT,
+                    Hardening::podSecurity,
+                    Hardening::podSecurity)
+            .key(
+                    "exempt",
+                    "[monitoring]",
+                    "Further namespaces without a pod security standard, beside kube-system and those of the network and the cloud's controller.",
+                    new ListCodec<>(Scalars.TEXT),
+                    Hardening::exempt,
+                    (hardening, namespaces) -> hardening.exempt(namespaces.toArray(String[]::new)));
+
+    static final ChoiceCodec<Hardening> HARDENING = ChoiceCodec.<Hardening>correcting(text -> Optional.empty())
+            .or(
+                    Section.by(
+                            Hardening.cis(),
+                            "cis",
+                            "{podSecurity: restricted}",
+                            "Makes the cluster pass the automated checks of the CIS Kubernetes benchmark.",
+                            new SectionCodec<>(CIS),
+                            Function.identity(),
+                            Function.identity()),
+                    Optional::of)
+            .or("cis", Hardening.cis());
+
+    private HardeningSettings() {}
+}

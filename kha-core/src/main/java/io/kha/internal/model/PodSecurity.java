@@ -1,0 +1,74 @@
+package io.kha.internal.model;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.Chart;
+import io.kha.CloudProvider;
+import io.kha.Cni;
+import io.kha.Hardening;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** The defaults that hardening gives the admission plugin PodSecurity. */
+final class PodSecurity {
+    static final String PLUGIN = "PodSecurity";
+
+    private static final List<String> WORKLOADS = List.of("DaemonSet", "Deployment", "StatefulSet", "Job", "CronJob", "Pod");
+
+    private PodSecurity() {}
+
+    /** The definition's AdmissionConfiguration, or an empty one. {@link ConfigurationCheck} tells of a text that is none. */
+    static ObjectNode given(Draft draft) {
+        return GivenDocuments.all("", "", draft.kubeadm().admissionConfig(), new Findings(false)).stream()
+                .flatMap(List::stream)
+                .filter(JsonNode::isObject)
+                .map(ObjectNode.class::cast)
+                .findFirst()
+                .orElseGet(() -> JsonNodeFactory.instance.objectNode()
+                        .put("apiVersion", "apiserver.config.k8s.io/v1")
+                        .put("kind", "AdmissionConfiguration"));
+    }
+
+    /** That configuration with the plugin, as JSON. */
+    static String admissionConfig(Draft draft, Hardening hardening) {
+        var document = given(draft);
+        var plugins = document.get("plugins") instanceof ArrayNode list ? list : document.putArray("plugins");
+        var configuration = plugins.addObject()
+                .put("name", PLUGIN)
+                .putObject("configuration")
+                .put("apiVersion", "pod-security.admission.config.k8s.io/v1")
+                .put("kind", "PodSecurityConfiguration");
+        // Only pods are refused. The warning tells who makes a Deployment that its pods will be.
+        var defaults = configuration.putObject("defaults");
+        Stream.of("enforce", "warn", "audit").forEach(mode -> defaults.put(mode, hardening.podSecurity()));
+        var exempt = ofInfrastructure(draft);
+        exempt.add("kube-system");
+        exempt.addAll(hardening.exempt());
+        exempt.forEach(configuration.putObject("exemptions").putArray("namespaces")::add);
+        return document.toPrettyString().replace(System.lineSeparator(), "\n");
+    }
+
+    /** Where the pods of the network and of the cloud's controller run. kha's own flannel has a label on its namespace instead. */
+    static SortedSet<String> ofInfrastructure(Draft draft) {
+        var network = Optional.ofNullable(draft.network()).filter(cni -> cni.trouble().isEmpty());
+        var cloud = Optional.ofNullable(draft.cloudProvider()).filter(provider -> provider.trouble().isEmpty());
+        var names = new TreeSet<String>();
+        Stream.concat(network.flatMap(Cni::chart).stream(), cloud.flatMap(CloudProvider::controllerChart).stream())
+                .map(Chart::namespace)
+                .forEach(names::add);
+        Stream.concat(network.flatMap(Cni::manifest).stream(), cloud.flatMap(CloudProvider::controller).stream())
+                .forEach(manifest -> ManifestSecrets.eachObject(manifest, object -> {
+                    if (WORKLOADS.contains(object.path("kind").asText())) {
+                        var name = object.at("/metadata/namespace").asText("");
+                        names.add(name.isEmpty() ? "default" : name);
+                    }
+                }));
+        names.removeIf(name -> !NameForms.label(name)); // no apiserver would start with it; the API refuses the object
+        return names;
+    }
+}

@@ -1,0 +1,100 @@
+package io.kha.internal.recipe.hardening;
+
+import io.kha.Cluster;
+import io.kha.Finding;
+import io.kha.Host;
+import io.kha.internal.model.Benchmark;
+import io.kha.internal.recipe.base.NamedCheck;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.AuditLog;
+import io.kha.internal.render.EtcdUser;
+import io.kha.internal.render.HardenedFiles;
+import io.kha.internal.render.PkiFiles;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Names the flags, fields, modes and owners of a hardened cluster that fail the benchmark. */
+public final class HardeningHolds extends NamedCheck {
+    private static final String APPLY = "apply a plan";
+    private static final Read.Command FOREIGN_KEYS = Drift.notOwnedBy("root", PkiFiles.FOLDER);
+
+    public HardeningHolds() {
+        super("hardening/holds");
+    }
+
+    @Override
+    public List<Host> hosts(Cluster cluster) {
+        return HostHardened.hosts(cluster);
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var cluster = scope.cluster();
+        var reads = new ArrayList<>(Drift.reads(scope.host(), cluster));
+        reads.addAll(Roles.reads());
+        reads.addAll(List.of(FOREIGN_KEYS, Read.text(HardenedFiles.DROP_IN)));
+        ProgramFiles.of(scope.host(), cluster).forEach(program -> reads.addAll(program.reads()));
+        AuditLog.policyPath(cluster).map(Read::text).ifPresent(reads::add);
+        return reads;
+    }
+
+    @Override
+    public List<Finding> findings(Fleet fleet) {
+        var cluster = fleet.cluster();
+        var findings = new ArrayList<Finding>();
+        for (var host : fleet.answering(hosts(cluster))) {
+            var seen = fleet.seen(host);
+            if (Where.nodes(cluster).contains(host) && !Roles.isNode(seen)) {
+                continue; // other checks tell of a node that is missing
+            }
+            Drift.on(seen, cluster).forEach(drift -> findings.add(warning(host.name(), drift.what(), APPLY)));
+            ProgramFiles.of(host, cluster).forEach(program -> findings.addAll(settings(program, seen)));
+            files(seen, cluster).forEach(what -> findings.add(warning(host.name(), what, APPLY)));
+            seen.get(FOREIGN_KEYS).out().lines().forEach(path -> findings.add(warning(
+                    host.name(),
+                    path + " does not belong to " + NeededOps.ROOT + " (CIS 1.1.19)",
+                    "run `chown -R -h " + NeededOps.ROOT + " " + PkiFiles.FOLDER + "` on the host")));
+        }
+        return findings;
+    }
+
+    private static List<String> files(Seen seen, Cluster cluster) {
+        var host = seen.host();
+        var wrong = new ArrayList<String>();
+        if (Where.nodes(cluster).contains(host)
+                && !seen.text(HardenedFiles.DROP_IN).equals(HardenedFiles.dropIn(cluster, host))) {
+            wrong.add(HardenedFiles.DROP_IN + " is missing or was changed, so the modes would not outlast an upgrade");
+        }
+        var member = cluster.etcdMembers().contains(host) ? seen.text(Drift.member(cluster).path()) : "";
+        if (!member.isEmpty() && !EtcdUser.isIn(member)) {
+            wrong.add("etcd runs as root, not as the user " + EtcdUser.NAME);
+        }
+        AuditLog.policyPath(cluster)
+                .filter(path -> Roles.isMaster(seen) && !seen.text(path).equals(cluster.kubeadm().auditPolicy()))
+                .ifPresent(path -> wrong.add("the audit policy " + path + " is missing or was changed"));
+        return wrong;
+    }
+
+    private List<Finding> settings(ProgramFiles program, Seen seen) {
+        var flags = program.flags(seen);
+        var fields = program.fields(seen);
+        if (flags.isEmpty()) {
+            return List.of(); // other checks tell of a program that is missing
+        }
+        return Benchmark.of(program.name()).stream()
+                .filter(rule -> rule.fails(flags, fields))
+                .map(rule -> warning(
+                        seen.host().name(),
+                        rule.words(flags),
+                        program.isDefinedAgainst(rule)
+                                ? "correct or remove the " + rule.name(flags) + " in the definition, and apply"
+                                : APPLY + "; if that changes nothing, undo the edit in " + String.join(" or ", program.paths())))
+                .toList();
+    }
+}

@@ -1,0 +1,48 @@
+package io.kha.internal.recipe.hardening;
+
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.render.EtcdUser;
+import io.kha.internal.render.HardenedFiles;
+import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
+import io.kha.internal.util.Lists;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+
+/** After the definition has dropped its hardening, and the member runs as root again: gives root the data, and removes the kubelet's drop-in. */
+public final class HardeningUndone extends NamedStep implements MaintenanceStep {
+    public HardeningUndone() {
+        super("hardening/undone", "the host has no hardening that the definition lacks");
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of(HostHardened.NOTE, Read.file(HardenedFiles.DROP_IN));
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        if (cluster.hardening().isPresent() || !seen.get(HostHardened.NOTE).exists()) {
+            return Decision.satisfied();
+        }
+        var ops = new ArrayList<>(NeededOps.removed(seen, HardenedFiles.DROP_IN));
+        if (Where.nodes(cluster).contains(seen.host())) {
+            ops.add(new Op.Unit(Names.KUBELET, Op.Unit.Action.RELOAD));
+        }
+        if (cluster.etcdMembers().contains(seen.host())) {
+            ops.add(Drift.run(EtcdUser.chown(NeededOps.ROOT, cluster)));
+            ops.add(Drift.run(Lists.concat(List.of("chmod", "0600"), EtcdUser.KEYS)));
+        }
+        ops.add(new Op.Remove(HostHardened.NOTE.path()));
+        return Decision.change("the host was hardened", ops);
+    }
+}
