@@ -1,8 +1,8 @@
 package io.kha;
 
-import io.kha.internal.model.HardenedSettings;
 import io.kha.internal.model.Draft;
 import io.kha.internal.model.Given;
+import io.kha.internal.model.HardenedSettings;
 import io.kha.internal.model.MutableDraft;
 import io.kha.internal.model.Shown;
 import io.kha.internal.model.Validation;

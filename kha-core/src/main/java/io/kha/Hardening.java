@@ -43,7 +43,8 @@ public final class Hardening {
      * namespaces of the pods' network and of the cloud's controller.
      */
     public Hardening exempt(String... namespaces) {
-        return new Hardening(podSecurity, Given.list("exempt", Arrays.asList(Objects.requireNonNull(namespaces, "exempt"))));
+        return new Hardening(
+                podSecurity, Given.list("exempt", Arrays.asList(Objects.requireNonNull(namespaces, "exempt"))));
     }
 
     /** The pod security standard. The default is {@code baseline}. */

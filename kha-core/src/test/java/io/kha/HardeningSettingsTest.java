@@ -19,12 +19,14 @@ class HardeningSettingsTest {
             "{apiVersion: apiserver.config.k8s.io/v1, kind: AdmissionConfiguration, plugins: [{name: %s, path: /etc/plugin.yaml}]}";
 
     private static Cluster hardened(Consumer<Cluster.Builder> more) {
-        return Cluster.of("prod", c -> more.accept(c.kubernetes("1.34.3")
-                .programs(Programs.present())
-                .masters("10.0.0.1")
-                .workers("10.0.0.2")
-                .network(Cni.bridge("10.244.0.0/16"))
-                .hardening(Hardening.cis())));
+        return Cluster.of(
+                "prod",
+                c -> more.accept(c.kubernetes("1.34.3")
+                        .programs(Programs.present())
+                        .masters("10.0.0.1")
+                        .workers("10.0.0.2")
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .hardening(Hardening.cis())));
     }
 
     private static List<String> refused(Consumer<Cluster.Builder> more) {
@@ -46,20 +48,23 @@ class HardeningSettingsTest {
         assertFalse(yaml.contains("profiling") || yaml.contains("PodSecurity") || yaml.contains("audit"), yaml);
         assertEquals(cluster, Definition.parse(yaml));
 
-        var chosen = hardened(c -> c.hardening(Hardening.cis().podSecurity("restricted").exempt("monitoring")));
+        var chosen = hardened(
+                c -> c.hardening(Hardening.cis().podSecurity("restricted").exempt("monitoring")));
         assertEquals(chosen, Definition.parse(Definition.toYaml(chosen)));
     }
 
     @Test
     void theNetworkIsExempt_andTheUsersPluginsStay() {
-        var plugins = plugins(hardened(c -> c.hardening(Hardening.cis().podSecurity("restricted").exempt("monitoring", "kube-system"))
-                .network(Cni.manifest(
-                        "10.244.0.0/16",
-                        "{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: net, namespace: net}}\n---\n"
-                                + "{apiVersion: v1, kind: ConfigMap, metadata: {name: net, namespace: shop}}"))
-                .kubeadm(k -> k.admissionConfig(ADMISSION.formatted("ResourceQuota")))));
+        var plugins = plugins(hardened(
+                c -> c.hardening(Hardening.cis().podSecurity("restricted").exempt("monitoring", "kube-system"))
+                        .network(Cni.manifest(
+                                "10.244.0.0/16",
+                                "{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: net, namespace: net}}\n---\n"
+                                        + "{apiVersion: v1, kind: ConfigMap, metadata: {name: net, namespace: shop}}"))
+                        .kubeadm(k -> k.admissionConfig(ADMISSION.formatted("ResourceQuota")))));
         assertEquals(List.of("ResourceQuota", "PodSecurity"), plugins.findValuesAsText("name"));
-        assertEquals("restricted", plugins.at("/1/configuration/defaults/enforce").asText());
+        assertEquals(
+                "restricted", plugins.at("/1/configuration/defaults/enforce").asText());
         assertEquals(
                 "[\"kube-system\",\"monitoring\",\"net\"]",
                 plugins.at("/1/configuration/exemptions/namespaces").toString());
@@ -69,7 +74,13 @@ class HardeningSettingsTest {
     void theUsersSettingsStay_andThoseThatFailAreNamed() {
         var cluster = hardened(c -> c.kubeadm(k -> k.extraArgs(
                         Component.APISERVER,
-                        Map.of("audit-log-maxage", "90", "profiling", "true", "enable-admission-plugins", "AlwaysPullImages"))
+                        Map.of(
+                                "audit-log-maxage",
+                                "90",
+                                "profiling",
+                                "true",
+                                "enable-admission-plugins",
+                                "AlwaysPullImages"))
                 .kubelet(Map.of("authentication", Map.of("anonymous", Map.of("enabled", true))))
                 .kubeProxy(Map.of("metricsBindAddress", "0.0.0.0:10249"))));
         var flags = cluster.kubeadm().extraArgs(Component.APISERVER);
@@ -88,17 +99,14 @@ class HardeningSettingsTest {
     @Test
     void whatCannotBeHardenedIsRefusedAtOnce() {
         assertEquals(
-                List.of(
-                        "hardening.cis.podSecurity",
-                        "hardening.cis.exempt[0]",
-                        "kubeadm.admissionConfig",
-                        "etcd"),
+                List.of("hardening.cis.podSecurity", "hardening.cis.exempt[0]", "kubeadm.admissionConfig", "etcd"),
                 refused(c -> c.hardening(Hardening.cis().podSecurity("strict").exempt("Shop"))
                         .kubeadm(k -> k.admissionConfig(ADMISSION.formatted("PodSecurity")))
                         .etcd(Etcd.external().clientPort(379))));
         assertEquals(List.of("hardening"), refused(c -> c.kubernetes("1.24.3")));
         assertEquals(
                 List.of("kubeadm.extraArgs.apiserver"),
-                refused(c -> c.kubeadm(k -> k.extraArgs(Component.APISERVER, Map.of("admission-control-config-file", "/etc/a")))));
+                refused(c -> c.kubeadm(
+                        k -> k.extraArgs(Component.APISERVER, Map.of("admission-control-config-file", "/etc/a")))));
     }
 }

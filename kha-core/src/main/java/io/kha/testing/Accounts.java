@@ -47,7 +47,9 @@ final class Accounts {
     private Accounts() {}
 
     static void register(SimulatedFleet fleet) {
-        fleet.program("getent", (host, argv, input) -> Program.failed(host.parts().files.hasUser(argv.get(2)) ? 0 : 2, ""));
+        fleet.program(
+                "getent",
+                (host, argv, input) -> Program.failed(host.parts().files.hasUser(argv.get(2)) ? 0 : 2, ""));
         for (var program : List.of("groupadd", "useradd")) { // a simulated user and its group are one
             fleet.program(program, (host, argv, input) -> {
                 host.parts().files.addUser(argv.get(argv.size() - 1));
@@ -110,7 +112,8 @@ final class Accounts {
         var user = argv.get(argv.indexOf("-user") + 1);
         return Program.ok(argv.subList(1, argv.indexOf("(")).stream()
                 .flatMap(top -> tree(host, top.replaceFirst("/$", "")))
-                .filter(path -> host.file(path).exists() && !host.file(path).owner().equals(user + ":" + user))
+                .filter(path ->
+                        host.file(path).exists() && !host.file(path).owner().equals(user + ":" + user))
                 .findFirst()
                 .map(path -> path + "\n")
                 .orElse(""));
@@ -123,7 +126,9 @@ final class Accounts {
                         && Stream.of(member.folder(), member.folder() + "/member", member.database())
                                 .map(host::file)
                                 .allMatch(file -> !file.exists() || file.owner().equals(member.owner()))
-                        && member.certificates().stream().allMatch(path -> (Integer.parseInt(host.file(path).mode(), 8) & 044) != 0));
+                        && member.certificates().stream()
+                                .allMatch(path ->
+                                        (Integer.parseInt(host.file(path).mode(), 8) & 044) != 0));
     }
 
     /** The script {@code etcd-user}. The kubelet's drop-in has the same commands as the script. */

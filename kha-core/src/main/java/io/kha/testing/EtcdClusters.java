@@ -127,7 +127,8 @@ final class EtcdClusters {
                                 host.file(c).isFile() && !host.parts().validity.expired(c))) {
             return Optional.empty();
         }
-        if (!Accounts.allow(host, settings) || (!host.file(settings.database()).isFile() && !begin(host, settings, sofar))) {
+        if (!Accounts.allow(host, settings)
+                || (!host.file(settings.database()).isFile() && !begin(host, settings, sofar))) {
             return Optional.empty();
         }
         var ids = host.text(settings.database()).strip().split(" ");

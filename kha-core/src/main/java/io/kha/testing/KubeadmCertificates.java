@@ -83,7 +83,10 @@ final class KubeadmCertificates {
     private void write(String name, Leaf leaf) {
         write(KubeadmNode.PKI + name + ".crt", "0644", leaf.certificate());
         var key = host.file(KubeadmNode.PKI + name + ".key"); // kubeadm writes into a file that is there
-        write(KubeadmNode.PKI + name + ".key", key.isFile() ? key.mode() : "0600", leaf.key().revealText());
+        write(
+                KubeadmNode.PKI + name + ".key",
+                key.isFile() ? key.mode() : "0600",
+                leaf.key().revealText());
     }
 
     private void write(String path, String mode, String text) {

@@ -1,7 +1,7 @@
 package io.kha.testing;
 
-import io.kha.internal.render.EtcdUser;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.render.EtcdUser;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,11 +1,11 @@
 package io.kha.testing;
 
-import io.kha.internal.render.EtcdUser;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.kha.internal.render.EtcdUser;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -44,7 +44,9 @@ final class StaticPods {
             pod.at("/spec/volumes")
                     .forEach(v -> folders.put(
                             v.path("name").asText(), v.at("/hostPath/path").asText()));
-            var user = pod.at("/spec/securityContext").has("runAsUser") ? Map.of(Accounts.USER, EtcdUser.NAME) : Map.<String, String>of();
+            var user = pod.at("/spec/securityContext").has("runAsUser")
+                    ? Map.of(Accounts.USER, EtcdUser.NAME)
+                    : Map.<String, String>of();
             var launches = new ArrayList<Launch>();
             for (var container : pod.at("/spec/containers")) {
                 var argv = new ArrayList<String>();

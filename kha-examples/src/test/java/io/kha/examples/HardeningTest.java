@@ -33,7 +33,8 @@ class HardeningTest extends OnTheLab {
     }
 
     private Cluster hardened(Lab at) {
-        return plain(at).with(c -> c.hardening(Hardening.cis().podSecurity("restricted").exempt("kube-public")));
+        return plain(at)
+                .with(c -> c.hardening(Hardening.cis().podSecurity("restricted").exempt("kube-public")));
     }
 
     @Test
@@ -46,7 +47,9 @@ class HardeningTest extends OnTheLab {
 
         script.ssh("master-1", "chmod 644 /var/lib/kubelet/config.yaml; chown root /var/lib/etcd/member/snap/db");
         var drift = kha.verify(hardened).findings().toString();
-        assertTrue(drift.contains("config.yaml has the mode 0644") && drift.contains("does not all belong to etcd:etcd"), drift);
+        assertTrue(
+                drift.contains("config.yaml has the mode 0644") && drift.contains("does not all belong to etcd:etcd"),
+                drift);
         become(hardened);
 
         if (cluster.masters().size() == 1) {
@@ -76,12 +79,17 @@ class HardeningTest extends OnTheLab {
 
     private void isHardened() {
         for (var master : masters()) {
-            assertEquals("etcd", script.ssh(master, "ps -eo user=,args= | awk '$2 ~ /(^|\\/)etcd$/ { print $1 }'"), master);
+            assertEquals(
+                    "etcd", script.ssh(master, "ps -eo user=,args= | awk '$2 ~ /(^|\\/)etcd$/ { print $1 }'"), master);
             assertEquals("700 etcd:etcd", script.ssh(master, "stat -c '%a %U:%G' /var/lib/etcd"), master);
             assertEquals("", script.ssh(master, "find /etc/kubernetes/pki ! -user root -o ! -group root"), master);
-            assertEquals("3", script.ssh(master, "ps -eo args= | grep -c '^[^ ]*kube-[acs].* --profiling=fals[e]'"), master);
+            assertEquals(
+                    "3", script.ssh(master, "ps -eo args= | grep -c '^[^ ]*kube-[acs].* --profiling=fals[e]'"), master);
             var apiserver = script.ssh(master, "ps -eo args= | grep '^[^ ]*kube-apiserve[r] '");
-            for (var flag : List.of("audit-log-maxage=30", "service-account-extend-token-expiration=false", "kubelet-certificate-authority=")) {
+            for (var flag : List.of(
+                    "audit-log-maxage=30",
+                    "service-account-extend-token-expiration=false",
+                    "kubelet-certificate-authority=")) {
                 assertTrue(apiserver.contains(" --" + flag), apiserver);
             }
             script.ssh(master, "grep -q '\"level\":\"Metadata\"' /var/log/kubernetes/audit/audit.log");
@@ -89,7 +97,9 @@ class HardeningTest extends OnTheLab {
         for (var host : cluster.hosts()) {
             assertEquals(
                     "600\n600",
-                    script.ssh(host.name(), "stat -c %a /var/lib/kubelet/config.yaml /etc/systemd/system/kubelet.service.d/10-kubeadm.conf"),
+                    script.ssh(
+                            host.name(),
+                            "stat -c %a /var/lib/kubelet/config.yaml /etc/systemd/system/kubelet.service.d/10-kubeadm.conf"),
                     host.name());
         }
         var refused = ordinaryPodIn("default");

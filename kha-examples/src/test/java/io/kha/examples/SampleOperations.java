@@ -1,6 +1,5 @@
 package io.kha.examples;
 
-import io.kha.Hardening;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
@@ -14,6 +13,7 @@ import io.kha.ContainerRuntime;
 import io.kha.Drill;
 import io.kha.Endpoint;
 import io.kha.Etcd;
+import io.kha.Hardening;
 import io.kha.Host;
 import io.kha.HttpProxy;
 import io.kha.Kha;

@@ -34,7 +34,8 @@ class HardenedClusterTest extends WithSnapshots {
     private void membersAre(String user, String keyMode) {
         for (var member : cluster.etcdMembers()) {
             var host = fleet.host(member.name());
-            var start = host.text("/etc/systemd/system/kha-etcd.service") + host.text("/etc/kubernetes/manifests/etcd.yaml");
+            var start = host.text("/etc/systemd/system/kha-etcd.service")
+                    + host.text("/etc/kubernetes/manifests/etcd.yaml");
             assertEquals(
                     List.of(user + ":" + user, keyMode, user.equals("etcd")),
                     List.of(host.file(DATA).owner(), host.file(KEY).mode(), start.matches("(?s).*(User=|runAsUser).*")),

@@ -49,7 +49,8 @@ public final class Benchmark {
             for (var name : field.split("\\.", -1)) {
                 value = value instanceof Map<?, ?> map ? map.get(name) : null;
             }
-            return Optional.ofNullable(flags.containsKey(flag) ? flags.get(flag) : value).map(String::valueOf);
+            return Optional.ofNullable(flags.containsKey(flag) ? flags.get(flag) : value)
+                    .map(String::valueOf);
         }
 
         /** Whether the settings have a value for it, and that value fails. */
@@ -122,12 +123,28 @@ public final class Benchmark {
             rule("2.4", ETCD, "peer-key-file", SET),
             rule("2.5", ETCD, "peer-client-cert-auth", is("true")),
             rule("2.6", ETCD, "peer-auto-tls", is("false").orUnset()),
-            // In a configuration file the first two have these values by default. Without the third no apiserver reaches the kubelet.
-            new Rule("4.2.1", KUBELET, "anonymous-auth", "authentication.anonymous.enabled", is("false").orUnset()),
+            // In a configuration file the first two have these values by default. Without the third no apiserver
+            // reaches the kubelet.
+            new Rule(
+                    "4.2.1",
+                    KUBELET,
+                    "anonymous-auth",
+                    "authentication.anonymous.enabled",
+                    is("false").orUnset()),
             new Rule("4.2.2", KUBELET, "authorization-mode", "authorization.mode", lacks("AlwaysAllow")),
             new Rule("4.2.3", KUBELET, "client-ca-file", "authentication.x509.clientCAFile", SET.orUnset()),
-            new Rule("4.2.6", KUBELET, "make-iptables-util-chains", "makeIPTablesUtilChains", is("true").orUnset()),
-            new Rule("4.2.10", KUBELET, "rotate-certificates", "rotateCertificates", is("true").orUnset()),
+            new Rule(
+                    "4.2.6",
+                    KUBELET,
+                    "make-iptables-util-chains",
+                    "makeIPTablesUtilChains",
+                    is("true").orUnset()),
+            new Rule(
+                    "4.2.10",
+                    KUBELET,
+                    "rotate-certificates",
+                    "rotateCertificates",
+                    is("true").orUnset()),
             new Rule(
                     "4.3.1",
                     PROXY,
@@ -147,7 +164,8 @@ public final class Benchmark {
     }
 
     private static Demand is(String wanted) {
-        return new Demand("be " + wanted, true, value -> value.toLowerCase(Locale.ROOT).equals(wanted));
+        return new Demand(
+                "be " + wanted, true, value -> value.toLowerCase(Locale.ROOT).equals(wanted));
     }
 
     private static Demand has(String word) {
@@ -161,6 +179,7 @@ public final class Benchmark {
     }
 
     private static Demand atLeast(int least) {
-        return new Demand("be at least " + least, true, value -> value.matches("[0-9]{1,9}") && Integer.parseInt(value) >= least);
+        return new Demand(
+                "be at least " + least, true, value -> value.matches("[0-9]{1,9}") && Integer.parseInt(value) >= least);
     }
 }

@@ -45,7 +45,8 @@ public final class HardenedSettings {
             return kubeadm;
         }
         kubeadm = kubeadm.admissionConfig(PodSecurity.admissionConfig(draft, hardening));
-        if (kubeadm.auditPolicy().isEmpty() && !kubeadm.extraArgs(Component.APISERVER).containsKey(POLICY_FLAG)) {
+        if (kubeadm.auditPolicy().isEmpty()
+                && !kubeadm.extraArgs(Component.APISERVER).containsKey(POLICY_FLAG)) {
             kubeadm = kubeadm.auditPolicy(AUDIT_POLICY);
         }
         // kubeadm binds them to the loopback address by itself.

@@ -16,14 +16,19 @@ final class HardeningCheck implements Check {
         if (hardening == null) {
             return;
         }
-        if (draft.version().filter(version -> !new Release(version).hasPodSecurity()).isPresent()) {
+        if (draft.version()
+                .filter(version -> !new Release(version).hasPodSecurity())
+                .isPresent()) {
             findings.error(
                     WHERE,
                     "hardening needs Kubernetes 1.25 or later, for the pod security standards",
                     "upgrade the cluster first, or remove hardening");
         }
         if (draft.binaries() != null && draft.binaries().isPlainHttp()) {
-            findings.error(WHERE, "with plainHttp etcd has no TLS, which the benchmark demands", "remove plainHttp or hardening");
+            findings.error(
+                    WHERE,
+                    "with plainHttp etcd has no TLS, which the benchmark demands",
+                    "remove plainHttp or hardening");
         }
         if (draft.kubeadm().certificatesDir().isPresent()) {
             findings.error(
@@ -109,7 +114,11 @@ final class HardeningCheck implements Check {
         var kubeadm = draft.kubeadm();
         var apiserver = kubeadm.extraArgs(Component.APISERVER);
         flags("kubeadm.extraArgs.apiserver", Benchmark.APISERVER, apiserver, findings);
-        flags("kubeadm.extraArgs.controllerManager", Benchmark.MANAGER, kubeadm.extraArgs(Component.CONTROLLER_MANAGER), findings);
+        flags(
+                "kubeadm.extraArgs.controllerManager",
+                Benchmark.MANAGER,
+                kubeadm.extraArgs(Component.CONTROLLER_MANAGER),
+                findings);
         flags("kubeadm.extraArgs.scheduler", Benchmark.SCHEDULER, kubeadm.extraArgs(Component.SCHEDULER), findings);
         flags("kubeadm.extraArgs.kubelet", Benchmark.KUBELET, kubeadm.extraArgs(Component.KUBELET), findings);
         flags("etcd.extraArgs", Benchmark.ETCD, draft.etcd().extraArgs(), findings);
@@ -132,7 +141,8 @@ final class HardeningCheck implements Check {
         named(where, program, flags, Map.of(), findings);
     }
 
-    private static void named(String where, String program, Map<String, String> flags, Map<String, ?> fields, Findings findings) {
+    private static void named(
+            String where, String program, Map<String, String> flags, Map<String, ?> fields, Findings findings) {
         Benchmark.of(program).stream()
                 .filter(rule -> rule.isContradicted(flags, fields))
                 .forEach(rule -> findings.warning(

@@ -22,7 +22,8 @@ public final class KubeletServing {
 
     /** Whether the definition asks for the certificates, by name or by its hardening. */
     public static boolean isOn(Cluster cluster) {
-        return cluster.pki().hasKubeletServingCertificates() || cluster.hardening().isPresent();
+        return cluster.pki().hasKubeletServingCertificates()
+                || cluster.hardening().isPresent();
     }
 
     /** The same before the definition is checked. */

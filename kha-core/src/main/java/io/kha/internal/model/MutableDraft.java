@@ -1,7 +1,6 @@
 package io.kha.internal.model;
 
 import io.kha.Addons;
-import io.kha.Hardening;
 import io.kha.Binaries;
 import io.kha.CloudProvider;
 import io.kha.Cni;
@@ -10,6 +9,7 @@ import io.kha.Dns;
 import io.kha.DualStack;
 import io.kha.Endpoint;
 import io.kha.Etcd;
+import io.kha.Hardening;
 import io.kha.Host;
 import io.kha.Images;
 import io.kha.Kubeadm;

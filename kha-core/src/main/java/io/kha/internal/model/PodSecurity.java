@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 final class PodSecurity {
     static final String PLUGIN = "PodSecurity";
 
-    private static final List<String> WORKLOADS = List.of("DaemonSet", "Deployment", "StatefulSet", "Job", "CronJob", "Pod");
+    private static final List<String> WORKLOADS =
+            List.of("DaemonSet", "Deployment", "StatefulSet", "Job", "CronJob", "Pod");
 
     private PodSecurity() {}
 
@@ -29,7 +30,8 @@ final class PodSecurity {
                 .filter(JsonNode::isObject)
                 .map(ObjectNode.class::cast)
                 .findFirst()
-                .orElseGet(() -> JsonNodeFactory.instance.objectNode()
+                .orElseGet(() -> JsonNodeFactory.instance
+                        .objectNode()
                         .put("apiVersion", "apiserver.config.k8s.io/v1")
                         .put("kind", "AdmissionConfiguration"));
     }
@@ -55,8 +57,10 @@ final class PodSecurity {
 
     /** Where the pods of the network and of the cloud's controller run. kha's own flannel has a label on its namespace instead. */
     static SortedSet<String> ofInfrastructure(Draft draft) {
-        var network = Optional.ofNullable(draft.network()).filter(cni -> cni.trouble().isEmpty());
-        var cloud = Optional.ofNullable(draft.cloudProvider()).filter(provider -> provider.trouble().isEmpty());
+        var network =
+                Optional.ofNullable(draft.network()).filter(cni -> cni.trouble().isEmpty());
+        var cloud = Optional.ofNullable(draft.cloudProvider())
+                .filter(provider -> provider.trouble().isEmpty());
         var names = new TreeSet<String>();
         Stream.concat(network.flatMap(Cni::chart).stream(), cloud.flatMap(CloudProvider::controllerChart).stream())
                 .map(Chart::namespace)

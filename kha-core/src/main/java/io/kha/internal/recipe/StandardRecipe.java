@@ -1,8 +1,5 @@
 package io.kha.internal.recipe;
 
-import io.kha.internal.recipe.hardening.HardeningUndone;
-import io.kha.internal.recipe.hardening.StackedUserSet;
-import io.kha.internal.recipe.hardening.HostHardened;
 import static io.kha.internal.recipe.base.Order.inTurn;
 import static io.kha.internal.recipe.base.Order.oneAtATime;
 import static io.kha.step.Placement.on;
@@ -72,6 +69,9 @@ import io.kha.internal.recipe.etcdmember.NextEtcdSent;
 import io.kha.internal.recipe.foreign.CertificatesLinked;
 import io.kha.internal.recipe.foreign.EtcdDataOurs;
 import io.kha.internal.recipe.foreign.EtcdFilesPlaced;
+import io.kha.internal.recipe.hardening.HardeningUndone;
+import io.kha.internal.recipe.hardening.HostHardened;
+import io.kha.internal.recipe.hardening.StackedUserSet;
 import io.kha.internal.recipe.host.Firewall;
 import io.kha.internal.recipe.host.HostAddress;
 import io.kha.internal.recipe.host.HostClaim;

@@ -12,7 +12,8 @@ public final class EtcdUser {
     public static final String NAME = "etcd";
     public static final String OWNER = NAME + ":" + NAME;
 
-    public static final List<String> KEYS = List.of(PkiFiles.ETCD_SERVER + PkiFiles.KEY, PkiFiles.ETCD_PEER + PkiFiles.KEY);
+    public static final List<String> KEYS =
+            List.of(PkiFiles.ETCD_SERVER + PkiFiles.KEY, PkiFiles.ETCD_PEER + PkiFiles.KEY);
     public static final String KEY_MODE = "0640";
 
     /** The end of the lines that kha adds to the manifest of a stacked member. */

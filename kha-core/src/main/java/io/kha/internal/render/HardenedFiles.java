@@ -42,9 +42,12 @@ public final class HardenedFiles {
     public static List<String> of(Cluster cluster, Host host) {
         var files = new ArrayList<String>();
         if (cluster.masters().contains(host)) {
-            files.addAll(List.of(Kubeconfig.ADMIN, UnitProgram.CONTROLLER_MANAGER.kubeconfig(), UnitProgram.SCHEDULER.kubeconfig()));
+            files.addAll(List.of(
+                    Kubeconfig.ADMIN, UnitProgram.CONTROLLER_MANAGER.kubeconfig(), UnitProgram.SCHEDULER.kubeconfig()));
             UnitProgram.CONTROL_PLANE.forEach(program -> files.add(
-                    cluster.binaries().isPresent() ? UnitFiles.flagFile(program, cluster) : manifest(program.toString())));
+                    cluster.binaries().isPresent()
+                            ? UnitFiles.flagFile(program, cluster)
+                            : manifest(program.toString())));
         }
         if (cluster.masters().contains(host) || cluster.workers().contains(host)) {
             files.addAll(OF_NODES);
@@ -78,7 +81,9 @@ public final class HardenedFiles {
     /** A file that is missing does not keep the unit from starting. */
     private static String beforeStart(List<String> closed, List<List<String>> more) {
         return Stream.concat(Stream.of(Lists.concat(List.of("chmod", "-f", MODE), closed)), more.stream())
-                .map(command -> command.stream().map(SystemdText::argument).collect(Collectors.joining(" ", "ExecStartPre=-/bin/", "\n")))
+                .map(command -> command.stream()
+                        .map(SystemdText::argument)
+                        .collect(Collectors.joining(" ", "ExecStartPre=-/bin/", "\n")))
                 .collect(Collectors.joining());
     }
 }

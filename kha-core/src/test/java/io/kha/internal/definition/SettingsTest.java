@@ -1,6 +1,5 @@
 package io.kha.internal.definition;
 
-import io.kha.Hardening;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kha.AptPrograms;
@@ -10,6 +9,7 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
 import io.kha.Etcd;
+import io.kha.Hardening;
 import io.kha.Host;
 import io.kha.HttpProxy;
 import io.kha.Images;

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe;
 
-import io.kha.Hardening;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -10,6 +9,7 @@ import io.kha.ContainerRuntime;
 import io.kha.DualStack;
 import io.kha.Endpoint;
 import io.kha.Etcd;
+import io.kha.Hardening;
 import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.Pool;

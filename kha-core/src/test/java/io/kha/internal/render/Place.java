@@ -1,7 +1,6 @@
 package io.kha.internal.render;
 
 import io.kha.Addons;
-import io.kha.Hardening;
 import io.kha.Binaries;
 import io.kha.Chart;
 import io.kha.CloudProvider;
@@ -13,6 +12,7 @@ import io.kha.DualStack;
 import io.kha.Endpoint;
 import io.kha.Etcd;
 import io.kha.ExistingEtcd;
+import io.kha.Hardening;
 import io.kha.Host;
 import io.kha.Images;
 import io.kha.Kubeadm;

@@ -58,7 +58,8 @@ public record Service(String unit, Map<String, String> files, List<String> execu
                 .forEach((path, text) -> ops.addAll(
                         NeededOps.file(seen, path, executable.contains(path) ? "0755" : mode, Content.of(text))));
         // Also a unit that gets only another mode is newer than what systemd has read.
-        var newer = ops.stream().anyMatch(op -> op instanceof Op.WriteFile file && file.path().startsWith("/etc/systemd/"));
+        var newer = ops.stream()
+                .anyMatch(op -> op instanceof Op.WriteFile file && file.path().startsWith("/etc/systemd/"));
         var dropIn = uses.contains("")
                 ? List.<Op>of(NeededOps.written(
                         dropIn(), "0644", new Content.Later("the digest of the settings and certificates")))

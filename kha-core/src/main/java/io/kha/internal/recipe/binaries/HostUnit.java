@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.binaries;
 
-import io.kha.internal.render.HardenedFiles;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
@@ -11,6 +10,7 @@ import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.DigestDropIn;
 import io.kha.internal.render.Flanneld;
+import io.kha.internal.render.HardenedFiles;
 import io.kha.internal.render.HostFileReaders;
 import io.kha.internal.render.NodeFlags;
 import io.kha.internal.render.UnitFiles;

@@ -1,7 +1,5 @@
 package io.kha.internal.recipe.etcdmember;
 
-import io.kha.internal.render.HardenedFiles;
-import io.kha.internal.render.EtcdUser;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.recipe.base.CommandOutput;
@@ -12,6 +10,8 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.EtcdUnit;
+import io.kha.internal.render.EtcdUser;
+import io.kha.internal.render.HardenedFiles;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -80,7 +80,7 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
         return Digests.sha256((String.join("\n", arguments.lasting())
                                 + (container() ? "\n" + asContainer().image(seen) : "")
                                 + (sent == null ? "" : "\n" + sent.sha256())
-+ (EtcdUser.isWanted(cluster) ? "\n" + EtcdUser.NAME : ""))
+                                + (EtcdUser.isWanted(cluster) ? "\n" + EtcdUser.NAME : ""))
                         .getBytes(StandardCharsets.UTF_8))
                 .substring(0, 16);
     }
@@ -333,7 +333,9 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
             ops.add(new Op.RunContainer(asContainer().spec(seen, arguments, digest(seen, arguments))));
             return ops;
         }
-        files(seen).forEach((path, text) -> ops.addAll(NeededOps.file(seen, path, HardenedFiles.mode(cluster), Content.of(text))));
+        files(seen)
+                .forEach((path, text) ->
+                        ops.addAll(NeededOps.file(seen, path, HardenedFiles.mode(cluster), Content.of(text))));
         if (withEnvironment) {
             ops.add(NeededOps.written(EtcdUnit.ENVIRONMENT, "0644", Content.of(environment())));
         }

@@ -30,7 +30,8 @@ record Drift(String what, List<String> mending) {
         var reads = new ArrayList<Read<?>>();
         HardenedFiles.of(cluster, host).forEach(path -> reads.add(Read.file(path)));
         if (cluster.etcdMembers().contains(host)) {
-            reads.addAll(List.of(member(cluster), RESTORE, Read.file(cluster.etcd().dataDir()), foreignData(cluster)));
+            reads.addAll(
+                    List.of(member(cluster), RESTORE, Read.file(cluster.etcd().dataDir()), foreignData(cluster)));
             EtcdUser.KEYS.forEach(key -> reads.add(Read.file(key)));
         }
         return reads;
@@ -44,7 +45,9 @@ record Drift(String what, List<String> mending) {
     /** Prints the first path in these folders that has another owner or group. */
     static Read.Command notOwnedBy(String user, String... folders) {
         var argv = Lists.concat(
-                List.of("find"), List.of(folders), List.of("(", "!", "-user", user, "-o", "!", "-group", user, ")", "-print", "-quit"));
+                List.of("find"),
+                List.of(folders),
+                List.of("(", "!", "-user", user, "-o", "!", "-group", user, ")", "-print", "-quit"));
         return Read.command(argv.toArray(String[]::new));
     }
 
@@ -84,7 +87,8 @@ record Drift(String what, List<String> mending) {
         var path = cluster.etcd().dataDir();
         var folder = seen.file(path);
         var isFolder = folder.kind() == FileState.Kind.DIRECTORY;
-        if ((isFolder && !folder.owner().equals(EtcdUser.OWNER)) || !seen.get(foreignData(cluster)).out().isBlank()) {
+        if ((isFolder && !folder.owner().equals(EtcdUser.OWNER))
+                || !seen.get(foreignData(cluster)).out().isBlank()) {
             all.add(new Drift(
                     "etcd's data in " + path + " does not all belong to " + EtcdUser.OWNER,
                     EtcdUser.chown(EtcdUser.OWNER, cluster)));

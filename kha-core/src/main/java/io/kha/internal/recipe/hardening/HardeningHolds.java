@@ -56,10 +56,13 @@ public final class HardeningHolds extends NamedCheck {
             Drift.on(seen, cluster).forEach(drift -> findings.add(warning(host.name(), drift.what(), APPLY)));
             ProgramFiles.of(host, cluster).forEach(program -> findings.addAll(settings(program, seen)));
             files(seen, cluster).forEach(what -> findings.add(warning(host.name(), what, APPLY)));
-            seen.get(FOREIGN_KEYS).out().lines().forEach(path -> findings.add(warning(
-                    host.name(),
-                    path + " does not belong to " + NeededOps.ROOT + " (CIS 1.1.19)",
-                    "run `chown -R -h " + NeededOps.ROOT + " " + PkiFiles.FOLDER + "` on the host")));
+            seen.get(FOREIGN_KEYS)
+                    .out()
+                    .lines()
+                    .forEach(path -> findings.add(warning(
+                            host.name(),
+                            path + " does not belong to " + NeededOps.ROOT + " (CIS 1.1.19)",
+                            "run `chown -R -h " + NeededOps.ROOT + " " + PkiFiles.FOLDER + "` on the host")));
         }
         return findings;
     }
@@ -71,12 +74,15 @@ public final class HardeningHolds extends NamedCheck {
                 && !seen.text(HardenedFiles.DROP_IN).equals(HardenedFiles.dropIn(cluster, host))) {
             wrong.add(HardenedFiles.DROP_IN + " is missing or was changed, so the modes would not outlast an upgrade");
         }
-        var member = cluster.etcdMembers().contains(host) ? seen.text(Drift.member(cluster).path()) : "";
+        var member = cluster.etcdMembers().contains(host)
+                ? seen.text(Drift.member(cluster).path())
+                : "";
         if (!member.isEmpty() && !EtcdUser.isIn(member)) {
             wrong.add("etcd runs as root, not as the user " + EtcdUser.NAME);
         }
         AuditLog.policyPath(cluster)
-                .filter(path -> Roles.isMaster(seen) && !seen.text(path).equals(cluster.kubeadm().auditPolicy()))
+                .filter(path -> Roles.isMaster(seen)
+                        && !seen.text(path).equals(cluster.kubeadm().auditPolicy()))
                 .ifPresent(path -> wrong.add("the audit policy " + path + " is missing or was changed"));
         return wrong;
     }
@@ -94,7 +100,8 @@ public final class HardeningHolds extends NamedCheck {
                         rule.words(flags),
                         program.isDefinedAgainst(rule)
                                 ? "correct or remove the " + rule.name(flags) + " in the definition, and apply"
-                                : APPLY + "; if that changes nothing, undo the edit in " + String.join(" or ", program.paths())))
+                                : APPLY + "; if that changes nothing, undo the edit in "
+                                        + String.join(" or ", program.paths())))
                 .toList();
     }
 }

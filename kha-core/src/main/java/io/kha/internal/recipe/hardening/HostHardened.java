@@ -1,7 +1,5 @@
 package io.kha.internal.recipe.hardening;
 
-import io.kha.internal.recipe.upgrade.KubeletUpgraded;
-import io.kha.internal.recipe.components.Components;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.recipe.base.Names;
@@ -9,7 +7,9 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.recipe.upgrade.KubeletUpgraded;
 import io.kha.internal.render.EtcdUser;
 import io.kha.internal.render.HardenedFiles;
 import io.kha.internal.render.PkiFiles;
@@ -78,30 +78,38 @@ public final class HostHardened extends NamedStep {
         var reasons = new ArrayList<String>();
         var ops = new ArrayList<>(NeededOps.text(seen, NOTE.path(), ""));
         if (cluster.etcdMembers().contains(host)) {
-            var closed = passed(cluster).stream().filter(folder -> isClosed(seen.file(folder))).findFirst();
+            var closed = passed(cluster).stream()
+                    .filter(folder -> isClosed(seen.file(folder)))
+                    .findFirst();
             if (closed.isPresent()) {
                 return Decision.refused(
                         host.name(),
-                        "the user " + EtcdUser.NAME + " could not reach etcd's files in " + closed.get() + ", which has the mode "
+                        "the user " + EtcdUser.NAME + " could not reach etcd's files in " + closed.get()
+                                + ", which has the mode "
                                 + seen.file(closed.get()).mode(),
                         "run `chmod a+x " + closed.get() + "` on the host");
             }
             ops.addAll(account(seen));
         }
         if (Where.nodes(cluster).contains(host)) {
-            var dropIn = new ArrayList<>(NeededOps.text(seen, HardenedFiles.DROP_IN, HardenedFiles.dropIn(cluster, host)));
+            var dropIn =
+                    new ArrayList<>(NeededOps.text(seen, HardenedFiles.DROP_IN, HardenedFiles.dropIn(cluster, host)));
             if (!dropIn.isEmpty() || seen.get(UNFINISHED.read()).exists()) {
                 dropIn.add(new Op.Unit(Names.KUBELET, Op.Unit.Action.RELOAD));
                 ops.addAll(UNFINISHED.around(dropIn));
             }
         }
         if (!ops.isEmpty()) {
-reasons.add("the host is not hardened");
-}
+            reasons.add("the host is not hardened");
+        }
         // On a new host the units do this when they start.
-        if (Where.nodes(cluster).contains(host) ? Roles.isNode(seen) : seen.file(Notes.ETCD_FORMED).exists()) {
+        if (Where.nodes(cluster).contains(host)
+                ? Roles.isNode(seen)
+                : seen.file(Notes.ETCD_FORMED).exists()) {
             // Amid an upgrade the kubelet's restart is still to come, and the saved plan has to go on as it is.
-            var upgrading = Roles.isNode(seen) && (new KubeletUpgraded().hasBegun(seen) || Components.of(cluster).hasOtherKubelet(seen, fleet));
+            var upgrading = Roles.isNode(seen)
+                    && (new KubeletUpgraded().hasBegun(seen)
+                            || Components.of(cluster).hasOtherKubelet(seen, fleet));
             for (var drift : upgrading ? Drift.ofEtcd(seen, cluster) : Drift.on(seen, cluster)) {
                 reasons.add(drift.what());
                 ops.add(Drift.run(drift.mending()));
@@ -118,8 +126,13 @@ reasons.add("the host is not hardened");
         }
         if (!seen.get(USER).ok()) {
             ops.add(Drift.run(List.of(
-                    "useradd", "--system", "--gid=" + EtcdUser.NAME, "--no-create-home", "--home-dir=/var/lib/etcd",
-                    "--shell=/usr/sbin/nologin", EtcdUser.NAME)));
+                    "useradd",
+                    "--system",
+                    "--gid=" + EtcdUser.NAME,
+                    "--no-create-home",
+                    "--home-dir=/var/lib/etcd",
+                    "--shell=/usr/sbin/nologin",
+                    EtcdUser.NAME)));
         }
         return ops;
     }

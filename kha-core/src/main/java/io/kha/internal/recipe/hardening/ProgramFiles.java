@@ -34,12 +34,15 @@ record ProgramFiles(String name, List<String> paths, Map<String, String> defined
         var all = new ArrayList<ProgramFiles>();
         var units = cluster.binaries().isPresent();
         for (var program : cluster.masters().contains(host) ? UnitProgram.CONTROL_PLANE : List.<UnitProgram>of()) {
-            var path = units ? UnitFiles.flagFile(program, cluster) : Apiservers.manifest(program.toString()).path();
+            var path = units
+                    ? UnitFiles.flagFile(program, cluster)
+                    : Apiservers.manifest(program.toString()).path();
             var defined = cluster.kubeadm().extraArgs(Component.valueOf(program.name()));
             all.add(new ProgramFiles(program.toString(), List.of(path), defined, Map.of()));
         }
         if (cluster.etcdMembers().contains(host)) {
-            var paths = cluster.etcd().isStacked() ? List.of(Drift.member(cluster).path()) : EtcdUnit.paths(cluster);
+            var paths =
+                    cluster.etcd().isStacked() ? List.of(Drift.member(cluster).path()) : EtcdUnit.paths(cluster);
             all.add(new ProgramFiles(Benchmark.ETCD, paths, cluster.etcd().extraArgs(), Map.of()));
         }
         if (Where.nodes(cluster).contains(host)) {
@@ -66,9 +69,13 @@ record ProgramFiles(String name, List<String> paths, Map<String, String> defined
         var flags = new TreeMap<String, String>();
         for (var path : paths) {
             var text = path.equals(KUBELET) ? "" : seen.text(path).replaceAll("(?m)^\\s*#.*", "");
-            VARIABLE.matcher(text).results().forEach(found ->
-                    flags.put(found.group(1).toLowerCase(Locale.ROOT).replace('_', '-'), found.group(2)));
-            FLAG.matcher(text).results().forEach(found -> flags.put(found.group(1), found.group(2) == null ? "true" : found.group(2)));
+            VARIABLE.matcher(text)
+                    .results()
+                    .forEach(found ->
+                            flags.put(found.group(1).toLowerCase(Locale.ROOT).replace('_', '-'), found.group(2)));
+            FLAG.matcher(text)
+                    .results()
+                    .forEach(found -> flags.put(found.group(1), found.group(2) == null ? "true" : found.group(2)));
         }
         return flags;
     }

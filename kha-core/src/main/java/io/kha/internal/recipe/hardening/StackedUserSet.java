@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.hardening;
 
-import io.kha.internal.render.Patches;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.adoption.StaticPod;
@@ -18,6 +17,7 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.EtcdUser;
+import io.kha.internal.render.Patches;
 import io.kha.internal.shell.Words;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
@@ -64,7 +64,8 @@ public final class StackedUserSet extends NamedStep implements MaintenanceStep, 
         var interrupted = seen.get(UNFINISHED.read()).exists();
         var has = EtcdUser.isIn(seen.text(StackedEtcd.MANIFEST.path()));
         // An upgrade or other patches in the same plan have kubeadm write the manifest anew.
-        var anew = Settled.get(seen, Apiservers.MANIFEST).isEmpty() || Patches.differ(seen.text(StackedEtcd.MANIFEST.path()), cluster, "etcd");
+        var anew = Settled.get(seen, Apiservers.MANIFEST).isEmpty()
+                || Patches.differ(seen.text(StackedEtcd.MANIFEST.path()), cluster, "etcd");
         var right = has == wanted && !(wanted && anew);
         if ((right && !interrupted) || !Roles.isMaster(seen)) {
             return Decision.satisfied();
@@ -73,7 +74,8 @@ public final class StackedUserSet extends NamedStep implements MaintenanceStep, 
             return Decision.refused(
                     seen.host().name(),
                     "etcd's manifest has a runAsUser that is not kha's",
-                    "remove runAsUser, runAsGroup and supplementalGroups from " + StackedEtcd.MANIFEST.path() + ", one master at a time");
+                    "remove runAsUser, runAsGroup and supplementalGroups from " + StackedEtcd.MANIFEST.path()
+                            + ", one master at a time");
         }
         if (!ControlPlane.allAnswer(fleet)) {
             return ControlPlane.needsAll("a restart of etcd as another user");
@@ -94,7 +96,12 @@ public final class StackedUserSet extends NamedStep implements MaintenanceStep, 
         // With its new manifest the member restarts anyway, and may be down until the script has given it its files.
         var first = right ? List.<Op>of() : List.<Op>of(healthy);
         return Decision.change(
-                UNFINISHED.or(seen, Optional.of("the member does not run as " + user).filter(any -> !right)).orElseThrow(),
+                UNFINISHED
+                        .or(
+                                seen,
+                                Optional.of("the member does not run as " + user)
+                                        .filter(any -> !right))
+                        .orElseThrow(),
                 Lists.concat(first, Components.inTurn(UNFINISHED, List.of(restart, healthy), seen, fleet)));
     }
 }

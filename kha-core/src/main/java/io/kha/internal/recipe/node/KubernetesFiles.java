@@ -1,7 +1,5 @@
 package io.kha.internal.recipe.node;
 
-import io.kha.transport.Content;
-import io.kha.internal.render.HardenedFiles;
 import io.kha.Cluster;
 import io.kha.Programs;
 import io.kha.internal.model.Charts;
@@ -11,6 +9,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.HardenedFiles;
 import io.kha.internal.render.KubeletUnit;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.step.NamedStep;
@@ -20,6 +19,7 @@ import io.kha.step.Inventory;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.CommandAnswer;
+import io.kha.transport.Content;
 import io.kha.transport.Engine;
 import io.kha.transport.Op;
 import io.kha.transport.Read;

@@ -1,17 +1,17 @@
 package io.kha.internal.recipe.pki;
 
-import io.kha.transport.FileState;
-import io.kha.internal.render.EtcdUser;
 import io.kha.internal.pki.Leaf;
 import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.pki.LeafRequest;
 import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.render.EtcdUser;
 import io.kha.step.Cells.Cell;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
+import io.kha.transport.FileState;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;

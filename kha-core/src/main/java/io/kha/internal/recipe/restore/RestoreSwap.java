@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.restore;
 
-import io.kha.internal.render.EtcdUser;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Names;
@@ -15,6 +14,7 @@ import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.EtcdUnit;
+import io.kha.internal.render.EtcdUser;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.CommandAnswer;
