@@ -161,7 +161,7 @@ public final class Kubeadm {
      */
     public Kubeadm file(Component component, String name, ConfigFile file) {
         var own = new TreeMap<>(files(Objects.requireNonNull(component, "component")));
-        own.put(Given.word("name", name), Objects.requireNonNull(file, "file"));
+        own.put(Objects.requireNonNull(name, "name"), Objects.requireNonNull(file, "file"));
         var all = new EnumMap<Component, Map<String, ConfigFile>>(Component.class);
         all.putAll(values.files);
         all.put(component, Collections.unmodifiableMap(own));

@@ -1,6 +1,5 @@
 package io.kha;
 
-import io.kha.internal.model.Given;
 import io.kha.internal.pki.PemText;
 import java.util.List;
 import java.util.Objects;
@@ -38,13 +37,19 @@ public final class Oidc {
 
     /** Returns the issuer with this https URL, written exactly as in the claim {@code iss} of its tokens. It needs a {@link #clientId(String)}. */
     public static Oidc issuer(String url) {
-        return new Oidc(Given.word("issuer", url), "", "", "", "", "", "");
+        return new Oidc(Objects.requireNonNull(url, "issuer"), "", "", "", "", "", "");
     }
 
     /** Sets the client for which tokens must be issued: their claim {@code aud}. */
     public Oidc clientId(String id) {
         return new Oidc(
-                issuer, Given.word("clientId", id), ca, usernameClaim, usernamePrefix, groupsClaim, groupsPrefix);
+                issuer,
+                Objects.requireNonNull(id, "clientId"),
+                ca,
+                usernameClaim,
+                usernamePrefix,
+                groupsClaim,
+                groupsPrefix);
     }
 
     /** Sets the authorities of the issuer's certificate, in PEM form. */
@@ -56,25 +61,49 @@ public final class Oidc {
     /** Sets the claim with the user's name, for example {@code email}. */
     public Oidc usernameClaim(String claim) {
         return new Oidc(
-                issuer, clientId, ca, Given.word("usernameClaim", claim), usernamePrefix, groupsClaim, groupsPrefix);
+                issuer,
+                clientId,
+                ca,
+                Objects.requireNonNull(claim, "usernameClaim"),
+                usernamePrefix,
+                groupsClaim,
+                groupsPrefix);
     }
 
     /** Sets what is put before users' names, for example {@code oidc:}; {@code -} for nothing. */
     public Oidc usernamePrefix(String prefix) {
         return new Oidc(
-                issuer, clientId, ca, usernameClaim, Given.word("usernamePrefix", prefix), groupsClaim, groupsPrefix);
+                issuer,
+                clientId,
+                ca,
+                usernameClaim,
+                Objects.requireNonNull(prefix, "usernamePrefix"),
+                groupsClaim,
+                groupsPrefix);
     }
 
     /** Sets the claim with the user's groups. */
     public Oidc groupsClaim(String claim) {
         return new Oidc(
-                issuer, clientId, ca, usernameClaim, usernamePrefix, Given.word("groupsClaim", claim), groupsPrefix);
+                issuer,
+                clientId,
+                ca,
+                usernameClaim,
+                usernamePrefix,
+                Objects.requireNonNull(claim, "groupsClaim"),
+                groupsPrefix);
     }
 
     /** Sets what is put before the names of groups. Without a prefix the issuer can name any group, also {@code system:masters}. */
     public Oidc groupsPrefix(String prefix) {
         return new Oidc(
-                issuer, clientId, ca, usernameClaim, usernamePrefix, groupsClaim, Given.word("groupsPrefix", prefix));
+                issuer,
+                clientId,
+                ca,
+                usernameClaim,
+                usernamePrefix,
+                groupsClaim,
+                Objects.requireNonNull(prefix, "groupsPrefix"));
     }
 
     /** The issuer's URL. */

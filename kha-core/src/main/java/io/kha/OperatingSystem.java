@@ -1,6 +1,5 @@
 package io.kha;
 
-import io.kha.internal.model.Given;
 import io.kha.internal.model.GivenFile;
 import io.kha.internal.model.GivenText;
 import java.nio.file.Path;
@@ -117,7 +116,7 @@ public final class OperatingSystem {
      */
     public OperatingSystem file(String path, ConfigFile file) {
         var all = new TreeMap<>(files);
-        all.put(Given.word("path", path), Objects.requireNonNull(file, "file"));
+        all.put(Objects.requireNonNull(path, "path"), Objects.requireNonNull(file, "file"));
         return new OperatingSystem(repositories, trouble, updated, selinuxPermissive, firewallOff, proxy, all);
     }
 

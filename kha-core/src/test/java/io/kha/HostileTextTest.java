@@ -80,6 +80,9 @@ class HostileTextTest {
                         new Part(
                                 SnapshotTimer.every(Duration.ofHours(1)),
                                 (c, v) -> c.maintenance(m -> m.snapshots((SnapshotTimer) v))),
+                        new Part(
+                                Oidc.issuer("https://login.example.org").clientId("kubernetes"),
+                                (c, v) -> c.kubeadm(k -> k.oidc((Oidc) v))),
                         new Part(Kubeadm.defaults(), (c, v) -> c.kubeadm((Kubeadm) v)))
                 .flatMap(Part::setters);
     }
@@ -103,8 +106,9 @@ class HostileTextTest {
         assertEquals(
                 "[AptPrograms.key, AptPrograms.uri, AptPrograms.version, Binaries.dnsImage, Binaries.flanneld, Binaries.packages, Builder.controlPlane, Builder.dnsDomain,"
                         + " Builder.kubernetes, Builder.leaving, Builder.masters, Builder.serviceSubnet, Builder.workers, Cni.backend,"
-                        + " Cni.image, Cni.pluginImage, Cni.podSubnet, Dns.upstream, Etcd.dataDir, Etcd.image, Etcd.members, Hardening.exempt, Hardening.podSecurity, Images.repository, Kubeadm.auditPolicy, Kubeadm.certSans, Kubeadm.certificatesDir,"
-                        + " Kubeadm.ignorePreflight, Kubeadm.kubectlUsers, Maintenance.hostUpdate, Maintenance.maxUnavailable, Nginx.image, SnapshotTimer.folder, Vip.on]",
+                        + " Cni.image, Cni.pluginImage, Cni.podSubnet, Dns.upstream, Etcd.dataDir, Etcd.image, Etcd.members, Hardening.exempt, Hardening.podSecurity, Images.repository, Kubeadm.admissionConfig, Kubeadm.auditPolicy, Kubeadm.authenticationConfig, Kubeadm.certSans, Kubeadm.certificatesDir,"
+                        + " Kubeadm.ignorePreflight, Kubeadm.kubectlUsers, Kubeadm.schedulerConfig, Maintenance.hostUpdate, Maintenance.maxUnavailable, Nginx.image,"
+                        + " Oidc.ca, Oidc.clientId, Oidc.groupsClaim, Oidc.groupsPrefix, Oidc.usernameClaim, Oidc.usernamePrefix, SnapshotTimer.folder, Vip.on]",
                 names.toString());
     }
 

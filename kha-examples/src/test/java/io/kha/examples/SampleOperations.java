@@ -160,6 +160,7 @@ final class SampleOperations {
             add(kha.plan(packaged.with(c -> c.workers(SPARE).leaving(List.of(WORKER)))));
             add(kha.plan(packaged.with(c -> c.workers(SPARE))));
             add(kha.plan(packaged.with(c -> c.kubeadm(k -> k.encryptionKeys(Secret.of("A".repeat(43) + "="))
+                    .patches(Map.of("kube-scheduler.yaml", "{spec: {priority: 1}}"))
                     .auditPolicy("{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}")))));
             add(kha.plan(packaged.with(c -> c.pools(Pool.named("gpu")
                     .hosts(List.of(SPARE))

@@ -124,8 +124,10 @@ class DefinedFilesTest {
         changed = changed.with(c -> c.system(s -> s.file(RESOLVER, ConfigFile.text("nameserver 10.0.0.54\n"))));
         assertEquals(List.of("kubelet"), restarted(changed));
 
-        var dropping = kha.plan(PLAIN);
-        Converged.stumbling(kha, fleet, dropping, () -> {});
+        var rest = PLAIN.with(
+                c -> c.kubeadm(k -> k.schedulerConfig(SCHEDULING).patches(Map.of("kube-scheduler.yaml", PATCH))));
+        Converged.stumbling(kha, fleet, kha.plan(rest), () -> {});
+        Converged.stumbling(kha, fleet, kha.plan(PLAIN), () -> {});
         Converged.check(kha, PLAIN);
         assertEquals(List.of(), master.below(FILES));
         assertFalse(master.file(RESOLVER).exists());

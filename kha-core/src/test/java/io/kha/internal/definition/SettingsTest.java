@@ -38,6 +38,7 @@ class SettingsTest {
             "Builder.controlPlane", // the same as masters
             "Dns.zone", // zones
             "Vip.keepalived", // the only choice
+            "Kubeadm.file", // files: {PROGRAM: {NAME: ..}}
             "NodeProxy.port", // nodeProxy: PORT
             "Etcd.container", // mode: container
             "Etcd.unit", // mode: unit
@@ -65,6 +66,8 @@ class SettingsTest {
             Images.class,
             HttpProxy.class,
             Kubeadm.class,
+            io.kha.Oidc.class,
+            io.kha.ConfigFile.class,
             Pki.class,
             Maintenance.class,
             io.kha.Dns.class,

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Cluster;
 import io.kha.Cni;
+import io.kha.ConfigFile;
 import io.kha.ContainerRuntime;
 import io.kha.DualStack;
 import io.kha.Endpoint;
@@ -113,6 +114,9 @@ final class GivenCluster {
                     var all = node.has("update") ? system.update() : system;
                     all = node.has("permissive") ? all.selinuxPermissive() : all;
                     all = node.has("firewall-off") ? all.firewallOff() : all;
+                    for (var file : strings(node.path("files")).entrySet()) {
+                        all = all.file(file.getKey(), ConfigFile.text(file.getValue()));
+                    }
                     for (var file : strings(node.path("repositories")).entrySet()) {
                         all = all.repository(file.getKey(), file.getValue());
                     }

@@ -69,9 +69,11 @@ class InjectionTest {
                     + " DualStack.address, DualStack.of, DualStack.podSubnet, DualStack.serviceSubnet, Endpoint.existing, Endpoint.vip, Etcd.dataDir, Etcd.external, Etcd.extraArgs key,"
                     + " Etcd.extraArgs value, Etcd.image, Etcd.members, Etcd.members address, Etcd.members name,"
                     + " ExistingEtcd.caFile, ExistingEtcd.certFile, ExistingEtcd.credentials, ExistingEtcd.endpoints, ExistingEtcd.keyFile,"
-                    + " Hardening.exempt, Hardening.podSecurity, Images.login, Images.mirror, Images.repository, Kubeadm.auditPolicy, Kubeadm.certSans, Kubeadm.certificatesDir, Kubeadm.extraArgs key, Kubeadm.extraArgs value,"
-                    + " Kubeadm.ignorePreflight, Kubeadm.kubeProxy key, Kubeadm.kubeProxy value, Kubeadm.kubectlUsers, Kubeadm.kubelet key,"
-                    + " Kubeadm.kubelet value, Nginx.image, OperatingSystem.repository, Pki.clusterCa, Pki.etcdCa, Pki.frontProxyCa,"
+                    + " Hardening.exempt, Hardening.podSecurity, Images.login, Images.mirror, Images.repository, Kubeadm.admissionConfig, Kubeadm.auditPolicy, Kubeadm.authenticationConfig, Kubeadm.certSans, Kubeadm.certificatesDir, Kubeadm.extraArgs key, Kubeadm.extraArgs value,"
+                    + " Kubeadm.file, Kubeadm.ignorePreflight, Kubeadm.kubeProxy key, Kubeadm.kubeProxy value, Kubeadm.kubectlUsers, Kubeadm.kubelet key,"
+                    + " Kubeadm.kubelet value, Kubeadm.patches key, Kubeadm.patches value, Kubeadm.schedulerConfig, Nginx.image,"
+                    + " Oidc.ca, Oidc.clientId, Oidc.groupsClaim, Oidc.groupsPrefix, Oidc.issuer, Oidc.usernameClaim, Oidc.usernamePrefix,"
+                    + " OperatingSystem.file, OperatingSystem.repository, Pki.clusterCa, Pki.etcdCa, Pki.frontProxyCa,"
                     + " Pool.hosts, Pool.hosts address, Pool.hosts name, Pool.kubelet key, Pool.kubelet value, Pool.kubeletArgs key, Pool.kubeletArgs value,"
                     + " Pool.labels key, Pool.labels value, Pool.maxUnavailable, Pool.named, Pool.taints, SnapshotTimer.folder, Vip.on]";
 
@@ -87,6 +89,12 @@ class InjectionTest {
             Map.entry("Hardening.podSecurity", "one of three words: HardeningSettingsTest"),
             Map.entry("Images.mirror", "a registry and an address, which one text is not: InvalidClusterTest"),
             Map.entry("Kubeadm.auditPolicy", "a whole document, which is a file of its own: ChangedClusterTest"),
+            Map.entry("Kubeadm.admissionConfig", "a whole document, which is a file of its own: FilesDefinitionTest"),
+            Map.entry("Kubeadm.authenticationConfig", "the same"),
+            Map.entry("Kubeadm.schedulerConfig", "the same"),
+            Map.entry("Kubeadm.patches value", "the same"),
+            Map.entry("Kubeadm.patches key", "it is refused unless kubeadm reads it: FilesDefinitionTest"),
+            Map.entry("Oidc.ca", "certificates, which are a file of their own"),
             Map.entry("Kubeadm.kubectlUsers", "the name of a user whom the host is asked for: KubectlUsersTest"),
             Map.entry(
                     "OperatingSystem.repository",
@@ -197,7 +205,7 @@ class InjectionTest {
             // A blank policy or folder is none. A login arrives in base64, which no replacement matches;
             // BehindProxyTest has
             // awkward ones.
-            if ((place.name().matches("Kubeadm.(auditPolicy|certificatesDir)")
+            if ((place.name().matches("Kubeadm.(auditPolicy|certificatesDir|.*Config)|Oidc.ca")
                             && text.replace('\ufeff', ' ').isBlank())
                     || place.name().equals("Images.login")) {
                 continue;

@@ -6,6 +6,7 @@ import io.kha.Chart;
 import io.kha.CloudProvider;
 import io.kha.Cluster;
 import io.kha.Cni;
+import io.kha.ConfigFile;
 import io.kha.ContainerRuntime;
 import io.kha.Dns;
 import io.kha.DualStack;
@@ -17,6 +18,7 @@ import io.kha.Host;
 import io.kha.Images;
 import io.kha.Kubeadm;
 import io.kha.Nginx;
+import io.kha.Oidc;
 import io.kha.OperatingSystem;
 import io.kha.Pki;
 import io.kha.Pool;
@@ -137,6 +139,12 @@ record Place(String name, Part part, Method method, UnaryOperator<Object> argume
                 new Part("dns", Dns.class, Dns.defaults(), (c, v) -> c.dns(d -> (Dns) v)),
                 new Part("images", Images.class, Images.pulled(), (c, v) -> c.images((Images) v)),
                 new Part("kubeadm", Kubeadm.class, Kubeadm.defaults(), (c, v) -> c.kubeadm((Kubeadm) v)),
+                new Part(
+                        "oidc",
+                        Oidc.class,
+                        Oidc.issuer("https://login.example.org"),
+                        (c, v) -> c.kubeadm(k -> k.oidc(
+                                ((Oidc) v).clientId().isEmpty() ? ((Oidc) v).clientId("kubernetes") : (Oidc) v))),
                 new Part("binaries", Binaries.class, Binaries.units(), (c, v) -> c.binaries((Binaries) v)
                         .programs(Programs.present())),
                 new Part(
@@ -216,6 +224,8 @@ record Place(String name, Part part, Method method, UnaryOperator<Object> argume
             return Secret.of(text);
         } else if (type == Chart.class) { // ChartDefinitionTest has its own texts
             return Chart.of("network", "https://charts.example.org", "network", "1.0.0");
+        } else if (type == ConfigFile.class) {
+            return ConfigFile.text("plain");
         } else if (type == int.class) {
             return 6443;
         } else if (type instanceof ParameterizedType p && p.getRawType() == Map.class) {

@@ -126,9 +126,9 @@ final class Sinks {
                 : String.valueOf(node).contains(text);
     }
 
-    /** A pool's folder is named after the digest of its fields. */
+    /** The folders of a pool and of the apiserver are named after the digest of their content. */
     private static String undigested(String text) {
-        return text.replaceAll("/pool-[0-9a-f]{12}", "/pool-digest");
+        return text.replaceAll("/(pool|apiserver)-[0-9a-f]{12}", "/$1-digest");
     }
 
     private Object yaml(String text) {

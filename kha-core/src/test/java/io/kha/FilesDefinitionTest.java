@@ -1,0 +1,174 @@
+package io.kha;
+
+import static io.kha.Kubeadm.Component.APISERVER;
+import static io.kha.Kubeadm.Component.KUBELET;
+import static io.kha.Kubeadm.Component.SCHEDULER;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a definition may say of files, logins, admission, scheduling and patches. */
+class FilesDefinitionTest {
+    private static final Oidc OIDC = Oidc.issuer("https://login.example.org").clientId("kubernetes");
+    private static final String ISSUER =
+            "{issuer: {url: 'https://a.example.org', audiences: [a]}, claimMappings: {username: {claim: sub, prefix: ''}}}";
+    private static final String AUTHENTICATION =
+            "{apiVersion: apiserver.config.k8s.io/v1beta1, kind: AuthenticationConfiguration, jwt: [" + ISSUER + "]}";
+
+    private static Cluster cluster(String version, Consumer<Cluster.Builder> change) {
+        return Cluster.of(
+                "prod",
+                c -> change.accept(c.kubernetes(version)
+                        .programs(Programs.present())
+                        .masters("10.0.0.1")
+                        .network(Cni.flannel("10.244.0.0/16"))));
+    }
+
+    private static void refusedAs(String version, Consumer<Cluster.Builder> change, String words) {
+        var refusal = assertThrows(InvalidClusterException.class, () -> cluster(version, change));
+        assertTrue(refusal.getMessage().contains(words), refusal::getMessage);
+    }
+
+    private static void refused(String version, UnaryOperator<Kubeadm> change, String words) {
+        refusedAs(version, c -> c.kubeadm(change), words);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            https://a.example.org | http://a.example.org | not an https URL
+            https://a.example.org | https://a.example.org?b | not an https URL
+            https://a.example.org | https://kubernetes.default.svc.cluster.local | service accounts
+            audiences: [a] | audiences: [] | an audience is missing
+            audiences: [a] | audiences: [a, b] | MatchAny
+            audiences: [a] | audience: [a] | knows no field "audience"
+            audiences: [a] | audiences: [a], certificateAuthority: /etc/ca.crt | not its path
+            audiences: [a] | audiences: [a], discoveryURL: 'https://a.example.org/' | also the issuer's
+            , prefix: '' | `` | the claim has no prefix
+            claim: sub | expression: claims.sub | takes no prefix
+            username | groups | either a claim or an expression
+            v1beta1 | v1 | does not read the apiVersion
+            jwt: | anonymous: {enabled: false}, jwt: | three paths
+            jwt: | anonymous: {enabled: true, conditions: [{path: /livez}, {path: /readyz}]}, jwt: | cluster-info
+            jwt: [ | jwt: [[ | not YAML
+            """)
+    void whatAnApiserverWouldNotTakeIsRefused(String from, String to, String words) {
+        refused("1.33.4", k -> k.authenticationConfig(AUTHENTICATION.replace(from, to)), words);
+    }
+
+    @Test
+    void loginsThatExcludeEachOtherOrNeedALaterReleaseAreRefused() {
+        cluster("1.30.0", c -> c.kubeadm(k -> k.authenticationConfig(AUTHENTICATION)));
+        cluster("1.15.12", c -> c.runtime(ContainerRuntime.docker()).kubeadm(k -> k.oidc(OIDC)));
+        refused("1.14.10", k -> k.oidc(OIDC), "kubeadm.oidc");
+        refused("1.29.0", k -> k.authenticationConfig(AUTHENTICATION), "1.30 or later");
+        refused(
+                "1.31.0",
+                k -> k.authenticationConfig(AUTHENTICATION.replace("jwt:", "anonymous: {enabled: true}, jwt:")),
+                "1.32 or later");
+        refused(
+                "1.34.3",
+                k -> k.authenticationConfig(AUTHENTICATION.replace(ISSUER, ISSUER + ", " + ISSUER)),
+                "comes twice");
+        refused("1.34.3", k -> k.authenticationConfig(AUTHENTICATION).oidc(OIDC), "beside kubeadm.oidc");
+        refused("1.34.3", k -> k.oidc(OIDC.clientId("")), "the client is missing");
+        refused("1.34.3", k -> k.oidc(OIDC).extraArgs(APISERVER, Map.of("oidc-client-id", "a")), "also has the flag");
+        var closed = Kubeadm.of(k -> k.extraArgs(APISERVER, Map.of("anonymous-auth", "false")));
+        refused("1.34.3", k -> closed, "{path: /livez}");
+        cluster("1.34.3", c -> c.kubeadm(closed).binaries(Binaries.units()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            apiserver.yaml | {spec: {}} | not a name that kubeadm reads
+            kube-apiserver.yml | {spec: {}} | not a name that kubeadm reads
+            kubeletconfiguration.yaml | {maxPods: 3} | kubeadm.kubelet
+            etcd.yaml | {spec: {}} | etcd is not stacked
+            kube-scheduler.yaml | [{op: remove, path: /spec/priority}] | +json
+            kube-scheduler.yaml | {spec: {containers: [{name: scheduler}]}} | give it the name kube-scheduler
+            kube-scheduler.yaml | {spec: {containers: [{name: kube-scheduler, command: [a]}]}} | all its flags
+            kube-scheduler+merge.yaml | {spec: {containers: [{name: kube-scheduler}]}} | all its flags
+            kube-scheduler+json.yaml | [{op: remove, path: /spec/containers/0/command}] | all its flags
+            kube-scheduler+json.yaml | [{op: delete, path: /spec/priority}] | a known op
+            """)
+    void patchesThatWouldBeSkippedOrDoHarmAreRefused(String name, String patch, String words) {
+        refused("1.34.3", k -> k.patches(Map.of(name, patch)), words);
+    }
+
+    @Test
+    void filesAndConfigurationsAreRefusedByName() {
+        var text = ConfigFile.text("a");
+        var patched = Kubeadm.of(k -> k.patches(Map.of("kube-apiserver.yaml", "{spec: {}}")));
+        refusedAs("1.34.3", c -> c.kubeadm(patched).binaries(Binaries.units()), "patches need kubeadm");
+        refused("1.21.0", k -> patched, "1.22 or later");
+        refused("1.34.3", k -> k.file(APISERVER, "../a", text), "cannot be the name");
+        refused("1.34.3", k -> k.file(KUBELET, "a", text), "system.files");
+        refused("1.34.3", k -> k.file(APISERVER, "a", text.mode("4755")), "is not a mode");
+        refused(
+                "1.34.3",
+                k -> k.file(APISERVER, "a", ConfigFile.text("-----BEGIN PRIVATE KEY-----")),
+                "ConfigFile.secret");
+        refused("1.34.3", k -> k.file(APISERVER, "a", ConfigFile.file(Path.of("/none/a"))), "no such file");
+        refused(
+                "1.34.3",
+                k -> k.file(SCHEDULER, "a", text).extraArgs(APISERVER, Map.of("a", Kubeadm.path(SCHEDULER, "a"))),
+                "not among the files");
+        refused("1.34.3", k -> k.admissionConfig("{kind: PodSecurityConfiguration}"), "not one AdmissionConfiguration");
+        refused(
+                "1.29.0",
+                k -> k.schedulerConfig(
+                        "{apiVersion: kubescheduler.config.k8s.io/v1beta3, kind: KubeSchedulerConfiguration}"),
+                "kubescheduler.config.k8s.io/v1 ");
+        for (var path :
+                "a.conf /etc/../a /etc/a/ /etc/kubernetes/manifests/a.yaml /var/lib/kha/a /var/lib/etcd/a /etc/hosts"
+                        .split(" ", -1)) {
+            refusedAs("1.34.3", c -> c.system(s -> s.file(path, text)), "system.files." + path);
+        }
+    }
+
+    @Test
+    void aDocumentHasThemAndIsWrittenBackWithoutSecrets(@TempDir Path folder) throws IOException {
+        var secret = Files.writeString(folder.resolve("secret"), "hidden");
+        Files.writeString(folder.resolve("hook"), "#!/bin/sh\n");
+        var file = Files.writeString(folder.resolve("cluster.yaml"), """
+                name: prod
+                kubernetes: 1.34.3
+                programs: present
+                masters: [10.0.0.1]
+                network: {flannel: 10.244.0.0/16}
+                system:
+                  files:
+                    /usr/local/bin/hook: {file: hook, mode: 0755}
+                kubeadm:
+                  oidc: {issuer: "https://login.example.org", clientId: kubernetes, groupsPrefix: "oidc:"}
+                  files:
+                    apiserver:
+                      a.conf: {secret: {file: secret}}
+                      b.conf: {text: "b \\n"}
+                  patches:
+                    kube-apiserver.yaml: |
+                      spec: {priority: 1}
+                """);
+        var expected = cluster("1.34.3", c -> c.system(s -> s.file(
+                        "/usr/local/bin/hook", ConfigFile.text("#!/bin/sh\n").mode("755")))
+                .kubeadm(k -> k.oidc(OIDC.groupsPrefix("oidc:"))
+                        .file(APISERVER, "a.conf", ConfigFile.secret(Secret.of("hidden")))
+                        .file(APISERVER, "b.conf", ConfigFile.text("b \n"))
+                        .patches(Map.of("kube-apiserver.yaml", "spec: {priority: 1}"))));
+        assertEquals(expected, Definition.read(file));
+        var written = Definition.toYaml(expected, where -> Map.of("file", secret.toString()));
+        assertFalse(written.contains("hidden"), written);
+        assertEquals(expected, Definition.read(Files.writeString(file, written)));
+    }
+}

@@ -1,0 +1,7 @@
+use: ordinary
+helpers: |
+  pod_works() { [[ $(<"$2") != *300m* ]]; }
+calls: [kubeadm init phase etcd local *, systemctl restart kubelet]
+exit: 1
+output: ['etcd does not work after its restart: last words of etcd', The host has its earlier settings again.]
+after: {/run/kha-settings.yaml: {}}

@@ -1,0 +1,5 @@
+cluster: {system: {files: {/etc/own/a.conf: "a\n"}}}
+given:
+  m1: {files: {/etc/own/a.conf: "b\n"}}
+expect:
+  refused: {where: m1, what: "has not written: /etc/own/a.conf", remedy: move that away}
