@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.internal.render.ControlPlaneFiles;
+import io.kha.transport.Content;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -135,6 +137,14 @@ class FilesDefinitionTest {
                         .split(" ", -1)) {
             refusedAs("1.34.3", c -> c.system(s -> s.file(path, text)), "system.files." + path);
         }
+    }
+
+    @Test
+    void yamlInBracesIsNotSentAsWhatAnApiserverWouldTakeForJson() {
+        var files =
+                ControlPlaneFiles.all(cluster("1.34.3", c -> c.kubeadm(k -> k.authenticationConfig(AUTHENTICATION))));
+        var text = ((Content.Text) files.values().iterator().next().content()).text();
+        assertTrue(text.startsWith("apiVersion:") && text.contains("prefix: \"\""), text);
     }
 
     @Test

@@ -62,7 +62,17 @@ public final class ControlPlaneFiles {
             texts.put("config", scheduler(cluster));
         }
         texts.values().removeIf(String::isEmpty);
+        // Kubernetes takes a text for JSON if it begins with a brace, as YAML may too.
+        texts.replaceAll(
+                (flag, text) -> text.stripLeading().startsWith("{") ? Yaml.write(Yaml.tree(document(text))) : text);
         return texts;
+    }
+
+    private static ObjectNode document(String text) {
+        return (ObjectNode) Yaml.nodes(Tabs.blanked(text, scalar -> true)).stream()
+                .filter(JsonNode::isObject)
+                .findFirst()
+                .orElseThrow();
     }
 
     /** With a configuration, the scheduler ignores the flag that names its kubeconfig. */
@@ -71,10 +81,7 @@ public final class ControlPlaneFiles {
         if (text.isEmpty()) {
             return text;
         }
-        var document = (ObjectNode) Yaml.nodes(Tabs.blanked(text, scalar -> true)).stream()
-                .filter(JsonNode::isObject)
-                .findFirst()
-                .orElseThrow();
+        var document = document(text);
         var connection = document.get("clientConnection") instanceof ObjectNode given
                 ? given
                 : document.putObject("clientConnection");

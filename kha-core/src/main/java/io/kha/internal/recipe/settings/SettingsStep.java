@@ -12,6 +12,7 @@ import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -153,7 +154,9 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
         var interrupted = due.stream()
                 .anyMatch(group -> seen.get(Unfinished.of(group).read()).exists());
         for (var group : due) {
-            ops = works || interrupted ? Unfinished.of(group).around(seen, ops) : ops;
+            ops = works || interrupted
+                    ? Unfinished.of(group).around(PlannedFleet.unchanged(fleet).seen(seen.host()), ops)
+                    : ops;
         }
         return ops;
     }
