@@ -4,14 +4,21 @@ import io.kha.internal.model.Given;
 import io.kha.internal.model.GivenManifest;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Objects;
 
 /** An add-on that consists of Kubernetes objects in YAML or JSON. Immutable. Values are checked when a {@link Cluster} is built. */
 public final class Manifests extends Addon {
     private final String name;
     private final GivenManifest given;
+    private final Duration timeout;
 
     private Manifests(String name, GivenManifest given) {
+        this(name, given, Duration.ofMinutes(10));
+    }
+
+    private Manifests(String name, GivenManifest given, Duration timeout) {
+        this.timeout = Objects.requireNonNull(timeout, "timeout");
         this.name = Given.word("name", name);
         this.given = given;
     }
@@ -38,7 +45,17 @@ public final class Manifests extends Addon {
 
     /** Sets the name. */
     public Manifests name(String name) {
-        return new Manifests(name, given);
+        return new Manifests(name, given, timeout);
+    }
+
+    /** Sets how long an apply waits for each workload, Job or APIService. The default is ten minutes. */
+    public Manifests timeout(Duration time) {
+        return new Manifests(name, given, time);
+    }
+
+    /** How long an apply waits for each workload, Job or APIService. */
+    public Duration timeout() {
+        return timeout;
     }
 
     @Override
@@ -63,12 +80,12 @@ public final class Manifests extends Addon {
 
     @Override
     public boolean equals(Object o) {
-        return o instanceof Manifests m && name.equals(m.name) && given.equals(m.given);
+        return o instanceof Manifests m && name.equals(m.name) && given.equals(m.given) && timeout.equals(m.timeout);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(name, given);
+        return Objects.hash(name, given, timeout);
     }
 
     @Override

@@ -3,6 +3,9 @@ package io.kha.step;
 import io.kha.Host;
 import io.kha.internal.model.ReadName;
 import io.kha.transport.Read;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
 
 /**
  * Thrown by {@link Seen#get} if there is no answer, so that a missing answer is never mistaken for "absent". Steps should not catch it. kha
@@ -27,6 +30,7 @@ public final class UnknownRead extends RuntimeException {
 
     private final transient Host host;
     private final transient Read<?> read;
+    private final transient List<Read<?>> reads;
     private final Why why;
 
     private final String words;
@@ -38,10 +42,15 @@ public final class UnknownRead extends RuntimeException {
 
     /** Creates an exception with the output of the program that failed to answer; empty if there is none. */
     public UnknownRead(Host host, Read<?> read, Why why, String words) {
+        this(host, read, why, words, List.of(read));
+    }
+
+    private UnknownRead(Host host, Read<?> read, Why why, String words, List<Read<?>> reads) {
         super(message(host, read, why, words), null, false, false);
         this.words = words;
         this.host = host;
         this.read = read;
+        this.reads = reads;
         this.why = why;
     }
 
@@ -59,6 +68,18 @@ public final class UnknownRead extends RuntimeException {
     /** The read without an answer. */
     public Read<?> read() {
         return read;
+    }
+
+    /** Returns this exception with further reads that the step is going to need of the same host. kha then asks for all of them at once. */
+    public UnknownRead with(Collection<? extends Read<?>> further) {
+        var all = new LinkedHashSet<>(reads);
+        all.addAll(further);
+        return new UnknownRead(host, read, why, words, List.copyOf(all));
+    }
+
+    /** The read without an answer, and those that were added by {@link #with}. */
+    public List<Read<?>> reads() {
+        return reads;
     }
 
     /** The output of the program that failed to answer; empty if there is none. */

@@ -50,6 +50,7 @@ final class Controllers {
             expire();
             new Admission(objects).publishEndpoints();
             replicas.run();
+            new PodlessWorkloads(objects, this::alive).run();
             CloudController.run(objects, pods.values());
             var gone = new TreeSet<String>();
             objects.list("pods", "").stream().filter(p -> !stays(p)).forEach(p -> gone.add(key(p)));

@@ -1,6 +1,7 @@
 package io.kha.k8s;
 
 import io.kha.Cluster;
+import io.kha.Manifests;
 import io.kha.Secret;
 import io.kha.k8s.internal.client.ApiConnection;
 import io.kha.k8s.internal.client.Deadlines;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
 public final class KubernetesApi implements ClusterApi {
     private final @Nullable ApiClient callers;
     private final Deadlines deadlines;
+    private final ApiRecipe recipe = new ApiRecipe();
 
     /** Through tunnels of the hosts. This is what core finds when no other is passed. */
     public KubernetesApi() {
@@ -92,12 +94,17 @@ public final class KubernetesApi implements ClusterApi {
 
     @Override
     public List<Placement> placements() {
-        return ApiRecipe.placements();
+        return recipe.placements();
+    }
+
+    @Override
+    public List<Step> steps(Manifests addon) {
+        return recipe.steps(addon);
     }
 
     @Override
     public List<Check> checks() {
-        return ApiRecipe.checks();
+        return recipe.checks();
     }
 
     @Override

@@ -55,15 +55,18 @@ final class AddonSettings {
                     Chart::version,
                     (chart, version) -> Chart.of("", chart.repository(), chart.chart(), version)));
 
+    private static final Manifests NO_MANIFESTS = Manifests.of("", "");
+
     private static final Section<Manifests, Manifests> MANIFESTS = Section.<Manifests, Manifests>by(
-                    Manifests.of("", ""),
+                    NO_MANIFESTS,
                     "manifests",
                     "shop.yaml",
                     "Kubernetes objects: a file or a folder on the machine that runs kha, an http or https URL, or their text.",
                     ManifestCodec.ADDON,
-                    addon -> addon,
+                    addon -> addon.timeout(NO_MANIFESTS.timeout()),
                     addon -> addon)
-            .required("name", "shop", "The name of the add-on.", TEXT, Manifests::name, Manifests::name);
+            .required("name", "shop", "The name of the add-on.", TEXT, Manifests::name, Manifests::name)
+            .key("timeout", "20m", "How long an apply waits for each workload, Job or APIService. Default: 10m.", Scalars.TIME_SPAN, Manifests::timeout, Manifests::timeout);
 
     private static final KindsCodec.Kind<Chart> FROM_REPOSITORY =
             new KindsCodec.Kind<>(Chart.class, REMOTE, chart -> chart.path().isEmpty());

@@ -58,7 +58,7 @@ final class LossSurvey {
                 } catch (UnknownRead u) {
                     if (u.why() == UnknownRead.Why.UNASKED) {
                         missing.computeIfAbsent(u.host(), host -> new LinkedHashSet<>())
-                                .add(u.read());
+                                .addAll(u.reads());
                         continue;
                     }
                     unreadable.accept(node, u);

@@ -111,7 +111,7 @@ final class Planner {
     private Map<Host, Set<Read<?>>> missing() {
         var missing = new LinkedHashMap<Host, Set<Read<?>>>();
         asking.values().forEach(u -> missing.computeIfAbsent(u.host(), h -> new LinkedHashSet<>())
-                .add(u.read()));
+                .addAll(u.reads()));
         return missing;
     }
 

@@ -8,12 +8,12 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.kha.CloudProvider;
 import io.kha.Cluster;
 import io.kha.ExistingEtcd;
 import io.kha.Finding;
 import io.kha.Problem;
 import io.kha.Secret;
+import io.kha.internal.model.GivenManifest;
 import io.kha.internal.model.Charts;
 import io.kha.internal.model.Logins;
 import io.kha.internal.model.ManifestSecrets;
@@ -100,8 +100,7 @@ public final class Redactor {
         Stream.of(pki.clusterCa(), pki.etcdCa(), pki.frontProxyCa())
                 .flatMap(Optional::stream)
                 .forEach(authority -> learn(authority.key()));
-        Stream.of(cluster.network().manifest(), cluster.cloudProvider().flatMap(CloudProvider::controller))
-                .flatMap(Optional::stream)
+        GivenManifest.textsOf(cluster)
                 .flatMap(manifest -> ManifestSecrets.in(manifest).stream())
                 .forEach(found -> value(found.value()));
     }

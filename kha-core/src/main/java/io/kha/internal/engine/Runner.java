@@ -227,7 +227,7 @@ final class Runner {
         busy.add(node.host());
         var reads = new LinkedHashSet<>(
                 u.host().equals(Fleet.API) ? survey.allReads(Fleet.API, graph) : List.<Read<?>>of());
-        reads.add(u.read());
+        reads.addAll(u.reads());
         survey.submit(u.host(), reads, () -> readDone(node, u.host()));
     }
 

@@ -59,7 +59,7 @@ final class SecondCheck {
                 }
             } catch (UnknownRead u) {
                 if (u.why() == UnknownRead.Why.UNASKED) {
-                    survey.submit(u.host(), List.of(u.read()), () -> prove(host, batch, passed));
+                    survey.submit(u.host(), u.reads(), () -> prove(host, batch, passed));
                 } else {
                     idle.accept(host);
                     failure.unreadable(

@@ -71,7 +71,7 @@ final class StepBatch {
     /** Also reads what the next step needs, if that is on the same host. */
     void alsoRead(Host host, UnknownRead u) {
         if (u.host().equals(host)) {
-            reads.add(u.read());
+            reads.addAll(u.reads());
         }
     }
 

@@ -143,7 +143,7 @@ final class Verifier {
                     findings.add(broken(check, e));
                     return;
                 }
-                survey.read(Map.of(u.host(), List.of(u.read())));
+                survey.read(Map.of(u.host(), u.reads()));
             } catch (RuntimeException e) {
                 findings.add(broken(check, e));
                 return;

@@ -6,6 +6,7 @@ import io.kha.CloudProvider;
 import io.kha.Cni;
 import io.kha.Manifests;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -29,7 +30,7 @@ final class AddonCheck implements Check {
             if (addon instanceof Chart chart) {
                 ChartCheck.check(where, chart, findings);
             } else if (addon instanceof Manifests manifests) {
-                manifests(where, manifests, findings);
+                manifests(where, manifests, draft, findings);
             }
         });
         for (var name : draft.addons().purged()) {
@@ -68,7 +69,23 @@ final class AddonCheck implements Check {
         return good;
     }
 
-    private static void manifests(String where, Manifests manifests, Findings findings) {
+    static void timeout(String where, Duration timeout, Findings findings) {
+        if (timeout.compareTo(Duration.ofSeconds(1)) < 0 || timeout.toHours() >= 24) {
+            findings.error(
+                    where + ".timeout",
+                    "the timeout is shorter than a second, or a day or longer",
+                    "use a time between these, such as 10 minutes");
+        }
+    }
+
+    private static void manifests(String where, Manifests manifests, Draft draft, Findings findings) {
+        timeout(where, manifests.timeout(), findings);
+        if (draft.version().filter(v -> !new Release(v).hasServerSideApply()).isPresent()) {
+            findings.error(
+                    where,
+                    "manifests need server-side apply, which Kubernetes has from 1.16 on",
+                    "use a later version, or drop the add-on");
+        }
         if (!manifests.trouble().isEmpty()) {
             findings.error(
                     where + ".manifests",

@@ -3,7 +3,6 @@ package io.kha.internal.model;
 import io.kha.Chart;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -28,13 +27,7 @@ final class ChartCheck {
         if (!chart.trouble().isEmpty()) {
             findings.error(where + ".values", Shown.plain(chart.trouble()), "give the values as one mapping in YAML");
         }
-        if (chart.timeout().compareTo(Duration.ofSeconds(1)) < 0
-                || chart.timeout().toHours() >= 24) {
-            findings.error(
-                    where + ".timeout",
-                    "the timeout is shorter than a second, or a day or longer",
-                    "use a time between these, such as 10 minutes");
-        }
+        AddonCheck.timeout(where, chart.timeout(), findings);
         chart.secretValues().keySet().forEach(path -> secret(where + ".secretValue", path, chart, findings));
     }
 

@@ -1,5 +1,8 @@
 package io.kha.internal.model;
 
+import io.kha.CloudProvider;
+import io.kha.Cluster;
+import io.kha.Manifests;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -7,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.yaml.snakeyaml.error.YAMLException;
 
 /**
@@ -57,6 +61,16 @@ public record GivenManifest(String source, String text, String trouble) {
         return text.isEmpty()
                 ? new GivenManifest(source, "", "the folder has no file that ends in .yaml, .yml or .json: " + path)
                 : checked(source, text.toString());
+    }
+
+    /** The texts of all manifests that a definition gives: for its network, its cloud's controller and its add-ons. */
+    public static Stream<String> textsOf(Cluster cluster) {
+        return Stream.concat(
+                Stream.of(cluster.network().manifest(), cluster.cloudProvider().flatMap(CloudProvider::controller))
+                        .flatMap(Optional::stream),
+                cluster.addons().all().stream()
+                        .filter(Manifests.class::isInstance)
+                        .map(addon -> ((Manifests) addon).text()));
     }
 
     /** Downloads one by http or https. */

@@ -8,6 +8,7 @@ import io.kha.Failure;
 import io.kha.Finding;
 import io.kha.Host;
 import io.kha.KhaException;
+import io.kha.Manifests;
 import io.kha.Plan;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.model.ManifestSecrets;
@@ -119,10 +120,16 @@ public record DiagnosisRun(
         var network = cluster.network();
         var note =
                 "# The manifest has Secrets, so it is left out.\n{apiVersion: v1, kind: ConfigMap, metadata: {name: left-out, namespace: default}}\n";
+        var addons = cluster.addons().all().stream()
+                .map(addon -> addon instanceof Manifests given && hasSecrets(given.source(), Optional.of(given.text()))
+                        ? Manifests.of(given.name(), note)
+                        : addon)
+                .toList();
+        var told = addons.equals(cluster.addons().all()) ? cluster : cluster.with(c -> c.addons(cluster.addons().install(addons)));
         var rest = hasSecrets(network.manifestSource(), network.manifest())
-                ? cluster.with(
+                ? told.with(
                         c -> c.network(Cni.manifest(network.podSubnet(), note).nodePrefix(network.nodePrefix())))
-                : cluster;
+                : told;
         return cluster.cloudProvider()
                 .filter(cloud -> hasSecrets(cloud.controllerSource(), cloud.controller()))
                 .map(cloud -> rest.with(c -> c.cloudProvider(cloud.controller(note))))

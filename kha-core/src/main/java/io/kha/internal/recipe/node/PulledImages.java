@@ -1,9 +1,9 @@
 package io.kha.internal.recipe.node;
 
-import io.kha.CloudProvider;
 import io.kha.Cluster;
 import io.kha.Nginx;
 import io.kha.Problem;
+import io.kha.internal.model.GivenManifest;
 import io.kha.internal.model.Balancer;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.host.ImageNames;
@@ -87,8 +87,7 @@ public final class PulledImages {
             }
             all.add("pause");
         }
-        Stream.of(cluster.network().manifest(), cluster.cloudProvider().flatMap(CloudProvider::controller))
-                .flatMap(Optional::stream)
+        GivenManifest.textsOf(cluster)
                 .forEach(manifest -> IMAGE.matcher(manifest)
                         .results()
                         .map(found -> found.group(1).replaceFirst("^docker\\.io/", ""))

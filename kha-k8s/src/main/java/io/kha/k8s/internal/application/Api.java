@@ -107,12 +107,7 @@ public final class Api {
     }
 
     private Optional<Kinds.Resource> served(String version, String kind) {
-        return object((version.contains("/") ? "/apis/" : "/api/") + version).stream()
-                .flatMap(list -> list.at("resources").items().stream())
-                .filter(r -> r.text("kind").equals(kind) && !r.text("name").contains("/"))
-                .findFirst()
-                .map(r ->
-                        new Kinds.Resource(r.text("name"), r.text("namespaced").equals("true")));
+        return object((version.contains("/") ? "/apis/" : "/api/") + version).flatMap(list -> Kinds.served(list, kind));
     }
 
     /** The versions of a group; of the first group when it is empty. */

@@ -111,9 +111,23 @@ public final class Wait {
 
     /** Waiting until the workload of a path has replaced its pods, and the new ones are available. */
     public static Op.AwaitCondition rolledOut(String what, String workload, Duration limit) {
-        int slash = workload.lastIndexOf('/');
-        var list = workload.substring(0, slash) + "?fieldSelector=metadata.name%3D" + workload.substring(slash + 1);
-        return new Op.AwaitCondition(what, list, List.of(), 0, "io.kha/RolledOut", limit, Duration.ofSeconds(1));
+        return of(what, workload, List.of(), "io.kha/RolledOut", limit);
+    }
+
+    /** Waiting until the object of a path has a condition. */
+    public static Op.AwaitCondition has(String what, String object, String condition, Duration limit) {
+        return of(what, object, List.of(object.substring(object.lastIndexOf('/') + 1)), condition, limit);
+    }
+
+    /** Waiting until a deleted object is gone, ten minutes at most. */
+    public static Op.AwaitCondition gone(String what, String object, String uid) {
+        return of(what, object, List.of(uid), "io.kha/Gone", Duration.ofMinutes(10));
+    }
+
+    private static Op.AwaitCondition of(String what, String object, List<String> names, String condition, Duration limit) {
+        int slash = object.lastIndexOf('/');
+        var list = object.substring(0, slash) + "?fieldSelector=metadata.name%3D" + object.substring(slash + 1);
+        return new Op.AwaitCondition(what, list, names, 0, condition, limit, Duration.ofSeconds(1));
     }
 
     /** Waiting for objects to be Ready, ten minutes at most, asked each second. */

@@ -6,6 +6,7 @@ import io.kha.CloudProvider;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Host;
+import io.kha.Manifests;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.client.OlderApi;
 import io.kha.step.Check;
@@ -14,15 +15,16 @@ import io.kha.step.Fleet;
 import io.kha.step.Placement;
 import io.kha.step.Seen;
 import io.kha.step.StatusPart;
+import io.kha.step.Step;
 import java.util.List;
 import java.util.function.Function;
 
 /** All that kha does on the API of a cluster: its steps with the clusters that need them, its checks, and the parts of a status. */
 public final class ApiRecipe {
-    private ApiRecipe() {}
+    private final AddonObjects.Cache manifests = new AddonObjects.Cache();
 
     /** The steps, in their order. */
-    public static List<Placement> placements() {
+    public List<Placement> placements() {
         Function<Cluster, List<Host>> api = cluster -> List.of(Fleet.API);
         var today = List.of(
                 on(kubeadm(ClusterInfoEndpoint::where), new ClusterInfoEndpoint())
@@ -37,6 +39,8 @@ public final class ApiRecipe {
                 on(
                         ApiRecipe::withManifest,
                         new Manifest("network/manifest", "the pods' network", ClusterApi::networkManifest)),
+                on(ApiRecipe::withAddonManifests, new ManifestsNoted(manifests)),
+                on(ApiRecipe::withServerSideApply, new ManifestsRemoved(manifests)),
                 on(ApiRecipe::withNetwork, new NodesReady()).after("kubeadm/join-control-plane", "kubeadm/join"),
                 on(ApiRecipe::fromBinaries, new MastersLabelled()),
                 on(ApiRecipe::withCloudAndNetwork, new CloudInitialized()),
@@ -51,6 +55,19 @@ public final class ApiRecipe {
                 on(kubeadm(ApiRecipe::withOneDnsPod), new DnsReplicas()),
                 on(ApiRecipe::withSeveralNodes, new DnsSpread()));
         return today.stream().map(OlderApi::of).toList();
+    }
+
+    /** The steps of an add-on, in their order. */
+    public List<Step> steps(Manifests addon) {
+        return List.of(new ManifestsApplied(addon, manifests), new ManifestsReady(addon, manifests));
+    }
+
+    private static List<Host> withAddonManifests(Cluster cluster) {
+        return AddonObjects.manifests(cluster).isEmpty() ? List.of() : List.of(Fleet.API);
+    }
+
+    private static List<Host> withServerSideApply(Cluster cluster) {
+        return ApiRelease.of(cluster).hasServerSideApply() ? List.of(Fleet.API) : List.of();
     }
 
     /** Without a network of kha's nodes and DNS become Ready when the caller has brought one, which nobody here knows of. */
@@ -93,12 +110,10 @@ public final class ApiRecipe {
         return !withNetwork(cluster).isEmpty();
     }
 
-    /** Whether new pods can be waited for: kha brings their network, no host is absent, and no cloud's controller is awaited. */
-    static boolean podsCanRun(Seen api, Fleet fleet) {
+    /** Whether new pods can be waited for: no host is absent, and no cloud's controller is awaited. */
+    static boolean nodesTakePods(Seen api, Fleet fleet) {
         var hosts = fleet.cluster().hosts();
-        return hasNetwork(fleet.cluster())
-                && fleet.answering(hosts).size() == hosts.size()
-                && !CloudInitialized.isAwaited(api, fleet);
+        return fleet.answering(hosts).size() == hosts.size() && !CloudInitialized.isAwaited(api, fleet);
     }
 
     private static List<Host> withCoreDns(Cluster cluster) {
@@ -127,7 +142,7 @@ public final class ApiRecipe {
     }
 
     /** What verify asks of the API. */
-    public static List<Check> checks() {
+    public List<Check> checks() {
         var today = List.of(
                 new EndpointAnswers(),
                 new NodesHealthy(),
@@ -143,7 +158,8 @@ public final class ApiRecipe {
                 new BothFamilies(),
                 new DnsAsDefined(),
                 new DnsPods(),
-                new DnsLookup());
+                new DnsLookup(),
+                new ManifestsServe(manifests));
         return today.stream().map(OlderApi::of).toList();
     }
 

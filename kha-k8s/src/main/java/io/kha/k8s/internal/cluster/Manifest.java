@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * apply from Kubernetes 1.16 on, which takes over fields that somebody else set; creation or a merge before.
  */
 final class Manifest extends ApiStep {
+    static final String OTHER = " was made from another manifest";
     private static final int MANY = 10;
 
     private final Function<Cluster, String> manifest;
@@ -78,13 +80,24 @@ final class Manifest extends ApiStep {
 
     /** The change to those objects that are absent or were made from another manifest. */
     static Decision changes(List<Desired> all, Seen seen, Cluster cluster) {
+        return changes(all, seen, (desired, there) -> OTHER, (desired, exists) -> op(cluster, desired, exists));
+    }
+
+    /**
+     * The same with other words or requests.
+     *
+     * @param difference continues the name of an object that was made from another manifest
+     * @param op makes the request for an object, given whether it exists
+     */
+    static Decision changes(
+            List<Desired> all, Seen seen, BiFunction<Desired, Doc, String> difference, BiFunction<Desired, Boolean, Op> op) {
         var changed = new ArrayList<Desired>();
         var there = new HashSet<Desired>();
         var reasons = new ArrayList<String>();
         for (var desired : all) {
             var object = Doc.object(seen, desired.path());
             if (object.isEmpty() || !desired.is(object.get())) {
-                reasons.add(desired.name() + (object.isEmpty() ? " is absent" : " was made from another manifest"));
+                reasons.add(desired.name() + (object.isEmpty() ? " is absent" : difference.apply(desired, object.get())));
                 changed.add(desired);
                 object.ifPresent(found -> there.add(desired));
             }
@@ -92,7 +105,7 @@ final class Manifest extends ApiStep {
         if (changed.size() < all.size() && changed.stream().allMatch(d -> d.passing() && !there.contains(d))) {
             return Decision.satisfied(); // they have run: what comes after them is there
         }
-        var ops = Kinds.inOrder(changed, desired -> op(cluster, desired, there.contains(desired)));
+        var ops = Kinds.inOrder(changed, desired -> op.apply(desired, there.contains(desired)));
         return Decision.of(words(reasons), ops);
     }
 

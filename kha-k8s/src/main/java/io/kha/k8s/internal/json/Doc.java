@@ -9,7 +9,9 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
 import io.kha.transport.ApiAnswer;
+import io.kha.transport.Read;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -40,6 +42,15 @@ public record Doc(JsonElement json) {
     public static Optional<Doc> object(Seen seen, String path) {
         var answer = seen.api(path);
         return answer.status() == 404 ? Optional.empty() : Optional.of(body(answer, path));
+    }
+
+    /** Makes sure that there are answers for paths which a step could not announce. Missing ones are then asked for together. */
+    public static void ask(Seen seen, List<String> paths) {
+        try {
+            paths.forEach(seen::api);
+        } catch (UnknownRead u) {
+            throw u.with(paths.stream().map(Read.Api::new).toList());
+        }
     }
 
     /** The items of a list; none when the API does not have the list. */

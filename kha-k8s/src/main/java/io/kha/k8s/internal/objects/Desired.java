@@ -33,13 +33,18 @@ public record Desired(String name, String list, String path, String digest, Stri
     public static List<Desired> of(String manifest) {
         var objects = ManifestText.objects(manifest);
         var kinds = new Kinds(objects);
-        return objects.stream()
-                .map(object -> {
-                    var digest =
-                            Digests.sha256(compared(object, kinds).toString().getBytes(StandardCharsets.UTF_8));
-                    return of(object, kinds.require(object), digest, annotated(object, digest));
-                })
-                .toList();
+        return objects.stream().map(object -> digested(object, kinds, kinds.require(object))).toList();
+    }
+
+    /** An object of a manifest, with its digest. */
+    public static Desired digested(Doc object, Kinds kinds, Kinds.Resource resource) {
+        var digest = Digests.sha256(compared(object, kinds).toString().getBytes(StandardCharsets.UTF_8));
+        return of(object, resource, digest, annotated(object, digest));
+    }
+
+    /** The same object where the API has its kind. */
+    public Desired at(Doc object, Kinds.Resource resource) {
+        return of(object, resource, digest, Doc.parse(body));
     }
 
     /** An object without the nulls that mean nothing, such as {@code creationTimestamp: null}. They are no reason to apply it again. */

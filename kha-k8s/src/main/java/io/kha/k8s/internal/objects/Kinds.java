@@ -9,9 +9,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Where the API has the objects of a manifest. Knows Kubernetes' own kinds, and those that the manifest defines itself. */
 public final class Kinds {
@@ -71,6 +74,14 @@ public final class Kinds {
             "VolumeAttachment",
             "VolumeAttributesClass");
 
+    private static final String NAME = "(?!\\.+$)[!-~&&[^/?#%,=&\\\\]]+";
+
+    /** The form of an object's path. */
+    public static final String OBJECT_PATH =
+            "/(?:api|apis/(?<group>[^/]+))/[^/]+(?:/namespaces/(?<namespace>[^/]+))?/(?<plural>[^/]+)/(?<name>[^/]+)";
+
+    private static final Pattern PATH = Pattern.compile(OBJECT_PATH);
+
     private final Map<String, Resource> defined = new HashMap<>();
 
     /** With the kinds that these objects define. */
@@ -113,12 +124,68 @@ public final class Kinds {
                 : Optional.empty();
     }
 
+    /** The kind of an object, if Kubernetes or the manifest defines it. */
+    public Optional<Resource> known(Doc object) {
+        var kind = object.text("kind");
+        var version = object.text("apiVersion");
+        return defined(version, kind).or(() -> own(version, kind));
+    }
+
+    /** Where an object of a kind that nobody has defined yet is likely to be. */
+    public static Resource assumed(Doc object) {
+        return new Resource(plural(object.text("kind")), !object.text("metadata", "namespace").isEmpty());
+    }
+
+    /** A kind in the API's list of the kinds of a group. */
+    public static Optional<Resource> served(Doc list, String kind) {
+        return list.at("resources").items().stream()
+                .filter(each -> each.text("kind").equals(kind) && !each.text("name").contains("/"))
+                .map(each -> new Resource(each.text("name"), each.text("namespaced").equals("true")))
+                .findFirst();
+    }
+
+    /** Whether an object's names can be parts of a path. */
+    public static boolean hasPath(Doc object) {
+        return object.text("apiVersion").matches("v1|[a-z0-9][a-z0-9.-]*/[a-z0-9]+")
+                && object.text("kind").matches("\\w+")
+                && object.text("metadata", "namespace").matches("[a-z0-9-]*")
+                && object.name().matches(NAME);
+    }
+
+    /** What the paths of one object have in common: it may have several versions, and in Kubernetes' own groups it may have moved. */
+    public static String identity(String path) {
+        var parts = parts(path);
+        return (isOwn(path) ? "" : parts.group("group")) + "/" + namespace(path) + "/" + parts.group("plural") + "/" + parts.group("name");
+    }
+
+    /** The namespace of the object of a path; empty if it belongs to none. */
+    public static String namespace(String path) {
+        return Objects.requireNonNullElse(parts(path).group("namespace"), "");
+    }
+
+    /** Whether the object of a path is of one of Kubernetes' own kinds. */
+    public static boolean isOwn(String path) {
+        return GROUPS.contains(Objects.requireNonNullElse(parts(path).group("group"), ""));
+    }
+
+    /** The name that a CustomResourceDefinition for the object of a path has. */
+    public static String definition(String path) {
+        return parts(path).group("plural") + "." + parts(path).group("group");
+    }
+
+    private static Matcher parts(String path) {
+        var parts = PATH.matcher(path);
+        if (!parts.matches()) {
+            throw new IllegalArgumentException("not the path of an object: " + path);
+        }
+        return parts;
+    }
+
     /** The objects of a kind without asking an API: there may be none yet. */
     Resource require(Doc object) {
         var kind = object.text("kind");
         var version = object.text("apiVersion");
-        return defined(version, kind)
-                .or(() -> own(version, kind))
+        return known(object)
                 .orElseThrow(() -> new KhaException("the manifest has a " + kind + " of " + version
                         + ", a kind that neither Kubernetes nor the manifest defines:"
                         + " add its CustomResourceDefinition to the manifest"));
@@ -155,6 +222,6 @@ public final class Kinds {
         if (name.equals("endpoints")) {
             return name;
         }
-        return name.endsWith("s") ? name + "es" : name.endsWith("y") ? name.replaceFirst("y$", "ies") : name + "s";
+        return name.endsWith("s") ? name + "es" : name.matches(".*[^aeiou]y") ? name.replaceFirst("y$", "ies") : name + "s";
     }
 }

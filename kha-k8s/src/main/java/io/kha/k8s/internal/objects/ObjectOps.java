@@ -42,6 +42,11 @@ public final class ObjectOps {
         return op(what, "DELETE", path, path, "application/json", Content.of(""));
     }
 
+    /** Deletes an object and what it owns. By default the pods of a Job or a ReplicationController would stay. */
+    public static Op.Api deleteWithDependents(String what, String path) {
+        return op(what, "DELETE", path + "?propagationPolicy=Background", path, "application/json", Content.of(""));
+    }
+
     private static Op.Api op(String what, String method, String to, String path, String type, Content body) {
         return new Op.Api(what, method, to, type, body, Map.of(new Read.Api(path), Op.Unsettled.UNSETTLED));
     }

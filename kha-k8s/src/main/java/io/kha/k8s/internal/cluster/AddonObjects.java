@@ -1,0 +1,183 @@
+package io.kha.k8s.internal.cluster;
+
+import io.kha.Cluster;
+import io.kha.KhaException;
+import io.kha.Manifests;
+import io.kha.k8s.internal.json.Doc;
+import io.kha.k8s.internal.objects.Desired;
+import io.kha.k8s.internal.objects.Kinds;
+import io.kha.k8s.internal.objects.ManifestText;
+import io.kha.step.ClusterApi;
+import io.kha.step.Decision;
+import io.kha.step.Seen;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.WeakHashMap;
+import java.util.stream.Stream;
+
+/** The objects of a definition's manifests, by their add-ons. */
+final class AddonObjects {
+    /** Keeps the objects while their definition is in use: every step asks for them many times, and manifests may have several MB. */
+    static final class Cache {
+        private final Map<Cluster, AddonObjects> known = Collections.synchronizedMap(new WeakHashMap<>());
+
+        AddonObjects of(Cluster cluster) {
+            return known.computeIfAbsent(cluster, AddonObjects::new);
+        }
+    }
+
+    /**
+     * An object of an add-on.
+     *
+     * @param assumed where the object is, unless the API says otherwise
+     * @param foreign whether neither Kubernetes nor a manifest of the definition defines its kind, so that the API has to be asked
+     */
+    record Item(Doc object, Desired assumed, boolean foreign) {
+        String kind() {
+            return object.text("kind");
+        }
+
+        String apiVersion() {
+            return object.text("apiVersion");
+        }
+
+        /** The path of the API's list of the kinds in its group. */
+        String discovery() {
+            return "/apis/" + apiVersion();
+        }
+
+        /** Whether the API is known to lack its kind. */
+        boolean isUnknownTo(Seen api) {
+            return foreign && Records.ifKnown(() -> served(api).isEmpty()).orElse(false);
+        }
+
+        private Optional<Kinds.Resource> served(Seen api) {
+            return Doc.object(api, discovery()).flatMap(list -> Kinds.served(list, kind()));
+        }
+
+        Desired in(Seen api) {
+            return !foreign
+                    ? assumed
+                    : Records.ifKnown(() -> served(api))
+                            .flatMap(resource -> resource)
+                            .map(resource -> assumed.at(object, resource))
+                            .orElse(assumed);
+        }
+    }
+
+    private final Map<String, List<Item>> items = new LinkedHashMap<>();
+    private final Map<String, Decision> refusals = new HashMap<>();
+    private final List<Desired> others = new ArrayList<>();
+
+    private AddonObjects(Cluster cluster) {
+        var parsed = new LinkedHashMap<String, List<Doc>>();
+        for (var addon : manifests(cluster)) {
+            try {
+                parsed.put(addon.name(), ManifestText.objects(addon.text()));
+            } catch (KhaException e) {
+                refuse(addon.name(), String.valueOf(e.getMessage()), "correct the manifest");
+            }
+        }
+        var owners = new HashMap<String, Map.Entry<String, Desired>>();
+        var own = new ArrayList<Doc>();
+        Stream.of(
+                        Map.entry("the pods' network", ClusterApi.networkManifest(cluster)),
+                        Map.entry("the cloud's controller", ClusterApi.cloudManifest(cluster)),
+                        Map.entry("kha's own manifest", cluster.binaries().isPresent() ? Addons.manifest(cluster) : ""))
+                .filter(manifest -> !manifest.getValue().isEmpty())
+                .forEach(manifest -> Desired.of(manifest.getValue()).forEach(desired -> {
+                    others.add(desired);
+                    own.add(Doc.parse(desired.body()));
+                    owners.put(Kinds.identity(desired.path()), Map.entry(manifest.getKey(), desired));
+                }));
+        parsed.values().forEach(own::addAll);
+        var kinds = new Kinds(own);
+        parsed.forEach((name, objects) -> items.put(name, checked(name, objects, kinds, owners)));
+    }
+
+    static List<Manifests> manifests(Cluster cluster) {
+        return cluster.addons().all().stream()
+                .filter(Manifests.class::isInstance)
+                .map(Manifests.class::cast)
+                .toList();
+    }
+
+    private List<Item> checked(String addon, List<Doc> objects, Kinds kinds, Map<String, Map.Entry<String, Desired>> owners) {
+        var all = new LinkedHashMap<String, Item>();
+        for (var object : objects) {
+            if (!Kinds.hasPath(object)) {
+                refuse(
+                        addon,
+                        "the apiVersion, kind, namespace or name of the object " + Doc.of(object.name()) + " has a form that kha cannot use",
+                        "correct the manifest");
+                continue;
+            }
+            var known = kinds.known(object);
+            var desired = Desired.digested(object, kinds, known.orElseGet(() -> Kinds.assumed(object)));
+            var identity = Kinds.identity(desired.path());
+            var first = owners.putIfAbsent(identity, Map.entry("the add-on " + addon, desired));
+            if (first != null && !first.getValue().digest().equals(desired.digest())) {
+                refuse(
+                        addon,
+                        first.getKey() + " has " + desired.name() + " already, with other content",
+                        "keep only one of the two, or make them equal");
+            } else {
+                all.put(identity, new Item(object, desired, known.isEmpty()));
+            }
+        }
+        return List.copyOf(all.values());
+    }
+
+    private void refuse(String addon, String what, String remedy) {
+        refusals.putIfAbsent(addon, Decision.refused("add-on " + addon, what, remedy));
+    }
+
+    /** Why an add-on cannot be installed. */
+    Optional<Decision> refusal(String addon) {
+        return Optional.ofNullable(refusals.get(addon));
+    }
+
+    /** Whether all objects are known. If not, the plan has an error. */
+    boolean isWhole() {
+        return refusals.isEmpty();
+    }
+
+    /** An add-on's objects, in an order that works. */
+    List<Item> of(String addon) {
+        return items.getOrDefault(addon, List.of());
+    }
+
+    /** The objects of the pods' network, of the cloud's controller, and kha's own. */
+    List<Desired> others() {
+        return Collections.unmodifiableList(others);
+    }
+
+    /** The paths that tell where the objects of all add-ons are. */
+    List<String> discovery() {
+        return all().filter(Item::foreign).map(Item::discovery).distinct().toList();
+    }
+
+    private Stream<Item> all() {
+        return items.values().stream().flatMap(List::stream);
+    }
+
+    /** Whether an add-on may mean this object, in a version that the API does not have yet. */
+    boolean mayMean(Installed installed, Seen api) {
+        return all().anyMatch(item ->
+                item.kind().equals(installed.kind()) && item.object().name().equals(installed.name()) && item.isUnknownTo(api));
+    }
+
+    /** The lines that the record needs for the objects of all add-ons, by the objects' identities. */
+    Map<String, Installed> wanted(Seen api) {
+        var wanted = new LinkedHashMap<String, Installed>();
+        items.forEach((addon, all) -> all.stream()
+                .map(item -> new Installed(addon, item.kind(), item.in(api).path()))
+                .forEach(each -> wanted.putIfAbsent(each.identity(), each)));
+        return wanted;
+    }
+}

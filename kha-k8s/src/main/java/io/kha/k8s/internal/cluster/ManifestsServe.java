@@ -1,0 +1,78 @@
+package io.kha.k8s.internal.cluster;
+
+import io.kha.Cluster;
+import io.kha.k8s.internal.cluster.AddonObjects.Item;
+import io.kha.k8s.internal.json.Doc;
+import io.kha.k8s.internal.objects.Desired;
+import io.kha.k8s.internal.objects.Kinds;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import java.util.List;
+
+/** {@code addons/manifests}: the objects of each add-on are in the cluster as its manifests have them, and serve. */
+final class ManifestsServe extends ApiCheck {
+    private final AddonObjects.Cache cache;
+
+    ManifestsServe(AddonObjects.Cache cache) {
+        this.cache = cache;
+    }
+
+    @Override
+    public String id() {
+        return "addons/manifests";
+    }
+
+    @Override
+    boolean applies(Cluster cluster) {
+        return !AddonObjects.manifests(cluster).isEmpty();
+    }
+
+    @Override
+    List<String> paths(Cluster cluster) {
+        return AddonObjects.manifests(cluster).stream()
+                .flatMap(addon -> cache.of(cluster).of(addon.name()).stream())
+                .map(item -> item.foreign() ? item.discovery() : item.assumed().path())
+                .distinct()
+                .toList();
+    }
+
+    @Override
+    void find(Seen api, Fleet fleet, Findings findings) {
+        var objects = cache.of(fleet.cluster());
+        for (var addon : AddonObjects.manifests(fleet.cluster())) {
+            var name = "the add-on " + addon.name();
+            if (objects.refusal(addon.name()).orElse(null) instanceof Decision.Refused refused) {
+                findings.error("", name + " cannot be checked: " + refused.what(), refused.remedy());
+            } else {
+                find(name, objects.of(addon.name()), api, fleet, findings);
+            }
+        }
+    }
+
+    private static void find(String addon, List<Item> items, Seen api, Fleet fleet, Findings findings) {
+        var all = items.stream().map(item -> item.in(api)).toList();
+        Doc.ask(api, all.stream().map(Desired::path).toList());
+        if (Manifest.changes(all, api, fleet.cluster()) instanceof Decision.Change change) {
+            var what = addon + " is not as defined: " + change.reason();
+            if (all.stream().anyMatch(each -> !each.passing() && Doc.object(api, each.path()).isEmpty())) {
+                findings.error("", what, "apply the cluster");
+            } else {
+                findings.warning("", what, "apply the cluster");
+            }
+        }
+        if (!ApiRecipe.nodesTakePods(api, fleet)) {
+            return; // other checks tell why
+        }
+        for (var item : items) {
+            var namespace = Kinds.namespace(item.assumed().path());
+            ManifestsReady.lack(item, api)
+                    .ifPresent(lack -> findings.error(
+                            "",
+                            addon + " does not serve: " + lack,
+                            namespace.isEmpty()
+                                    ? "kubectl describe " + item.kind() + " " + item.object().name()
+                                    : "look for the cause with: kubectl -n " + namespace + " get pods,events"));
+        }
+    }
+}
