@@ -26,7 +26,9 @@ record PodlessWorkloads(ApiObjects objects, Predicate<String> alive) {
         }
         for (var api : applied("apiservices")) {
             var service = objects.get(
-                    "services", api.at("/spec/service/namespace").asText(), api.at("/spec/service/name").asText());
+                    "services",
+                    api.at("/spec/service/namespace").asText(),
+                    api.at("/spec/service/name").asText());
             objects.put(
                     Controllers.path("apiregistration.k8s.io/v1", "apiservices", api),
                     with(api, "Available", service != null));
@@ -43,11 +45,16 @@ record PodlessWorkloads(ApiObjects objects, Predicate<String> alive) {
     private boolean hasNode(ObjectNode workload) {
         return objects.list("nodes", "").stream()
                 .filter(node -> alive.test(node.at("/metadata/name").asText()))
-                .anyMatch(node -> Scheduler.obstacle(node, workload.at("/spec/template/spec")).isEmpty());
+                .anyMatch(node -> Scheduler.obstacle(node, workload.at("/spec/template/spec"))
+                        .isEmpty());
     }
 
     private static ObjectNode with(ObjectNode object, String condition, boolean holds) {
-        object.withArray("/status/conditions").removeAll().addObject().put("type", condition).put("status", holds ? "True" : "False");
+        object.withArray("/status/conditions")
+                .removeAll()
+                .addObject()
+                .put("type", condition)
+                .put("status", holds ? "True" : "False");
         return object;
     }
 }

@@ -109,7 +109,10 @@ class ManifestsAndDnsTest extends OnTheLab {
         assertEquals("2", get("shop", "deployment/web", ".status.readyReplicas"));
 
         become(defined(lab, Addons.none()));
-        assertEquals("", persistently("-n", "shop", "get", "deployments,jobs,secrets", "-o", "name").strip());
+        assertEquals(
+                "",
+                persistently("-n", "shop", "get", "deployments,jobs,secrets", "-o", "name")
+                        .strip());
         assertEquals("Active", get("shop", "namespace/shop", ".status.phase"));
         become(defined(lab, Addons.none().purge("shop")));
         assertFalse(persistently("get", "namespaces", "-o", "name").contains("shop"));
@@ -125,7 +128,9 @@ class ManifestsAndDnsTest extends OnTheLab {
         System.out.println(corefile);
         says(corefile, "forward . 192.0.2.53");
         says(corefile, "corp.example:53 {");
-        var nodes = persistently("-n", "kube-system", "get", "pods", "-l", "k8s-app=kube-dns", "-o", "jsonpath={..nodeName}");
-        assertEquals(Set.of("master-1", "worker-1"), Set.copyOf(List.of(nodes.strip().split(" "))));
+        var nodes = persistently(
+                "-n", "kube-system", "get", "pods", "-l", "k8s-app=kube-dns", "-o", "jsonpath={..nodeName}");
+        assertEquals(
+                Set.of("master-1", "worker-1"), Set.copyOf(List.of(nodes.strip().split(" "))));
     }
 }

@@ -170,7 +170,9 @@ final class SampleOperations {
             add(kha.plan(packaged.with(c -> c.pki(p -> p.kubeletServingCertificates(true)))));
             add(kha.plan(packaged.with(c -> c.hardening(Hardening.cis()))));
             add(kha.resetHosts(packaged, WORKER.name()));
-            add(kha.plan(packaged.with(c -> c.addons(Addons.of(Chart.of("shop", "oci://example.org", "shop", "1.0.0"), Manifests.of("web", UpgradeTest.APPLICATION))
+            add(kha.plan(packaged.with(c -> c.addons(Addons.of(
+                            Chart.of("shop", "oci://example.org", "shop", "1.0.0"),
+                            Manifests.of("web", UpgradeTest.APPLICATION))
                     .helm(folder.resolve("kubectl"))))));
             add(kha.resetCluster(packaged));
             restore(kha, fleet, packaged);

@@ -124,41 +124,65 @@ public class ManifestsTest {
         Files.writeString(folder.resolve("shop.yaml"), SHOP);
         Files.writeString(folder.resolve("README.md"), "no manifest");
         var first = Converged.to(kha, with(Manifests.of("shop", folder)));
-        assertTrue(first.diff().matches("(?s).*apply Namespace.*apply CustomR.*knows the new kinds.*apply Gadget.*web has rolled out.*"), first::diff);
+        assertTrue(
+                first.diff()
+                        .matches(
+                                "(?s).*apply Namespace.*apply CustomR.*knows the new kinds.*apply Gadget.*web has rolled out.*"),
+                first::diff);
 
-        Files.writeString(folder.resolve("shop.yaml"), SHOP.replace("red", "blue").replace("hunter2", "hunter3"));
+        Files.writeString(
+                folder.resolve("shop.yaml"), SHOP.replace("red", "blue").replace("hunter2", "hunter3"));
         var changed = with(Manifests.of("shop", folder));
-        says(kha.verify(changed).findings(), "the add-on shop is not as defined: ConfigMap shop/web was made from another");
+        says(
+                kha.verify(changed).findings(),
+                "the add-on shop is not as defined: ConfigMap shop/web was made from another");
         var second = Converged.to(kha, changed);
         says(second.diff(), "ConfigMap shop/web changes data.color (\"red\" -> \"blue\")");
         assertEquals(2, second.steps().get(0).ops().size(), second::diff);
         assertFalse((first.toJson() + second.toJson() + second.diff() + fleet.log()).contains("hunter"));
 
         assertEquals(
-                List.of("shop", "shop/ConfigMap/web", "shop/Deployment/web", "shop/Gadget/one", "shop/Job/seed", "shop/Secret/login"),
+                List.of(
+                        "shop",
+                        "shop/ConfigMap/web",
+                        "shop/Deployment/web",
+                        "shop/Gadget/one",
+                        "shop/Job/seed",
+                        "shop/Secret/login"),
                 lost(Converged.to(kha, PLAIN)));
         assertFalse(exists(WEB));
         assertTrue(exists("/api/v1/namespaces/shop/persistentvolumeclaims/data"));
 
         var purging = Addons.none().purge("shop");
         var inside = Manifests.of("inside", "{apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: shop}}");
-        says(kha.plan(PLAIN.with(c -> c.addons(purging.install(List.of(inside))))).errors(), "Namespace shop of the add-on shop has objects");
+        says(
+                kha.plan(PLAIN.with(c -> c.addons(purging.install(List.of(inside)))))
+                        .errors(),
+                "Namespace shop of the add-on shop has objects");
         assertEquals(
-                List.of("CustomResourceDefinition/gadgetry.shop.example", "Namespace/shop", "shop", "shop/PersistentVolumeClaim/data"),
+                List.of(
+                        "CustomResourceDefinition/gadgetry.shop.example",
+                        "Namespace/shop",
+                        "shop",
+                        "shop/PersistentVolumeClaim/data"),
                 lost(Converged.to(kha, PLAIN.with(c -> c.addons(purging)))));
-        assertFalse(exists("/api/v1/namespaces/shop") || exists("/api/v1/namespaces/kube-system/configmaps/kha-manifests"));
+        assertFalse(
+                exists("/api/v1/namespaces/shop") || exists("/api/v1/namespaces/kube-system/configmaps/kha-manifests"));
     }
 
     @Test
     void aDefinitionKeepsItsTimeout_andIsRefusedWithoutServerSideApply() {
         var cluster = with(maps("a", "one").timeout(Duration.ofMinutes(20)));
         assertEquals(cluster, Definition.parse(Definition.toYaml(cluster)));
-        says(assertThrows(InvalidClusterException.class, () -> cluster.with(c -> c.kubernetes("1.15.12"))), "from 1.16 on");
+        says(
+                assertThrows(InvalidClusterException.class, () -> cluster.with(c -> c.kubernetes("1.15.12"))),
+                "from 1.16 on");
     }
 
     @Test
     void aDiagnosisLeavesOutATextWithSecrets(@TempDir Path folder) throws IOException {
-        var file = kha.diagnose(with(Manifests.of("shop", SHOP)), folder.resolve("diagnosis.zip")).file();
+        var file = kha.diagnose(with(Manifests.of("shop", SHOP)), folder.resolve("diagnosis.zip"))
+                .file();
         try (var in = new ZipInputStream(Files.newInputStream(file))) {
             var all = "";
             while (in.getNextEntry() != null) {
@@ -175,8 +199,10 @@ public class ManifestsTest {
         var uid = Doc.parse(fleet.ask("GET", MAPS + "map-0", "", "").body()).text("metadata", "uid");
         fleet.ask("PATCH", MAPS + "map-1", "application/merge-patch+json", "{metadata: {annotations: null}}");
 
-        assertEquals(30, lost(Converged.to(kha, with(maps("b", "map-0")))).size(), "a, 28 of its objects, and one of b");
-        assertEquals(uid, Doc.parse(fleet.ask("GET", MAPS + "map-0", "", "").body()).text("metadata", "uid"));
+        assertEquals(
+                30, lost(Converged.to(kha, with(maps("b", "map-0")))).size(), "a, 28 of its objects, and one of b");
+        assertEquals(
+                uid, Doc.parse(fleet.ask("GET", MAPS + "map-0", "", "").body()).text("metadata", "uid"));
         assertTrue(exists(MAPS + "map-1"), "it is no longer kha's");
         assertFalse(exists(MAPS + "own") || exists(MAPS + "map-29"));
         assertEquals(List.of("b", "default/ConfigMap/map-0"), lost(Converged.to(kha, PLAIN)));
@@ -184,16 +210,21 @@ public class ManifestsTest {
 
     @Test
     void whatAFailedApplyHasMadeIsRemovedToo() {
-        fleet.failAt(point -> point.op() != null && point.op().describe().equals("apply ConfigMap two"), Fault.exit(1, "not taken"));
+        fleet.failAt(
+                point -> point.op() != null && point.op().describe().equals("apply ConfigMap two"),
+                Fault.exit(1, "not taken"));
         says(assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(with(maps("a", "one", "two"))))), "not taken");
         assertEquals(List.of("a", "default/ConfigMap/one"), lost(Converged.to(kha, PLAIN)));
     }
 
     @Test
     void anAddonThatDoesNotServeHoldsUpTheNext_andVerifyNamesIt() {
-        var nowhere = SHOP.replace("spec: {containers: [{name: web", "spec: {nodeSelector: {no: node}, containers: [{name: web");
+        var nowhere = SHOP.replace(
+                "spec: {containers: [{name: web", "spec: {nodeSelector: {no: node}, containers: [{name: web");
         var cluster = with(Manifests.of("shop", nowhere).timeout(Duration.ofSeconds(2)), maps("later", "later"));
-        says(assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(cluster))), "shop/web: availableReplicas is 0 of 1");
+        says(
+                assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(cluster))),
+                "shop/web: availableReplicas is 0 of 1");
         var findings = kha.verify(cluster).findings();
         says(findings, "the add-on shop does not serve: Deployment shop/web: availableReplicas is 0 of 1");
         says(findings, "ConfigMap later is absent");
@@ -227,7 +258,9 @@ public class ManifestsTest {
         var binaries = shop.with(c -> c.programs(Built.PROGRAMS).binaries(Binaries.units()));
         try (var other = Built.kha(SimulatedFleet.of(binaries))) {
             var ids = ids(Converged.to(other, binaries));
-            assertEquals(List.of("dns/spread", "manifests/shop", "manifests-ready/shop"), ids.subList(ids.size() - 3, ids.size()));
+            assertEquals(
+                    List.of("dns/spread", "manifests/shop", "manifests-ready/shop"),
+                    ids.subList(ids.size() - 3, ids.size()));
         }
     }
 

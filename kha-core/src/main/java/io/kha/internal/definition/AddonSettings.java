@@ -66,7 +66,13 @@ final class AddonSettings {
                     addon -> addon.timeout(NO_MANIFESTS.timeout()),
                     addon -> addon)
             .required("name", "shop", "The name of the add-on.", TEXT, Manifests::name, Manifests::name)
-            .key("timeout", "20m", "How long an apply waits for each workload, Job or APIService. Default: 10m.", Scalars.TIME_SPAN, Manifests::timeout, Manifests::timeout);
+            .key(
+                    "timeout",
+                    "20m",
+                    "How long an apply waits for each workload, Job or APIService. Default: 10m.",
+                    Scalars.TIME_SPAN,
+                    Manifests::timeout,
+                    Manifests::timeout);
 
     private static final KindsCodec.Kind<Chart> FROM_REPOSITORY =
             new KindsCodec.Kind<>(Chart.class, REMOTE, chart -> chart.path().isEmpty());

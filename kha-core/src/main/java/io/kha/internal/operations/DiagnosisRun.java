@@ -125,7 +125,9 @@ public record DiagnosisRun(
                         ? Manifests.of(given.name(), note)
                         : addon)
                 .toList();
-        var told = addons.equals(cluster.addons().all()) ? cluster : cluster.with(c -> c.addons(cluster.addons().install(addons)));
+        var told = addons.equals(cluster.addons().all())
+                ? cluster
+                : cluster.with(c -> c.addons(cluster.addons().install(addons)));
         var rest = hasSecrets(network.manifestSource(), network.manifest())
                 ? told.with(
                         c -> c.network(Cni.manifest(network.podSubnet(), note).nodePrefix(network.nodePrefix())))

@@ -3,8 +3,8 @@ package io.kha.internal.recipe.node;
 import io.kha.Cluster;
 import io.kha.Nginx;
 import io.kha.Problem;
-import io.kha.internal.model.GivenManifest;
 import io.kha.internal.model.Balancer;
+import io.kha.internal.model.GivenManifest;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.host.ImageNames;
 import io.kha.internal.recipe.state.ControlPlane;
@@ -13,7 +13,6 @@ import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -87,12 +86,11 @@ public final class PulledImages {
             }
             all.add("pause");
         }
-        GivenManifest.textsOf(cluster)
-                .forEach(manifest -> IMAGE.matcher(manifest)
-                        .results()
-                        .map(found -> found.group(1).replaceFirst("^docker\\.io/", ""))
-                        .distinct()
-                        .forEach(all::add));
+        GivenManifest.textsOf(cluster).forEach(manifest -> IMAGE.matcher(manifest)
+                .results()
+                .map(found -> found.group(1).replaceFirst("^docker\\.io/", ""))
+                .distinct()
+                .forEach(all::add));
         if (Flannel.inPods(cluster)) {
             if (cluster.network().image().isEmpty()) {
                 others.add(Flannel.image(cluster));

@@ -124,7 +124,8 @@ public final class Wait {
         return of(what, object, List.of(uid), "io.kha/Gone", Duration.ofMinutes(10));
     }
 
-    private static Op.AwaitCondition of(String what, String object, List<String> names, String condition, Duration limit) {
+    private static Op.AwaitCondition of(
+            String what, String object, List<String> names, String condition, Duration limit) {
         int slash = object.lastIndexOf('/');
         var list = object.substring(0, slash) + "?fieldSelector=metadata.name%3D" + object.substring(slash + 1);
         return new Op.AwaitCondition(what, list, names, 0, condition, limit, Duration.ofSeconds(1));

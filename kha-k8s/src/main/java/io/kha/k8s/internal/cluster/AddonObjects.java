@@ -107,13 +107,15 @@ final class AddonObjects {
                 .toList();
     }
 
-    private List<Item> checked(String addon, List<Doc> objects, Kinds kinds, Map<String, Map.Entry<String, Desired>> owners) {
+    private List<Item> checked(
+            String addon, List<Doc> objects, Kinds kinds, Map<String, Map.Entry<String, Desired>> owners) {
         var all = new LinkedHashMap<String, Item>();
         for (var object : objects) {
             if (!Kinds.hasPath(object)) {
                 refuse(
                         addon,
-                        "the apiVersion, kind, namespace or name of the object " + Doc.of(object.name()) + " has a form that kha cannot use",
+                        "the apiVersion, kind, namespace or name of the object " + Doc.of(object.name())
+                                + " has a form that kha cannot use",
                         "correct the manifest");
                 continue;
             }
@@ -168,8 +170,9 @@ final class AddonObjects {
 
     /** Whether an add-on may mean this object, in a version that the API does not have yet. */
     boolean mayMean(Installed installed, Seen api) {
-        return all().anyMatch(item ->
-                item.kind().equals(installed.kind()) && item.object().name().equals(installed.name()) && item.isUnknownTo(api));
+        return all().anyMatch(item -> item.kind().equals(installed.kind())
+                && item.object().name().equals(installed.name())
+                && item.isUnknownTo(api));
     }
 
     /** The lines that the record needs for the objects of all add-ons, by the objects' identities. */

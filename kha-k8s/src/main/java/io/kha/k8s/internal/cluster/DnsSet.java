@@ -76,7 +76,10 @@ final class DnsSet extends ApiStep implements MaintenanceStep {
         if (!wanted.equals(both)) {
             ops.add(Records.write(NOTE, RECORD, wanted, true, cluster));
         }
-        if (changes.patch().isPresent() && !changes.isPaused() && ApiRecipe.hasNetwork(cluster) && ApiRecipe.nodesTakePods(seen, fleet)) {
+        if (changes.patch().isPresent()
+                && !changes.isPaused()
+                && ApiRecipe.hasNetwork(cluster)
+                && ApiRecipe.nodesTakePods(seen, fleet)) {
             ops.add(rolledOut());
         }
         var reason = String.join("; ", changes.differences());

@@ -90,14 +90,18 @@ final class Manifest extends ApiStep {
      * @param op makes the request for an object, given whether it exists
      */
     static Decision changes(
-            List<Desired> all, Seen seen, BiFunction<Desired, Doc, String> difference, BiFunction<Desired, Boolean, Op> op) {
+            List<Desired> all,
+            Seen seen,
+            BiFunction<Desired, Doc, String> difference,
+            BiFunction<Desired, Boolean, Op> op) {
         var changed = new ArrayList<Desired>();
         var there = new HashSet<Desired>();
         var reasons = new ArrayList<String>();
         for (var desired : all) {
             var object = Doc.object(seen, desired.path());
             if (object.isEmpty() || !desired.is(object.get())) {
-                reasons.add(desired.name() + (object.isEmpty() ? " is absent" : difference.apply(desired, object.get())));
+                reasons.add(
+                        desired.name() + (object.isEmpty() ? " is absent" : difference.apply(desired, object.get())));
                 changed.add(desired);
                 object.ifPresent(found -> there.add(desired));
             }

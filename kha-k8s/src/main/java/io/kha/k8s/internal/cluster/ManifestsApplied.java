@@ -54,7 +54,8 @@ final class ManifestsApplied extends ApiStep {
             if (!unknown.isEmpty() && !mayGetKinds(fleet.cluster())) {
                 return Decision.refused(
                         "add-on " + addon.name(),
-                        "the cluster has no kind " + unknown.get(0).kind() + " of " + unknown.get(0).apiVersion() + ", and no manifest defines it",
+                        "the cluster has no kind " + unknown.get(0).kind() + " of "
+                                + unknown.get(0).apiVersion() + ", and no manifest defines it",
                         "correct apiVersion and kind, add the kind's CustomResourceDefinition, or put the add-on that brings it first");
             }
             var all = items.stream().map(item -> item.in(seen)).toList();

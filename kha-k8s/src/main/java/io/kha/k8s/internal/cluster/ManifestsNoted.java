@@ -22,7 +22,9 @@ final class ManifestsNoted extends ApiStep {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return Stream.concat(Stream.of(Records.ALL.path()), cache.of(scope.cluster()).discovery().stream()).<Read<?>>map(Read.Api::new).toList();
+        return Stream.concat(Stream.of(Records.ALL.path()), cache.of(scope.cluster()).discovery().stream())
+                .<Read<?>>map(Read.Api::new)
+                .toList();
     }
 
     @Override

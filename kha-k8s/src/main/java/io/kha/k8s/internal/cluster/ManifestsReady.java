@@ -35,13 +35,16 @@ final class ManifestsReady extends ApiStep {
     private static Optional<Op.AwaitCondition> await(Item item, Duration limit) {
         var desired = item.assumed();
         var spec = item.object().at("spec");
-        if (desired.passing() || spec.text("paused").equals("true") || spec.text("suspend").equals("true")) {
+        if (desired.passing()
+                || spec.text("paused").equals("true")
+                || spec.text("suspend").equals("true")) {
             return Optional.empty();
         }
         return switch (item.apiVersion() + " " + item.kind()) {
             case "apps/v1 Deployment", "apps/v1 DaemonSet", "apps/v1 StatefulSet" ->
                 Optional.of(Wait.rolledOut(desired.name() + " has rolled out", desired.path(), limit));
-            case "batch/v1 Job" -> Optional.of(Wait.has(desired.name() + " is complete", desired.path(), "Complete", limit));
+            case "batch/v1 Job" ->
+                Optional.of(Wait.has(desired.name() + " is complete", desired.path(), "Complete", limit));
             case "apiregistration.k8s.io/v1 APIService" ->
                 Optional.of(Wait.has(desired.name() + " is available", desired.path(), "Available", limit));
             default -> Optional.empty();
@@ -50,12 +53,13 @@ final class ManifestsReady extends ApiStep {
 
     /** What an object lacks to serve, by the rules of its wait; empty if it serves, or is absent. */
     static Optional<String> lack(Item item, Seen api) {
-        return await(item, Duration.ZERO).flatMap(wait -> Doc.object(api, item.assumed().path()).flatMap(object -> {
-            var list = "{\"kind\":\"" + item.kind() + "List\",\"items\":[" + object + "]}";
-            return ClusterApi.lacking(wait, list).orElseGet(() -> Wait.lacking(wait, List.of(object))).stream()
-                    .findFirst()
-                    .map(line -> item.assumed().name() + line.substring(line.indexOf(':')));
-        }));
+        return await(item, Duration.ZERO)
+                .flatMap(wait -> Doc.object(api, item.assumed().path()).flatMap(object -> {
+                    var list = "{\"kind\":\"" + item.kind() + "List\",\"items\":[" + object + "]}";
+                    return ClusterApi.lacking(wait, list).orElseGet(() -> Wait.lacking(wait, List.of(object))).stream()
+                            .findFirst()
+                            .map(line -> item.assumed().name() + line.substring(line.indexOf(':')));
+                }));
     }
 
     @Override

@@ -78,8 +78,10 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
         var left = new LinkedHashMap<>(noted);
         left.putAll(wanted);
         var dropped = noted.values().stream()
-                .filter(each -> !wanted.containsKey(each.identity()) && !cache.of(cluster).mayMean(each, seen))
-                .filter(each -> !HOLDING.contains(each.kind()) || cluster.addons().purged().contains(each.addon()))
+                .filter(each -> !wanted.containsKey(each.identity())
+                        && !cache.of(cluster).mayMean(each, seen))
+                .filter(each -> !HOLDING.contains(each.kind())
+                        || cluster.addons().purged().contains(each.addon()))
                 .toList();
         Doc.ask(seen, dropped.stream().map(Installed::path).toList());
         var deleted = new LinkedHashMap<Installed, Doc>();
@@ -91,7 +93,8 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
                     .filter(object -> !each.kind().equals("Namespace") || !SYSTEM.contains(each.name()))
                     .ifPresent(object -> deleted.put(each, object));
         }
-        return new Removal(deleted, dropped.isEmpty() ? Optional.empty() : Optional.of(Installed.lines(left.values())), staying);
+        return new Removal(
+                deleted, dropped.isEmpty() ? Optional.empty() : Optional.of(Installed.lines(left.values())), staying);
     }
 
     @Override
@@ -106,15 +109,20 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
             if (isNeeded(each, removal.staying(), cluster)) {
                 return Decision.refused(
                         "addons.purge",
-                        each + " of the add-on " + each.addon() + " has objects of the definition, which would be deleted with it",
+                        each + " of the add-on " + each.addon()
+                                + " has objects of the definition, which would be deleted with it",
                         "add it to the manifests of an add-on that stays, or remove " + each.addon() + " from purge");
             }
             turns.computeIfAbsent(turn(each), turn -> new ArrayList<>()).add(each);
         }
         var ops = new ArrayList<Op>();
         turns.values().forEach(turn -> ops.addAll(deleting(turn, removal.deleted())));
-        ops.add(Records.write(ManifestsNoted.NOTE, Installed.RECORD, removal.left().get(), true, cluster));
-        var addons = removal.deleted().keySet().stream().map(Installed::addon).distinct().toList();
+        ops.add(Records.write(
+                ManifestsNoted.NOTE, Installed.RECORD, removal.left().get(), true, cluster));
+        var addons = removal.deleted().keySet().stream()
+                .map(Installed::addon)
+                .distinct()
+                .toList();
         return Decision.change(
                 addons.isEmpty()
                         ? "kha has noted objects that are no longer its own"
@@ -125,7 +133,9 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
     private static boolean isNeeded(Installed each, List<String> staying, Cluster cluster) {
         if (each.kind().equals("Namespace")) {
             var charts = Stream.of(
-                            cluster.addons().all().stream().filter(Chart.class::isInstance).map(Chart.class::cast),
+                            cluster.addons().all().stream()
+                                    .filter(Chart.class::isInstance)
+                                    .map(Chart.class::cast),
                             cluster.network().chart().stream(),
                             cluster.cloudProvider().flatMap(CloudProvider::controllerChart).stream())
                     .flatMap(some -> some);
@@ -152,7 +162,8 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
 
     /** Deletes objects, and then waits for those that take their time. */
     private static List<Op> deleting(List<Installed> turn, Map<Installed, Doc> objects) {
-        var sorted = turn.stream().sorted(Comparator.comparing(Installed::toString)).toList();
+        var sorted =
+                turn.stream().sorted(Comparator.comparing(Installed::toString)).toList();
         var ops = new ArrayList<Op>();
         sorted.stream()
                 .filter(each -> !Pods.leaving(objects.getOrDefault(each, Doc.NOTHING)))

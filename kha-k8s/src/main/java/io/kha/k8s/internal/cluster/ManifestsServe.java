@@ -55,7 +55,9 @@ final class ManifestsServe extends ApiCheck {
         Doc.ask(api, all.stream().map(Desired::path).toList());
         if (Manifest.changes(all, api, fleet.cluster()) instanceof Decision.Change change) {
             var what = addon + " is not as defined: " + change.reason();
-            if (all.stream().anyMatch(each -> !each.passing() && Doc.object(api, each.path()).isEmpty())) {
+            if (all.stream()
+                    .anyMatch(each ->
+                            !each.passing() && Doc.object(api, each.path()).isEmpty())) {
                 findings.error("", what, "apply the cluster");
             } else {
                 findings.warning("", what, "apply the cluster");
@@ -71,7 +73,8 @@ final class ManifestsServe extends ApiCheck {
                             "",
                             addon + " does not serve: " + lack,
                             namespace.isEmpty()
-                                    ? "kubectl describe " + item.kind() + " " + item.object().name()
+                                    ? "kubectl describe " + item.kind() + " "
+                                            + item.object().name()
                                     : "look for the cause with: kubectl -n " + namespace + " get pods,events"));
         }
     }

@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 public final class ChangedFields {
     private static final int MOST = 5;
     private static final int LONGEST = 80;
-    private static final List<String> UNTOLD = List.of("apiVersion", "kind", "status", "metadata.annotations." + ObjectOps.DIGEST);
+    private static final List<String> UNTOLD =
+            List.of("apiVersion", "kind", "status", "metadata.annotations." + ObjectOps.DIGEST);
 
     private ChangedFields() {}
 
@@ -33,7 +34,8 @@ public final class ChangedFields {
             return fields.keySet().stream()
                     .flatMap(key -> differing(path.isEmpty() ? key : path + "." + key, wanted.at(key), there.at(key)));
         }
-        if (wanted.json().isJsonArray() && wanted.items().size() == there.items().size()) {
+        if (wanted.json().isJsonArray()
+                && wanted.items().size() == there.items().size()) {
             var items = wanted.items();
             var others = there.items();
             return IntStream.range(0, items.size())
@@ -44,7 +46,8 @@ public final class ChangedFields {
             return Stream.empty();
         }
         var values = (there.has() ? there.toString() : "unset") + " -> " + wanted;
-        return Stream.of(wanted.json().isJsonPrimitive() && values.length() <= 2 * LONGEST ? path + " (" + values + ")" : path);
+        return Stream.of(
+                wanted.json().isJsonPrimitive() && values.length() <= 2 * LONGEST ? path + " (" + values + ")" : path);
     }
 
     /** The API leaves out most empty values, and writes amounts in its own way. */

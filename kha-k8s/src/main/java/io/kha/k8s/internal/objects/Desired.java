@@ -33,7 +33,9 @@ public record Desired(String name, String list, String path, String digest, Stri
     public static List<Desired> of(String manifest) {
         var objects = ManifestText.objects(manifest);
         var kinds = new Kinds(objects);
-        return objects.stream().map(object -> digested(object, kinds, kinds.require(object))).toList();
+        return objects.stream()
+                .map(object -> digested(object, kinds, kinds.require(object)))
+                .toList();
     }
 
     /** An object of a manifest, with its digest. */

@@ -133,14 +133,18 @@ public final class Kinds {
 
     /** Where an object of a kind that nobody has defined yet is likely to be. */
     public static Resource assumed(Doc object) {
-        return new Resource(plural(object.text("kind")), !object.text("metadata", "namespace").isEmpty());
+        return new Resource(
+                plural(object.text("kind")),
+                !object.text("metadata", "namespace").isEmpty());
     }
 
     /** A kind in the API's list of the kinds of a group. */
     public static Optional<Resource> served(Doc list, String kind) {
         return list.at("resources").items().stream()
-                .filter(each -> each.text("kind").equals(kind) && !each.text("name").contains("/"))
-                .map(each -> new Resource(each.text("name"), each.text("namespaced").equals("true")))
+                .filter(each ->
+                        each.text("kind").equals(kind) && !each.text("name").contains("/"))
+                .map(each ->
+                        new Resource(each.text("name"), each.text("namespaced").equals("true")))
                 .findFirst();
     }
 
@@ -155,7 +159,8 @@ public final class Kinds {
     /** What the paths of one object have in common: it may have several versions, and in Kubernetes' own groups it may have moved. */
     public static String identity(String path) {
         var parts = parts(path);
-        return (isOwn(path) ? "" : parts.group("group")) + "/" + namespace(path) + "/" + parts.group("plural") + "/" + parts.group("name");
+        return (isOwn(path) ? "" : parts.group("group")) + "/" + namespace(path) + "/" + parts.group("plural") + "/"
+                + parts.group("name");
     }
 
     /** The namespace of the object of a path; empty if it belongs to none. */
@@ -222,6 +227,8 @@ public final class Kinds {
         if (name.equals("endpoints")) {
             return name;
         }
-        return name.endsWith("s") ? name + "es" : name.matches(".*[^aeiou]y") ? name.replaceFirst("y$", "ies") : name + "s";
+        return name.endsWith("s")
+                ? name + "es"
+                : name.matches(".*[^aeiou]y") ? name.replaceFirst("y$", "ies") : name + "s";
     }
 }

@@ -13,7 +13,6 @@ import io.kha.Cni;
 import io.kha.Finding;
 import io.kha.KhaException;
 import io.kha.Manifests;
-import io.kha.k8s.ManifestsTest;
 import io.kha.Secret;
 import io.kha.internal.render.Flannel;
 import io.kha.k8s.ApiServer;
@@ -25,6 +24,7 @@ import io.kha.k8s.LabPrograms;
 import io.kha.k8s.Leftovers;
 import io.kha.k8s.Loopback;
 import io.kha.k8s.LoopbackHost;
+import io.kha.k8s.ManifestsTest;
 import io.kha.k8s.Nodes;
 import io.kha.k8s.OpensTunnels;
 import io.kha.k8s.internal.application.Api;
@@ -264,36 +264,57 @@ class KubernetesApiTest {
 
     @Test
     void manifestsAreInstalledChangedAndPurged() throws Exception {
-        var text = ManifestsTest.SHOP.replace("name: shop}", "name: store}").replace("namespace: shop", "namespace: default");
-        var gadget = "{apiVersion: shop.example/v1, kind: Gadget, metadata: {name: late}}"; // in no namespace, and no gadgets
+        var text = ManifestsTest.SHOP
+                .replace("name: shop}", "name: store}")
+                .replace("namespace: shop", "namespace: default");
+        var gadget =
+                "{apiVersion: shop.example/v1, kind: Gadget, metadata: {name: late}}"; // in no namespace, and no
+                                                                                       // gadgets
         var cache = new AddonObjects.Cache();
         var shop = Manifests.of("shop", text).timeout(Duration.ofSeconds(1));
         var cluster = Examples.ha().with(c -> c.addons(io.kha.Addons.of(shop)));
         converge(cluster, new ManifestsNoted(cache), new ManifestsApplied(shop, cache));
-        var waits = assertInstanceOf(Decision.Change.class, new Given(cluster).asking(api).decide(new ManifestsReady(shop, cache)));
+        var waits = assertInstanceOf(
+                Decision.Change.class, new Given(cluster).asking(api).decide(new ManifestsReady(shop, cache)));
         assertTrue(done(waits.ops().get(0)).err().contains("seed: not Complete yet"), waits::toString);
 
-        var blue = Manifests.of("shop", text.replace("red", "blue").replace("replicas: 1", "replicas: 2").replace("hunter2", "hunter3"));
+        var blue = Manifests.of(
+                "shop",
+                text.replace("red", "blue")
+                        .replace("replicas: 1", "replicas: 2")
+                        .replace("hunter2", "hunter3"));
         var changed = cluster.with(c -> c.addons(io.kha.Addons.of(blue)));
         assertEquals(
                 "ConfigMap default/web changes data.color (\"red\" -> \"blue\"); Secret default/login was made from another manifest;"
                         + " Deployment default/web changes spec.replicas (1 -> 2)",
-                assertInstanceOf(Decision.Change.class, new Given(changed).asking(api).decide(new ManifestsApplied(blue, cache))).reason());
+                assertInstanceOf(
+                                Decision.Change.class,
+                                new Given(changed).asking(api).decide(new ManifestsApplied(blue, cache)))
+                        .reason());
         converge(changed, new ManifestsApplied(blue, cache));
 
         var late = Manifests.of("late", gadget);
         var dropped = cluster.with(c -> c.addons(io.kha.Addons.of(late)));
         converge(dropped, new ManifestsNoted(cache), new ManifestsRemoved(cache), new ManifestsApplied(late, cache));
-        assertEquals(404, read("/apis/apps/v1/namespaces/default/deployments/web").status());
-        assertEquals(404, read("/apis/shop.example/v1/namespaces/default/gadgetry/one").status());
-        assertEquals(200, read("/apis/shop.example/v1/namespaces/default/gadgetry/late").status());
+        assertEquals(
+                404, read("/apis/apps/v1/namespaces/default/deployments/web").status());
+        assertEquals(
+                404,
+                read("/apis/shop.example/v1/namespaces/default/gadgetry/one").status());
+        assertEquals(
+                200,
+                read("/apis/shop.example/v1/namespaces/default/gadgetry/late").status());
 
         // No controller-manager runs here that would end the deletion of a namespace or a claim.
         for (var path : List.of("/api/v1/namespaces/store", "/api/v1/namespaces/default/persistentvolumeclaims/data")) {
-            assertTrue(done(ObjectOps.merge("keep it", path, Content.of("{\"metadata\":{\"annotations\":null}}"))).ok());
+            assertTrue(done(ObjectOps.merge("keep it", path, Content.of("{\"metadata\":{\"annotations\":null}}")))
+                    .ok());
         }
         converge(Examples.ha().with(c -> c.addons(io.kha.Addons.none().purge("shop"))), new ManifestsRemoved(cache));
-        assertEquals(404, read("/apis/apiextensions.k8s.io/v1/customresourcedefinitions/gadgetry.shop.example").status());
+        assertEquals(
+                404,
+                read("/apis/apiextensions.k8s.io/v1/customresourcedefinitions/gadgetry.shop.example")
+                        .status());
         assertEquals(404, read(Records.CONFIG_MAPS + "/kha-manifests").status());
     }
 
