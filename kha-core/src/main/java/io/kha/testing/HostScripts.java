@@ -87,6 +87,10 @@ final class HostScripts implements Program {
             case "etcd-space" -> {
                 return EtcdSpace.makeRoom(host, arguments);
             }
+            case "etcd-defragment" -> {
+                var etcdctl = List.of("etcdctl", endpoints(new String(input, StandardCharsets.UTF_8)), "defrag");
+                return new EtcdctlProgram(host.fleet().world().etcd).run(host, etcdctl, new byte[0]);
+            }
             case "etcd-member" -> {
                 return member(host, arguments.get(0), arguments.get(1), new String(input, StandardCharsets.UTF_8));
             }
@@ -150,9 +154,12 @@ final class HostScripts implements Program {
         }
     }
 
+    private static String endpoints(String script) {
+        return ENDPOINTS.matcher(script).results().findFirst().orElseThrow().group();
+    }
+
     private static CommandAnswer member(SimulatedHost host, String verb, String peer, String script) {
-        var endpoints =
-                ENDPOINTS.matcher(script).results().findFirst().orElseThrow().group();
+        var endpoints = endpoints(script);
         var etcdctl = new EtcdctlProgram(host.fleet().world().etcd);
         Function<String, CommandAnswer> ask = words ->
                 etcdctl.run(host, List.of(("etcdctl " + endpoints + " member " + words).split(" ")), new byte[0]);

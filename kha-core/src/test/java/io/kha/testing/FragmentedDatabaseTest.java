@@ -34,8 +34,8 @@ class FragmentedDatabaseTest {
         }
         return lab.fleet.log().stream()
                 .map(Executed::what)
-                .filter(what -> what.endsWith(" defrag"))
-                .map(what -> index(what.replaceFirst(".*https://([\\d.]+):.*", "$1")))
+                .filter(what -> what.contains("etcd-defragment"))
+                .map(what -> index(what.replaceFirst(".*ip-10-0-0-(\\d).*", "$1")))
                 .toList();
     }
 

@@ -2,9 +2,12 @@ package io.kha.examples;
 
 import io.kha.Backup;
 import io.kha.Cluster;
+import io.kha.KeptSnapshot;
 import io.kha.Kha;
 import io.kha.Plan;
+import io.kha.SnapshotTimer;
 import java.nio.file.Path;
+import java.time.Duration;
 
 /** The ways back without a backup. */
 final class Recovered {
@@ -17,6 +20,17 @@ final class Recovered {
         var plan = kha.restore(cluster, newest);
         // end::keptSnapshot[]
         return plan;
+    }
+
+    static void fromATimersSnapshot(Kha kha, Cluster cluster) {
+        // tag::snapshotTimer[]
+        var timer = SnapshotTimer.every(Duration.ofMinutes(30)).keep(5);
+        var timed = cluster.with(c -> c.maintenance(m -> m.snapshots(timer)));
+        // end::snapshotTimer[]
+        // tag::timersSnapshot[]
+        var taken = kha.snapshots(timed).stream().filter(KeptSnapshot::byTimer).toList();
+        kha.apply(kha.restore(timed, taken.get(0))).orThrow();
+        // end::timersSnapshot[]
     }
 
     static void fromTheWrongRestore(Kha kha, Cluster cluster) {

@@ -45,12 +45,8 @@ class TimedSnapshotsTest extends OnTheLab {
     }
 
     private void reach(Cluster wanted) {
-        var plan = kha.plan(wanted);
-        System.out.print(plan.summary());
-        kha.apply(plan, Progress.console()).orThrow();
-        var second = kha.plan(wanted);
-        assertTrue(second.isEmpty() && second.errors().isEmpty(), second::diff);
-        assertEquals(wanted.hosts().size(), second.executions());
+        become(wanted);
+        assertEquals(wanted.hosts().size(), kha.plan(wanted).executions());
     }
 
     private List<KeptSnapshot> taken(Cluster defined) {
@@ -88,13 +84,13 @@ class TimedSnapshotsTest extends OnTheLab {
         System.out.println(snapshot + "\n" + plan.summary());
         kha.apply(plan, Progress.console()).orThrow();
         assertEquals(objects, objects());
-        assertTrue(kha.plan(defined).isEmpty());
+        reach(defined);
     }
 
     private void isDefragmented(Cluster defined) {
         onMaster(ETCDCTL
-                + "head -c 1300000 /dev/zero | tr '\\0' a >big; for i in $(seq 90); do e put big <big >/dev/null || exit; done;"
-                + " e compact --physical $(e del big -w json | grep -oE '\"revision\":[0-9]+' | cut -d: -f2)");
+                + "head -c 1300000 /dev/zero | tr '\\0' a >big; for i in $(seq 90); do e put big$i <big >/dev/null || exit; done;"
+                + " e compact --physical $(e del --prefix big -w json | grep -oE '\"revision\":[0-9]+' | cut -d: -f2)");
         eventually("the plan defragments every member", Duration.ofMinutes(1), () -> {
             var plan = kha.plan(defined);
             var all = plan.steps().stream().map(PlannedStep::reason).toList().toString();

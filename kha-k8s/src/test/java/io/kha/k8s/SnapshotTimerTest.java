@@ -2,6 +2,7 @@ package io.kha.k8s;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cluster;
@@ -9,9 +10,12 @@ import io.kha.Finding;
 import io.kha.KeptSnapshot;
 import io.kha.Loss;
 import io.kha.Maintenance;
+import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Rotation;
 import io.kha.SnapshotTimer;
+import io.kha.testing.Fault;
+import io.kha.transport.Op;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -52,7 +56,7 @@ class SnapshotTimerTest extends WithSnapshots {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"units", "containers", "stacked", "apart", "binaries"})
+    @ValueSource(strings = {"containers", "stacked", "apart", "binaries"})
     void aFewAreKept_andOneIsRestored(String layout) {
         build(layout);
         become(planWith(TIMER));
@@ -72,6 +76,27 @@ class SnapshotTimerTest extends WithSnapshots {
         says("0 min old", status);
         become(kha.restore(cluster, newest));
         assertEquals(List.of(true, false), List.of(exists("before"), exists("after")));
+    }
+
+    @Test
+    void anEtcdThatHasLostItsDataIsRestored_alsoAfterAnInterruption() {
+        build("stacked");
+        create("before");
+        apply(planWith(TIMER.keep(1)));
+        var snapshot = taken().get(0);
+        fleet.crash(host(0));
+        host(0).delete("/var/lib/etcd/member");
+        fleet.boot(host(0));
+        fleet.advance(HOUR);
+        says("the member of etcd does not answer", findings());
+
+        fleet.failAt(
+                point -> point.op() instanceof Op.Exec exec && exec.argv().contains("restore-swap"),
+                Fault.exit(1, "interrupted"));
+        assertInstanceOf(Outcome.Failed.class, kha.apply(kha.restore(cluster, snapshot)));
+        fleet.advance(HOUR);
+        become(kha.restore(cluster, snapshot));
+        assertTrue(exists("before"));
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.kha.internal.recipe.etcd;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.recipe.base.Disruptive;
-import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Settled;
 import io.kha.internal.recipe.etcdmember.EtcdHealth;
@@ -104,10 +104,9 @@ public final class EtcdShrunk extends NamedStep implements MaintenanceStep, Disr
         var ops = new ArrayList<Op>(List.of(wait));
         for (var each : due) {
             var url = Etcdctl.url(each.getKey().address(), cluster);
-            ops.add(NeededOps.command(
-                    etcdctl.command(url, "--command-timeout=20m", "defrag"),
-                    Duration.ofMinutes(21),
-                    Map.of(status(each.getKey(), etcdctl), Op.Unsettled.UNSETTLED)));
+            ops.add(HostScript.of("etcd-defragment", each.getKey().name())
+                    .defining("etcdctl", etcdctl.command(url))
+                    .attached(Duration.ofMinutes(21), Map.of(status(each.getKey(), etcdctl), Op.Unsettled.UNSETTLED)));
             ops.add(wait);
         }
         return Decision.change(

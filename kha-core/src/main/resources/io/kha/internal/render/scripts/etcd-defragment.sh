@@ -1,0 +1,3 @@
+# plan: defragment the database of etcd's member $1
+# kha defines etcdctl for that member. By itself, etcdctl would give up after five seconds.
+etcdctl --command-timeout=20m defrag || fail "the member $1 was not defragmented"
