@@ -27,6 +27,7 @@
     <module>kha-core</module>
     <module>kha-ssh</module>
     <module>kha-k8s</module>
+    <module>kha-cli</module>
     <module>kha-examples</module>
   </modules>
 

@@ -52,7 +52,7 @@ build() { # [tests]
   [ -z "${1:-}" ] || kinds=(main tests) skip=-DskipTests
   if changed "${kinds[-1]}"; then
     build_begins
-    quietly "building kha" "$root/target/build.log" mvn -B -f "$root/pom.xml" "$skip" -Dspotless.check.skip package
+    quietly "building kha" "$root/target/build.log" mvn -B -f "$root/pom.xml" "$skip" -Dspotless.check.skip -Dkha.jar.skip package
     build_ended "${kinds[@]}"
   fi
   classpath=$root/kha-examples/target/classes:$(cat "$root/kha-examples/target/classpath")

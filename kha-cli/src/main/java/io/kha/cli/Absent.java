@@ -1,0 +1,19 @@
+package io.kha.cli;
+
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** The hosts that a plan may do without. */
+final class Absent {
+    @Option(
+            names = "--absent",
+            paramLabel = "HOST",
+            split = ",",
+            description = "Go on without these hosts if they do not answer.")
+    private List<String> hosts = new ArrayList<>();
+
+    String[] names() {
+        return hosts.toArray(String[]::new);
+    }
+}

@@ -1,0 +1,42 @@
+package io.kha.cli;
+
+import io.kha.Definition;
+import io.kha.Host;
+import io.kha.Kha;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "adopt",
+        description = "Writes the definition of a cluster that kubeadm made. Changes nothing there.",
+        footer = {"%nExample:", "  kha adopt 10.0.0.11 --file prod.yaml"})
+final class Adopt extends Subcommand {
+    @Parameters(paramLabel = "MASTER", description = "The address of any master.")
+    private String master = "";
+
+    @Option(names = "--port", paramLabel = "N", description = "The port of sshd on the hosts. Default: 22.")
+    private int port = 22;
+
+    @Mixin
+    private Login login = new Login();
+
+    @Override
+    public Integer call() throws IOException {
+        if (Files.exists(file)) {
+            throw new FileAlreadyExistsException(file.toString());
+        }
+        try (var kha = Kha.over(terminal().hosts().apply(login, terminal().environment()))) {
+            var cluster = kha.adopt(Host.of(master).port(port));
+            cluster.warnings().forEach(terminal().err()::println);
+            Files.writeString(file, Definition.toYaml(cluster), StandardOpenOption.CREATE_NEW);
+        }
+        terminal().out().println("Wrote " + file + ". Read it, then run kha plan.");
+        return Main.DONE;
+    }
+}

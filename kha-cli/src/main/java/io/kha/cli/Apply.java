@@ -1,0 +1,39 @@
+package io.kha.cli;
+
+import io.kha.Cluster;
+import io.kha.Kha;
+import io.kha.KhaException;
+import io.kha.Plan;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "apply",
+        description = "Makes the hosts what the definition says: builds, changes or upgrades.",
+        footer = {"%nExamples:", "  kha apply", "  kha apply plan.json --yes"})
+final class Apply extends ChangingCommand {
+    @Mixin
+    private Absent absent = new Absent();
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "PLAN",
+            description = "A saved plan. The apply does no more than it shows.")
+    private @Nullable Path saved;
+
+    @Override
+    boolean needsCluster() {
+        return false;
+    }
+
+    @Override
+    Plan plan(Kha kha, Cluster cluster) {
+        if (saved != null && absent.names().length > 0) {
+            throw new KhaException("a saved plan says which hosts may be absent: give --absent to kha plan");
+        }
+        return saved == null ? kha.plan(cluster, absent.names()) : Plan.read(cluster, saved);
+    }
+}

@@ -1,0 +1,49 @@
+package io.kha.cli;
+
+import io.kha.Cluster;
+import io.kha.Event;
+import io.kha.Kha;
+import io.kha.RunEvent;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "backup",
+        description = "Writes etcd's data and the cluster's keys into a new file.",
+        footer = {"%nExample:", "  kha backup prod.backup --encryption-key backup.key"})
+final class BackupCommand extends ClusterCommand {
+    @Parameters(paramLabel = "BACKUP", description = "The file to write. It has all Secrets of the cluster.")
+    private Path target = Path.of("");
+
+    @Mixin
+    private BackupKey key = new BackupKey();
+
+    @Option(
+            names = "--survivor",
+            paramLabel = "HOST",
+            description = "Read this member's disk, for when etcd's quorum is lost for good.")
+    private @Nullable String survivor;
+
+    @Override
+    void heard(RunEvent event) {
+        if (event.event() instanceof Event.Warned) {
+            terminal().err().println(event);
+        }
+    }
+
+    @Override
+    int run(Kha kha, Cluster cluster) throws IOException {
+        long size =
+                survivor == null ? kha.backup(cluster, key.at(target)) : kha.backup(cluster, key.at(target), survivor);
+        result(
+                "Wrote and checked " + target + ".",
+                () -> document(Map.of("file", target.toString(), "snapshotBytes", size)));
+        return Main.DONE;
+    }
+}

@@ -1,0 +1,22 @@
+package io.kha.cli;
+
+import io.kha.Backup;
+import io.kha.Secret;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The key with which a backup's file is encrypted. */
+final class BackupKey {
+    @Option(
+            names = "--encryption-key",
+            paramLabel = "FILE",
+            description = "A file with the backup's passphrase or random bytes. All of it counts, a line end too.")
+    private @Nullable Path key;
+
+    Backup at(Path file) throws IOException {
+        return key == null ? Backup.at(file) : Backup.at(file).encrypted(Secret.of(Files.readAllBytes(key)));
+    }
+}

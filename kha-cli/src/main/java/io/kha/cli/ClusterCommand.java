@@ -1,0 +1,66 @@
+package io.kha.cli;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kha.Cluster;
+import io.kha.Definition;
+import io.kha.Kha;
+import io.kha.RunEvent;
+import io.kha.testing.SimulatedFleet;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.function.Supplier;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** A command on the cluster that a file defines. */
+abstract class ClusterCommand extends Subcommand {
+    @Mixin
+    private Login login = new Login();
+
+    @Option(
+            names = "--simulated",
+            description = "Use hosts in memory, which last as long as this command. No real host is contacted.")
+    boolean simulated;
+
+    @Option(names = "--json", description = "Print the result as JSON, and all else to standard error.")
+    boolean json;
+
+    abstract int run(Kha kha, Cluster cluster) throws IOException;
+
+    /** Whether simulated hosts first get the cluster. */
+    boolean needsCluster() {
+        return true;
+    }
+
+    @Override
+    public final Integer call() throws IOException {
+        var cluster = Definition.read(file);
+        var hosts = simulated
+                ? SimulatedFleet.of(cluster)
+                : terminal().hosts().apply(login, terminal().environment());
+        try (var kha = Kha.over(hosts, options -> options.listener(this::heard))) {
+            if (simulated && needsCluster()) {
+                terminal().err().println("Building " + cluster.name() + " on simulated hosts first.");
+                kha.apply(kha.plan(cluster)).orThrow();
+            }
+            return run(kha, cluster);
+        }
+    }
+
+    /** Gets the events of all calls. An apply has its own listener. */
+    void heard(RunEvent event) {}
+
+    /** Where text for people goes. */
+    final PrintStream people() {
+        return json ? terminal().err() : terminal().out();
+    }
+
+    final void result(Object text, Supplier<String> document) {
+        terminal().out().println((json ? document.get() : text.toString()).stripTrailing());
+    }
+
+    /** Takes maps, lists and records. */
+    static String document(Object value) {
+        return new ObjectMapper().valueToTree(value).toPrettyString();
+    }
+}

@@ -1,0 +1,51 @@
+package io.kha.cli;
+
+import io.kha.Cluster;
+import io.kha.Kha;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "drill",
+        description = "Stops each leader of a healthy cluster, and measures the failover.",
+        footer = {"%nExamples:", "  kha drill --html drill.html", "  kha drill --parts scheduler,etcd"})
+final class DrillCommand extends ClusterCommand {
+    @Mixin
+    private Approval approval = new Approval();
+
+    @Option(
+            names = "--parts",
+            split = ",",
+            paramLabel = "PART",
+            description =
+                    "What to stop: controller-manager, scheduler, apiserver, load-balancer, keepalived, etcd. Default: all that another host can take over.")
+    private List<String> parts = new ArrayList<>();
+
+    @Option(names = "--html", paramLabel = "FILE", description = "Write the report as a page too.")
+    private @Nullable Path page;
+
+    @Override
+    int run(Kha kha, Cluster cluster) throws IOException {
+        var drill = parts.isEmpty()
+                ? kha.drill(cluster)
+                : kha.drill(cluster, options -> options.parts(parts.toArray(String[]::new)));
+        people().println(drill);
+        approval.require(terminal(), cluster.name(), false);
+        var report = Interruption.cancels(terminal().err(), cancellation -> {
+            var ended = kha.run(drill, people()::println, cancellation);
+            result(ended, ended::toJson);
+            return ended;
+        });
+        if (page != null) {
+            Files.writeString(page, report.toHtml());
+        }
+        return report.passed() ? Main.DONE : Main.DIFFERS;
+    }
+}

@@ -1,0 +1,26 @@
+package io.kha.cli;
+
+import io.kha.Definition;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+@Command(
+        name = "host-keys",
+        description = "Lists the fingerprints of hosts whose keys are unknown.",
+        footer = {"%nExample:", "  kha host-keys"})
+final class HostKeys extends Subcommand {
+    @Mixin
+    private Login login = new Login();
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var unknown = login.ssh(terminal().environment()).unknownHostKeys(Definition.read(file));
+        unknown.forEach((address, key) -> terminal().out().println(address + " " + key));
+        terminal().err().println(unknown.isEmpty() ? "The keys of all hosts are known." : """
+
+                Compare each with what this prints on the host's own console:
+                  ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
+                Then give --pin ADDRESS=SHA256:.. to kha, or log in once with ssh.""");
+        return unknown.isEmpty() ? Main.DONE : Main.DIFFERS;
+    }
+}

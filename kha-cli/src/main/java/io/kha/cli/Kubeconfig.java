@@ -1,0 +1,64 @@
+package io.kha.cli;
+
+import io.kha.Cluster;
+import io.kha.Kha;
+import io.kha.KhaException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "kubeconfig",
+        description = "Writes a kubeconfig to a file, or adds it to the one that is there.",
+        footer = {
+            "%nExamples:",
+            "  kha kubeconfig ~/.kube/config",
+            "  kha kubeconfig ada.conf --for ada --group developers --hours 8"
+        })
+final class Kubeconfig extends ClusterCommand {
+    @Parameters(paramLabel = "KUBECONFIG", description = "The file to write.")
+    private Path target = Path.of("");
+
+    @ArgGroup(exclusive = false)
+    private @Nullable Person person;
+
+    static final class Person {
+        @Option(
+                names = "--for",
+                required = true,
+                paramLabel = "NAME",
+                description = "Make one for this person, and not for an administrator.")
+        private String name = "";
+
+        @Option(names = "--group", paramLabel = "NAME", description = "A group of the person.")
+        private List<String> groups = new ArrayList<>();
+
+        @Option(names = "--hours", paramLabel = "N", description = "How long it is valid. Default: 24.")
+        private int hours = 24;
+    }
+
+    @Override
+    int run(Kha kha, Cluster cluster) {
+        if (simulated && Files.exists(target)) {
+            throw new KhaException(
+                    target + " exists, and a simulated cluster must not replace a real one there: name a new file");
+        }
+        var access = person == null
+                ? kha.access(cluster)
+                : kha.access(
+                        cluster, person.name, Duration.ofHours(person.hours), person.groups.toArray(String[]::new));
+        var context = access.writeTo(target);
+        result(
+                "Wrote " + target + ". Try:\n  kubectl --kubeconfig " + target + " --context " + context + " get nodes",
+                () -> document(Map.of("file", target.toString(), "context", context)));
+        return Main.DONE;
+    }
+}

@@ -1,0 +1,122 @@
+package io.kha.cli;
+
+import io.kha.KhaException;
+import io.kha.transport.TransportException;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintWriter;
+import java.nio.charset.Charset;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.NoSuchFileException;
+import java.util.NoSuchElementException;
+import java.util.Objects;
+import java.util.stream.Stream;
+import picocli.AutoComplete;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/** Starts the command, and turns what goes wrong into a message and an exit code. */
+@Command(
+        name = "kha",
+        scope = CommandLine.ScopeType.INHERIT,
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        abbreviateSynopsis = true,
+        description = "Builds and keeps highly available Kubernetes clusters on Linux hosts, over SSH.",
+        footer = {
+            "%nExamples:",
+            "  kha init                   write a definition to cluster.yaml",
+            "  kha apply --simulated      build it on hosts in memory",
+            "  kha apply --user ubuntu    build it on your hosts",
+            "  kha plan --help            the options of a command",
+            "%nExit codes: 0 all is as defined, 1 an error, 2 there are changes or findings."
+        })
+public final class Main {
+    static final int DONE = 0;
+    static final int FAILED = 1;
+    static final int DIFFERS = 2;
+
+    private Main() {}
+
+    /** Runs the command. */
+    public static void main(String[] args) {
+        System.getProperties().putIfAbsent("org.slf4j.simpleLogger.defaultLogLevel", "off");
+        var in = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
+        System.exit(run(new Terminal(in, System.out, System.err, System.getenv(), Login::ssh), args));
+    }
+
+    static int run(Terminal terminal, String... args) {
+        var line = new CommandLine(new Main());
+        Stream.of(
+                        new Init(),
+                        new HostKeys(),
+                        new PlanCommand(),
+                        new Apply(),
+                        new Verify(),
+                        new Status(),
+                        new Kubeconfig(),
+                        new DrillCommand(),
+                        new BackupCommand(),
+                        new Snapshots(),
+                        new Restore(),
+                        new Rotate(),
+                        new Reset(),
+                        new Adopt(),
+                        new Diagnose(),
+                        new TakeOver())
+                .forEach(command -> line.addSubcommand(command.in(terminal)));
+        var completion = new CommandLine(new AutoComplete.GenerateCompletion());
+        line.addSubcommand("completion", completion);
+        completion
+                .getCommandSpec()
+                .usageMessage()
+                .description("Prints the script that completes commands in bash and zsh.")
+                .footer("%nExample:", "  source <(kha completion)");
+        line.getCommandSpec()
+                .version("kha "
+                        + Objects.requireNonNullElse(
+                                Main.class.getPackage().getImplementationVersion(), "from its sources"));
+        line.getSubcommands().values().forEach(command -> command.getCommandSpec()
+                .version(line.getCommandSpec().version()));
+        return line.setOut(new PrintWriter(terminal.out(), true, Charset.defaultCharset()))
+                .setErr(new PrintWriter(terminal.err(), true, Charset.defaultCharset()))
+                .setExpandAtFiles(false)
+                .setParameterExceptionHandler(Main::misused)
+                .setExecutionExceptionHandler((e, command, parsed) -> failed(e, terminal))
+                .execute(args);
+    }
+
+    /** picocli's own code for this is 2, which here means changes. */
+    private static int misused(CommandLine.ParameterException e, String[] args) {
+        var command = e.getCommandLine();
+        if (args.length == 0) {
+            command.usage(command.getErr());
+        } else {
+            command.getErr().println(e.getMessage());
+            CommandLine.UnmatchedArgumentException.printSuggestions(e, command.getErr());
+            command.getErr().println("See " + command.getCommandSpec().qualifiedName() + " --help");
+        }
+        return FAILED;
+    }
+
+    private static int failed(Exception e, Terminal terminal) {
+        if (e instanceof FileAlreadyExistsException) {
+            terminal.err().println(e.getMessage() + " exists, and kha does not overwrite it: name another file");
+        } else if (e instanceof NoSuchFileException) {
+            terminal.err().println("no such file or folder: " + e.getMessage());
+        } else if (e instanceof AccessDeniedException) {
+            terminal.err().println("this user may not use " + e.getMessage());
+        } else if (e instanceof KhaException
+                || e instanceof TransportException
+                || e instanceof IllegalArgumentException
+                || e instanceof NoSuchElementException
+                || e instanceof IOException) {
+            terminal.err().println(e.getMessage());
+        } else {
+            e.printStackTrace(terminal.err()); // a defect of kha
+        }
+        return FAILED;
+    }
+}

@@ -1,0 +1,62 @@
+package io.kha.cli;
+
+import io.kha.Cluster;
+import io.kha.Kha;
+import io.kha.KhaException;
+import io.kha.Plan;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "restore",
+        description = "Takes the cluster back to a backup or a snapshot.",
+        footer = {"%nExamples:", "  kha restore prod.backup --encryption-key backup.key", "  kha restore --undo"})
+final class Restore extends ChangingCommand {
+    @Mixin
+    private Absent absent = new Absent();
+
+    @Mixin
+    private BackupKey key = new BackupKey();
+
+    @Parameters(arity = "0..1", paramLabel = "BACKUP", description = "A file that kha backup wrote.")
+    private @Nullable Path backup;
+
+    @Option(names = "--snapshot", paramLabel = "HOST:NAME", description = "A snapshot that kha snapshots lists.")
+    private @Nullable String snapshot;
+
+    @Option(names = "--undo", description = "Go back to the data from before the last restore.")
+    private boolean undo;
+
+    @Override
+    boolean needsCluster() {
+        return backup == null;
+    }
+
+    @Override
+    Plan plan(Kha kha, Cluster cluster) throws IOException {
+        if (Stream.of(backup != null, snapshot != null, undo)
+                        .filter(given -> given)
+                        .count()
+                != 1) {
+            throw new KhaException("name one thing to restore: a backup's file, --snapshot or --undo");
+        }
+        if (backup != null) {
+            return kha.restore(cluster, key.at(backup), absent.names());
+        }
+        if (undo) {
+            return kha.undoRestore(cluster, absent.names());
+        }
+        var kept = kha.snapshots(cluster).stream()
+                .filter(each -> Snapshots.name(each).equals(snapshot))
+                .findFirst()
+                .orElseThrow(() -> new KhaException(
+                        "no host that answers has the snapshot " + snapshot + ": kha snapshots lists them"));
+        return kha.restore(cluster, kept, absent.names());
+    }
+}

@@ -1,0 +1,35 @@
+package io.kha.cli;
+
+import io.kha.Cluster;
+import io.kha.KeptSnapshot;
+import io.kha.Kha;
+import java.util.Map;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+
+@Command(
+        name = "snapshots",
+        description = "Lists the snapshots of etcd that the hosts have, the newest first.",
+        footer = {"%nExample:", "  kha snapshots"})
+final class Snapshots extends ClusterCommand {
+    /** Members may have snapshots of the same name. */
+    static String name(KeptSnapshot snapshot) {
+        return snapshot.master().name() + ":" + snapshot.name();
+    }
+
+    @Override
+    int run(Kha kha, Cluster cluster) {
+        var all = kha.snapshots(cluster);
+        result(
+                all.isEmpty()
+                        ? "The hosts that answer have no snapshot."
+                        : all.stream()
+                                .map(each -> each.taken() + "  " + name(each))
+                                .collect(Collectors.joining("\n")),
+                () -> document(all.stream()
+                        .map(each ->
+                                Map.of("name", name(each), "taken", each.taken().toString()))
+                        .toList()));
+        return Main.DONE;
+    }
+}

@@ -1,0 +1,18 @@
+package io.kha.cli;
+
+import io.kha.Cluster;
+import io.kha.Kha;
+import picocli.CommandLine.Command;
+
+@Command(
+        name = "status",
+        description = "Shows nodes, leaders, etcd and certificates.",
+        footer = {"%nExample:", "  kha status --json"})
+final class Status extends ClusterCommand {
+    @Override
+    int run(Kha kha, Cluster cluster) {
+        var status = kha.status(cluster);
+        result(status, status::toJson);
+        return Main.DONE;
+    }
+}

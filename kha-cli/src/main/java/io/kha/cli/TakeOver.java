@@ -1,0 +1,26 @@
+package io.kha.cli;
+
+import io.kha.Cluster;
+import io.kha.Kha;
+import java.io.IOException;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+@Command(
+        name = "take-over",
+        description = "Stops another run of kha that holds the cluster's hosts.",
+        footer = {"%nExample:", "  kha take-over"})
+final class TakeOver extends ClusterCommand {
+    @Mixin
+    private Approval approval = new Approval();
+
+    @Override
+    int run(Kha kha, Cluster cluster) throws IOException {
+        people().println("Any other run on the hosts of " + cluster.name() + " will fail at its next write.");
+        approval.require(terminal(), cluster.name(), false);
+        kha.takeOver(cluster);
+        result("No other run holds the hosts now.", () -> document(Map.of("outcome", "taken-over")));
+        return Main.DONE;
+    }
+}

@@ -1,0 +1,19 @@
+package io.kha.cli;
+
+import io.kha.transport.Transport;
+import java.io.BufferedReader;
+import java.io.PrintStream;
+import java.util.Map;
+import java.util.function.BiFunction;
+
+/**
+ * What a command has of the world around it.
+ *
+ * @param hosts gives the way to real hosts, for the options and the environment
+ */
+record Terminal(
+        BufferedReader in,
+        PrintStream out,
+        PrintStream err,
+        Map<String, String> environment,
+        BiFunction<Login, Map<String, String>, ? extends Transport> hosts) {}

@@ -1,0 +1,27 @@
+# A cluster for kha. "kha plan" shows what it would take to get there, and
+# "kha apply" does it. Add --simulated to try either without any host.
+name: prod
+kubernetes: 1.36.2
+
+# Hosts by address or DNS name, or as {name: m1, address: 10.0.0.11, port: 22}.
+# With three masters, the cluster outlives the loss of one.
+masters: [10.0.0.11, 10.0.0.12, 10.0.0.13]
+workers: [10.0.0.21, 10.0.0.22]
+# mastersRunPods: true
+
+# How nodes reach the API. A proxy on every node works in any network.
+# For one address that moves between the masters, write {vip: 10.0.0.10}.
+endpoint: nodeProxy
+
+# The pods' addresses, which must not overlap with those of the hosts.
+network: {flannel: 10.244.0.0/16}
+
+# kubeadm runs etcd on the masters.
+etcd: {stacked: true}
+
+# The source of Kubernetes' packages: write the address of your mirror here.
+# For pkgs.k8s.io, write "key: {file: kubernetes.asc}" instead, after
+#   curl -fsSLo kubernetes.asc https://pkgs.k8s.io/core:/stable:/v1.37/deb/Release.key
+programs:
+  apt:
+    uri: https://packages.example.org/k8s

@@ -1,0 +1,159 @@
+package io.kha.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kha.Definition;
+import io.kha.Hosts;
+import io.kha.testing.SimulatedFleet;
+import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands as a user types them, on simulated hosts that outlast each command. bin/test also starts the jar. */
+class MainTest {
+    private final SimulatedFleet fleet = SimulatedFleet.of(Hosts.range("10.0.0.11", 12));
+
+    @TempDir
+    private Path folder;
+
+    private record Ran(String out, String err) {
+        Ran says(String... words) {
+            Stream.of(words).forEach(word -> assertTrue((out + err).contains(word), this::toString));
+            return this;
+        }
+
+        JsonNode json() throws IOException {
+            return new ObjectMapper().readTree(out);
+        }
+    }
+
+    private Ran kha(int exit, String line) {
+        return kha(exit, line, "");
+    }
+
+    /** A word that begins with ./ is a file in the test's folder. */
+    private Ran kha(int exit, String line, String typed) {
+        var out = new ByteArrayOutputStream();
+        var err = new ByteArrayOutputStream();
+        var words = Stream.of((line.matches("(|completion|.*--help|.* -f .*)") ? line : line + " -f ./cluster.yaml")
+                        .split(" ", -1))
+                .filter(word -> !word.isEmpty())
+                .map(word -> word.startsWith("./") ? folder.resolve(word).toString() : word);
+        int code = Main.run(
+                new Terminal(
+                        new BufferedReader(new StringReader(typed)),
+                        new PrintStream(out, true, UTF_8),
+                        new PrintStream(err, true, UTF_8),
+                        Map.of(),
+                        (login, environment) -> fleet),
+                words.toArray(String[]::new));
+        var ran = new Ran(out.toString(UTF_8), err.toString(UTF_8));
+        assertEquals(exit, code, () -> line + ": " + ran);
+        assertFalse(ran.err.contains("\tat "), ran.err);
+        return ran;
+    }
+
+    @Test
+    void aClustersLife() throws IOException {
+        kha(0, "init");
+        kha(2, "plan --out ./plan.json").says("changes on 5 hosts");
+        kha(1, "apply").says("nobody answered", "--yes");
+        kha(1, "apply", "no\n").says("Nothing was changed");
+        assertEquals(List.of(), fleet.log());
+        assertEquals(
+                "applied",
+                kha(0, "apply ./plan.json --json", "yes\n")
+                        .json()
+                        .path("outcome")
+                        .asText());
+        kha(0, "plan").says("no changes");
+        assertEquals(0, kha(0, "apply --json").json().path("changes").asInt(-1));
+        assertTrue(kha(0, "verify --json").json().path("healthy").asBoolean());
+        assertEquals(5, kha(0, "status --json").json().path("hosts").size());
+        kha(0, "kubeconfig ./config").says("--context kubernetes-admin@");
+        kha(0, "kubeconfig ./config --for ada --group developers").says("--context ada@prod");
+        kha(0, "adopt 10.0.0.11 -f ./found.yaml");
+        assertEquals(2, Definition.read(folder.resolve("found.yaml")).workers().size());
+        kha(0, "drill --yes --parts scheduler --html ./drill.html").says("scheduler");
+        assertTrue(Files.size(folder.resolve("drill.html")) > 0);
+        kha(0, "take-over --yes");
+
+        Files.writeString(folder.resolve("key"), "a passphrase");
+        kha(0, "backup ./backup --encryption-key ./key");
+        kha(1, "restore ./backup --confirm prod").says("encrypted");
+        kha(1, "restore ./backup --encryption-key ./key --yes").says("--confirm prod");
+        kha(0, "restore ./backup --encryption-key ./key", "prod\n");
+        var kept = kha(0, "snapshots --json").json().at("/0/name").asText();
+        kha(1, "restore --snapshot " + kept, "yes\n").says("Type the cluster's name");
+        kha(1, "restore --undo").says("Type the cluster's name");
+        kha(1, "rotate trust-both front-proxy-ca").says("rotation", "--yes");
+
+        fleet.crash(fleet.host("ip-10-0-0-22"));
+        kha(2, "verify").says("ip-10-0-0-22");
+        assertEquals(
+                "refused", kha(1, "apply --yes --json").json().path("outcome").asText());
+        kha(0, "diagnose ./ticket.zip").says("ip-10-0-0-22");
+        kha(1, "reset --cluster --absent ip-10-0-0-22 --confirm test").says("the definition is that of prod");
+        kha(0, "reset --cluster --absent ip-10-0-0-22 --confirm prod");
+        assertFalse(
+                fleet.host("ip-10-0-0-11").file("/etc/kubernetes/admin.conf").exists());
+    }
+
+    @Test
+    void mistakesEndWithOneAndAMessage() throws IOException {
+        kha(1, "").says("Commands:", "Exit codes");
+        kha(1, "plan").says("no such file");
+        kha(0, "init");
+        kha(1, "init").says("does not overwrite");
+        kha(1, "aply").says("Did you mean", "apply");
+        kha(1, "plan --difff").says("--diff", "kha plan --help");
+        kha(1, "plan --absent nobody").says("nobody");
+        kha(1, "plan --out ./cluster.yaml").says("does not overwrite");
+        kha(1, "reset --confirm prod").says("--cluster");
+        kha(1, "restore").says("name one thing");
+        kha(1, "rotate both").says("trust-both, issue-new, distrust-old");
+        Files.writeString(folder.resolve("cluster.yaml"), "name: prod\nmaster: [10.0.0.1]\n");
+        kha(1, "plan").says("line 2", "write masters");
+        assertEquals(List.of(), fleet.log());
+    }
+
+    @Test
+    void anInventoryBecomesADefinition() {
+        for (var kind : List.of("ini", "yaml")) {
+            kha(0, "init --inventory ../kha-core/src/test/resources/inventories/" + kind + "/hosts -f ./" + kind)
+                    .says("does not take these variables");
+            assertEquals(3, Definition.read(folder.resolve(kind)).etcdMembers().size());
+        }
+    }
+
+    @Test
+    void everyCommandHasHelpWithAnExampleAndCompletion() {
+        var commands = kha(0, "--help")
+                .out
+                .replaceFirst("(?s).*Commands:\n(.*?)\n\n.*", "$1")
+                .lines()
+                .filter(line -> line.matches("  \\w.*"))
+                .map(line -> line.strip().replaceFirst(" .*", ""))
+                .toList();
+        assertEquals(17, commands.size());
+        var completion = kha(0, "completion");
+        for (var command : commands) {
+            kha(0, command + " --help").says("Example", "kha " + command);
+            completion.says("_picocli_kha_" + command.replace("-", ""));
+        }
+    }
+}
