@@ -19,6 +19,7 @@ class ServingDefinitionTest {
             .masters("10.0.0.1")
             .workers(Host.of("w1", "10.0.0.2"))
             .network(Cni.flannel("10.244.0.0/16"))
+            .programs(Programs.present())
             .pki(p -> p.kubeletServingCertificates(true).renewBefore(Duration.ofDays(20))));
 
     private static List<String> refused(Consumer<Cluster.Builder> change) {
