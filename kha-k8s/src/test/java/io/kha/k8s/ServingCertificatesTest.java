@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.DualStack;
 import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Definition;
@@ -191,6 +192,22 @@ class ServingCertificatesTest {
         var moved = cluster.with(c -> c.workers(Host.of(WORKER.name(), "10.0.0.45")));
         Converged.to(kha, moved);
         assertEquals(Set.of(WORKER.name(), "10.0.0.44", "10.0.0.45"), Set.copyOf(LeafCheck.names(certificate(WORKER))));
+    }
+
+    @Test
+    void aCertificateHasBothFamiliesAndFollowsTheSecondAddress() {
+        var six = DualStack.of("fd00:10:244::/56", "fd00:10:96::/112").address(MASTER.name(), "fd00::1");
+        var cluster = signed(Layout.STACKED.cluster(folder), true).with(c -> c.masters(MASTER)
+                .workers(List.of())
+                .mastersRunPods(true)
+                .dualStack(six));
+        fleet = SimulatedFleet.of(cluster);
+        kha = Built.kha(fleet);
+        kha.apply(kha.plan(cluster)).orThrow();
+        assertEquals(Set.of(MASTER.name(), MASTER.address(), "fd00::1"), Set.copyOf(LeafCheck.names(certificate(MASTER))));
+        on(MASTER).addAddress("fd00::2");
+        Converged.to(kha, cluster.with(c -> c.dualStack(six.address(MASTER.name(), "fd00::2"))));
+        says(LeafCheck.names(certificate(MASTER)), "fd00::2");
     }
 
     @Test
