@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.DualStack;
 import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Definition;
+import io.kha.DualStack;
 import io.kha.Endpoint;
 import io.kha.Host;
 import io.kha.Hosts;
@@ -204,7 +204,8 @@ class ServingCertificatesTest {
         fleet = SimulatedFleet.of(cluster);
         kha = Built.kha(fleet);
         kha.apply(kha.plan(cluster)).orThrow();
-        assertEquals(Set.of(MASTER.name(), MASTER.address(), "fd00::1"), Set.copyOf(LeafCheck.names(certificate(MASTER))));
+        assertEquals(
+                Set.of(MASTER.name(), MASTER.address(), "fd00::1"), Set.copyOf(LeafCheck.names(certificate(MASTER))));
         on(MASTER).addAddress("fd00::2");
         Converged.to(kha, cluster.with(c -> c.dualStack(six.address(MASTER.name(), "fd00::2"))));
         says(LeafCheck.names(certificate(MASTER)), "fd00::2");
