@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Addon;
 import io.kha.Addons;
+import io.kha.Backup;
 import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Definition;
@@ -193,6 +194,21 @@ public class ManifestsTest {
     }
 
     @Test
+    void aRestoreEndsWithWhatTheDefinitionHas_andTheNextPlanRemovesTheRest(@TempDir Path folder) {
+        var backup = Backup.at(folder.resolve("backup"));
+        var then = with(maps("a", "one")).with(c -> c.dns(d -> d.zone("corp.example", "10.1.0.2")));
+        Converged.to(kha, then);
+        kha.backup(then, backup);
+        var now = with(maps("b", "two")).with(c -> c.dns(d -> d.replicas(3)));
+        Converged.to(kha, now);
+
+        kha.apply(kha.restore(now, backup)).orThrow();
+        assertTrue(exists(MAPS + "one") && exists(MAPS + "two"));
+        assertEquals(List.of("a", "default/ConfigMap/one"), lost(Converged.to(kha, now)));
+        assertFalse(fleet.ask("GET", "/api/v1/namespaces/kube-system/configmaps/coredns", "", "").body().contains("corp"));
+    }
+
+    @Test
     void anObjectThatMovesStays_andDroppedOnesGoHoweverManyTheyAre() {
         var many = IntStream.range(0, 30).mapToObj(i -> "map-" + i).toArray(String[]::new);
         Converged.to(kha, with(maps("a", many), maps("b", "own")));
@@ -206,6 +222,21 @@ public class ManifestsTest {
         assertTrue(exists(MAPS + "map-1"), "it is no longer kha's");
         assertFalse(exists(MAPS + "own") || exists(MAPS + "map-29"));
         assertEquals(List.of("b", "default/ConfigMap/map-0"), lost(Converged.to(kha, PLAIN)));
+    }
+
+    @Test
+    void aKindThatAnEarlierAddonIsToBringIsWaitedFor() {
+        var cluster = with(
+                maps("operator", "one"),
+                Manifests.of("issuers", "{apiVersion: certs.example/v1, kind: ClusterIssuer, metadata: {name: own}}"));
+        says(
+                assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(cluster))),
+                "an earlier add-on has defined clusterissuers.certs.example");
+        fleet.ask("POST", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", "application/json", """
+                {metadata: {name: clusterissuers.certs.example},
+                 spec: {group: certs.example, scope: Cluster, names: {kind: ClusterIssuer, plural: clusterissuers}}}""");
+        Converged.to(kha, cluster);
+        assertTrue(exists("/apis/certs.example/v1/clusterissuers/own"));
     }
 
     @Test
