@@ -205,7 +205,9 @@ public class ManifestsTest {
         kha.apply(kha.restore(now, backup)).orThrow();
         assertTrue(exists(MAPS + "one") && exists(MAPS + "two"));
         assertEquals(List.of("a", "default/ConfigMap/one"), lost(Converged.to(kha, now)));
-        assertFalse(fleet.ask("GET", "/api/v1/namespaces/kube-system/configmaps/coredns", "", "").body().contains("corp"));
+        assertFalse(fleet.ask("GET", "/api/v1/namespaces/kube-system/configmaps/coredns", "", "")
+                .body()
+                .contains("corp"));
     }
 
     @Test
