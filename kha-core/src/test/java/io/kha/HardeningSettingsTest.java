@@ -66,7 +66,7 @@ class HardeningSettingsTest {
         assertEquals(
                 "restricted", plugins.at("/1/configuration/defaults/enforce").asText());
         assertEquals(
-                "[\"kube-system\",\"monitoring\",\"net\"]",
+                "[\"kube-system\",\"net\",\"monitoring\"]",
                 plugins.at("/1/configuration/exemptions/namespaces").toString());
     }
 

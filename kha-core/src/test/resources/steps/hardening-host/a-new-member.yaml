@@ -1,6 +1,6 @@
 cluster: {hardening: cis}
 given:
-  m1: {commands: {getent *: {exit: 2}}}
+  m1: {units: {kubelet.service: enabled}, commands: {getent *: {exit: 2}}}
 expect:
   change: the host is not hardened
   ops:

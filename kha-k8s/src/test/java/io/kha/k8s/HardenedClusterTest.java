@@ -83,10 +83,11 @@ class HardenedClusterTest extends WithSnapshots {
         membersAre("etcd", "0640");
     }
 
-    @Test
-    void aBackupComesToBareHosts() {
+    @ParameterizedTest
+    @ValueSource(strings = {"stacked", "binaries"})
+    void aBackupComesToBareHosts(String layout) {
         cluster = hardened();
-        build("stacked");
+        build(layout);
         var backup = newFile();
         kha.backup(cluster, backup);
         kha.close();

@@ -1,5 +1,6 @@
 package io.kha.internal.model;
 
+import java.util.LinkedHashSet;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -48,8 +49,8 @@ final class PodSecurity {
         // Only pods are refused. The warning tells who makes a Deployment that its pods will be.
         var defaults = configuration.putObject("defaults");
         Stream.of("enforce", "warn", "audit").forEach(mode -> defaults.put(mode, hardening.podSecurity()));
-        var exempt = ofInfrastructure(draft);
-        exempt.add("kube-system");
+        var exempt = new LinkedHashSet<>(List.of("kube-system"));
+        exempt.addAll(ofInfrastructure(draft));
         exempt.addAll(hardening.exempt());
         exempt.forEach(configuration.putObject("exemptions").putArray("namespaces")::add);
         return document.toPrettyString().replace(System.lineSeparator(), "\n");

@@ -99,7 +99,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         if (!claim.isEmpty()) {
             losses.add(Problem.warning(
                     claim,
-                    "kha keeps the cluster already, and a VIP, nginx's settings, a network, programs, encryption keys, a proxy, logins, a timer with its snapshots, add-ons and settings of the DNS are not read back; an apply removes the last five",
+                    "kha keeps the cluster already, and a VIP, nginx's settings, a network, programs, encryption keys, hardening, a proxy, logins, a timer with its snapshots, add-ons and settings of the DNS are not read back; an apply removes the last five, and runs a hardened etcd as root again",
                     "use the cluster's own definition if you have it"));
         }
         var cluster = FoundDefinition.of(

@@ -47,6 +47,7 @@ public final class HostHardened extends NamedStep {
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<>(Drift.reads(scope.host(), scope.cluster()));
         reads.addAll(Roles.reads());
+        reads.add(new Read.Unit(Names.KUBELET));
         reads.addAll(List.of(NOTE, Read.text(HardenedFiles.DROP_IN), Read.file(Notes.ETCD_FORMED), UNFINISHED.read()));
         if (scope.cluster().etcdMembers().contains(scope.host())) {
             reads.addAll(List.of(GROUP, USER));
@@ -95,7 +96,9 @@ public final class HostHardened extends NamedStep {
             var dropIn =
                     new ArrayList<>(NeededOps.text(seen, HardenedFiles.DROP_IN, HardenedFiles.dropIn(cluster, host)));
             if (!dropIn.isEmpty() || seen.get(UNFINISHED.read()).exists()) {
+                if (seen.unit(Names.KUBELET).exists()) { // a unit that comes later is read with its drop-ins
                 dropIn.add(new Op.Unit(Names.KUBELET, Op.Unit.Action.RELOAD));
+}
                 ops.addAll(UNFINISHED.around(dropIn));
             }
         }
