@@ -1,6 +1,5 @@
 package io.kha.internal.model;
 
-import java.util.LinkedHashSet;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -9,6 +8,7 @@ import io.kha.Chart;
 import io.kha.CloudProvider;
 import io.kha.Cni;
 import io.kha.Hardening;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;

@@ -97,8 +97,8 @@ public final class HostHardened extends NamedStep {
                     new ArrayList<>(NeededOps.text(seen, HardenedFiles.DROP_IN, HardenedFiles.dropIn(cluster, host)));
             if (!dropIn.isEmpty() || seen.get(UNFINISHED.read()).exists()) {
                 if (seen.unit(Names.KUBELET).exists()) { // a unit that comes later is read with its drop-ins
-                dropIn.add(new Op.Unit(Names.KUBELET, Op.Unit.Action.RELOAD));
-}
+                    dropIn.add(new Op.Unit(Names.KUBELET, Op.Unit.Action.RELOAD));
+                }
                 ops.addAll(UNFINISHED.around(dropIn));
             }
         }
