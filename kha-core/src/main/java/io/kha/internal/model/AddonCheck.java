@@ -80,7 +80,7 @@ final class AddonCheck implements Check {
 
     private static void manifests(String where, Manifests manifests, Draft draft, Findings findings) {
         timeout(where, manifests.timeout(), findings);
-        if (draft.version().filter(v -> !new Release(v).hasServerSideApply()).isPresent()) {
+        if (draft.version().filter(v -> !v.atLeast(1, 16)).isPresent()) {
             findings.error(
                     where,
                     "manifests need server-side apply, which Kubernetes has from 1.16 on",

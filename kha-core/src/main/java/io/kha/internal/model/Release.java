@@ -379,10 +379,6 @@ public record Release(Version version) {
         return since(29);
     }
 
-    public boolean hasServerSideApply() {
-        return since(16);
-    }
-
     /** Whether the cluster's DNS is the Deployment coredns, instead of kube-dns. */
     public boolean hasCoreDns() {
         return since(11);
