@@ -23,6 +23,7 @@ final class LossText {
         return switch (kind) {
             case Loss.HOST -> Plan.counted(count, "host");
             case Loss.ETCD_DATA -> "the current data of " + Plan.counted(count, "etcd member");
+            case Loss.SNAPSHOTS -> "the snapshots of " + Plan.counted(count, "etcd member");
             case Loss.POD -> Plan.counted(count, "pod");
             case Loss.EMPTY_DIR -> "the emptyDir data of " + Plan.counted(count, "workload");
             case Loss.VOLUME -> Plan.counted(count, "local volume");

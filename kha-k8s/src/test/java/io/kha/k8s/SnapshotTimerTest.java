@@ -140,6 +140,7 @@ class SnapshotTimerTest extends WithSnapshots {
         assertEquals(
                 List.of(Loss.SNAPSHOTS),
                 dropped.destroys().stream().map(Loss::kind).toList());
+        says("the snapshots of 1 etcd member", dropped.diff());
         become(dropped);
         fleet.advance(HOUR);
         assertEquals(List.of(), leftOn(0));
