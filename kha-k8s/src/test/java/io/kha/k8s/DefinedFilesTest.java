@@ -182,6 +182,14 @@ class DefinedFilesTest {
     }
 
     @Test
+    void aPlanDoesNotShowTheSecretThatATextReplaces() {
+        running(FULL);
+        for (var file : List.of(ConfigFile.secret(Secret.of("hidden-3")), ConfigFile.text("plain\n"))) {
+            assertEquals(List.of(), restarted(FULL.with(c -> c.system(s -> s.file("/etc/own/login", file)))));
+        }
+    }
+
+    @Test
     void aFileOfOthersIsNotReplacedAndAResetRemovesKhas() {
         var master = running(FULL);
         master.write("/etc/motd", "Welcome\n");

@@ -24,6 +24,7 @@ import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -113,7 +114,10 @@ public record HostUnit(UnitProgram program, Host host, Cluster cluster, Inventor
         Stream.of(Kubeadm.Component.values())
                 .filter(component -> component.name().equals(program.name()))
                 .flatMap(component -> HostFileReaders.paths(cluster, host, component).stream())
-                .forEach(file -> uses.add(seen.file(file).sha256()));
+                .forEach(file ->
+                        uses.add(Objects.requireNonNull(cluster.system().files().get(file))
+                                .content()
+                                .sha256()));
         var found = NodeFlags.Found.NOTHING;
         if (program == UnitProgram.KUBELET) {
             found = new NodeFlags.Found(

@@ -16,8 +16,8 @@ import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** Writes the files that the definition gives to hosts. It replaces no file of others, which dropping the file could not bring back. */
@@ -40,15 +40,14 @@ public final class HostFilesPlaced extends NamedStep {
     public Decision decide(Seen seen, Fleet fleet) {
         var files = fleet.cluster().system().files();
         var noted = DefinedFiles.noted(seen);
-        var changed = files.entrySet().stream()
-                .filter(file -> !seen.file(file.getKey())
-                        .sha256()
-                        .equals(file.getValue().content().sha256()))
-                .map(Map.Entry::getKey)
-                .toList();
-        var foreign = changed.stream()
-                .filter(path -> seen.file(path).exists() && !noted.contains(path))
-                .toList();
+        var changed = new ArrayList<String>();
+        var foreign = new ArrayList<String>();
+        files.forEach((path, file) -> {
+            var has = seen.get(DefinedFiles.read(path, file));
+            if (!has.sha256().equals(file.content().sha256())) {
+                (has.exists() && !noted.contains(path) ? foreign : changed).add(path);
+            }
+        });
         if (!foreign.isEmpty()) {
             return Decision.refused(
                     seen.host().name(),

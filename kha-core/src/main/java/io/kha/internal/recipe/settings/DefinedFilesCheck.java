@@ -62,7 +62,7 @@ public final class DefinedFilesCheck extends NamedCheck {
             var seen = fleet.seen(host);
             DefinedFiles.of(host, cluster).forEach((path, file) -> {
                 if (!DefinedFiles.written(seen, path, file).isEmpty()) {
-                    var how = seen.file(path).exists()
+                    var how = seen.get(DefinedFiles.read(path, file)).exists()
                             ? " has another content, mode or owner than defined"
                             : " is missing";
                     findings.add(error(host.name(), path + how, "apply the cluster"));

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.state;
 import io.kha.Cluster;
 import io.kha.ConfigFile;
 import io.kha.Host;
+import io.kha.Secret;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.render.ControlPlaneFiles;
@@ -40,9 +41,12 @@ public final class DefinedFiles {
 
     public static List<Read<?>> reads(Map<String, ConfigFile> files) {
         var reads = new ArrayList<Read<?>>(files.isEmpty() ? List.of() : List.of(NOTE));
-        files.forEach(
-                (path, file) -> reads.add(file.content() instanceof Content.Text ? Read.text(path) : Read.file(path)));
+        files.forEach((path, file) -> reads.add(read(path, file)));
         return reads;
+    }
+
+    public static Read.File read(String path, ConfigFile file) {
+        return file.content() instanceof Content.Text ? Read.text(path) : Read.file(path);
     }
 
     /** The files of hosts and the folders of the control plane that kha has written. */
@@ -69,7 +73,12 @@ public final class DefinedFiles {
 
     /** Writes a file unless the host has it with this content and mode. */
     public static List<Op> written(Seen seen, String path, ConfigFile file) {
-        return NeededOps.file(seen, path, file.mode(), file.content());
+        var ops = NeededOps.file(seen, path, file.mode(), file.content());
+        // The earlier content may have been a secret, which the difference in a plan would show.
+        return ops.isEmpty() || !seen.get(read(path, file)).mode().endsWith("0")
+                ? ops
+                : List.of(NeededOps.written(
+                        path, file.mode(), Content.of(Secret.of(file.content().inline()))));
     }
 
     /** Notes and writes files. */
