@@ -49,6 +49,13 @@ record ChangeScripts(SimulatedHost host) {
         }
     }
 
+    void upgradeAddons(byte[] script) {
+        if (document(script, "InitConfiguration").has("patches")) {
+            throw new OpFailure(1, "CoreDNS cannot be given its rights: invalid Yaml document separator");
+        }
+        List.of("kube-proxy", "coredns").forEach(new KubeadmAddons(host)::setImage);
+    }
+
     void restoreAddons() {
         var documents = host.text(Names.INIT_DOCUMENT);
         new KubeadmAddons(host).upload(document(documents, "ClusterConfiguration"));

@@ -25,7 +25,7 @@ final class HostScripts implements Program {
             case "helm-objects" -> HelmScripts.objects(host, arguments);
             case "uncordon" -> cordon(host, false);
             case "upgrade" -> new KubeadmUpgrade(host).upgrade(arguments);
-            case "upgrade-addons" -> List.of("kube-proxy", "coredns").forEach(new KubeadmAddons(host)::setImage);
+            case "upgrade-addons" -> new ChangeScripts(host).upgradeAddons(input);
             case "forget-cgroup-driver" -> new KubeadmUpgrade(host).forgetCgroupDriver();
             case "etcd-servers" -> new ChangeScripts(host).manifest(input, "kube-apiserver");
             case "renew" -> {

@@ -14,13 +14,19 @@ import io.kha.Oidc;
 import io.kha.Progress;
 import io.kha.Secret;
 import io.kha.Version;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -29,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("proof")
 @Tag("kept")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LoginsTest extends OnTheLab {
     private static final String GATEWAY = "192.168.60.1";
     private static final String STATIC_TOKEN = "f3b1c0de5eed4a11";
@@ -60,6 +67,8 @@ class LoginsTest extends OnTheLab {
               claimMappings: {username: {claim: sub, prefix: "second:"}, groups: {claim: groups, prefix: "second:"}}
             """;
 
+    private TokenServer issuer;
+
     private static Cluster defined(Lab lab, int masters, String cpu) {
         var all = lab.stacked(lab.cluster());
         var patch = "spec: {containers: [{name: %s, resources: {requests: {cpu: " + cpu + "}}}]}";
@@ -80,7 +89,7 @@ class LoginsTest extends OnTheLab {
                                         + "}]"))));
     }
 
-    private static Cluster structured(Cluster cluster, TokenServer issuer) {
+    private Cluster structured(Cluster cluster) {
         return cluster.with(c -> c.kubeadm(k -> k.authenticationConfig(
                 AUTHENTICATION.formatted(issuer.url(), issuer.certificate().replace("\n", "\\n")))));
     }
@@ -121,8 +130,7 @@ class LoginsTest extends OnTheLab {
         assertTrue(text.contains(words), text);
     }
 
-    private void isInForce(Cluster wanted, TokenServer issuer, String prefix, String cpu)
-            throws GeneralSecurityException {
+    private void isInForce(Cluster wanted, String prefix, String cpu) throws GeneralSecurityException {
         var token = issuer.token("lab");
         for (var master : wanted.masters()) {
             // An apiserver asks the issuer ten seconds after its start.
@@ -154,37 +162,52 @@ class LoginsTest extends OnTheLab {
                 "violates PodSecurity");
     }
 
+    @BeforeAll
+    void startIssuer(@TempDir Path folder) throws IOException, GeneralSecurityException {
+        issuer = new TokenServer(GATEWAY, folder);
+    }
+
+    @AfterAll
+    void stopIssuer() {
+        issuer.close();
+    }
+
     @Test
-    void tokensLogInAndPatchesHoldAtEveryMaster(@TempDir Path folder) throws Exception {
-        try (var issuer = new TokenServer(GATEWAY, folder)) {
-            var first = defined(lab, 1, "101m")
-                    .with(c -> c.kubeadm(k -> k.oidc(Oidc.issuer(issuer.url())
-                            .clientId("lab")
-                            .ca(issuer.certificate())
-                            .usernamePrefix("first:")
-                            .groupsClaim("groups")
-                            .groupsPrefix("first:"))));
-            reach(first);
-            isInForce(first, issuer, "first:", "101m");
-            persistently(
-                    "-n",
-                    "kube-system",
-                    "run",
-                    "placed",
-                    "--image=none",
-                    "--overrides={\"spec\": {\"schedulerName\": \"second\", \"tolerations\": [{\"operator\": \"Exists\"}]}}");
-            persistently("-n", "kube-system", "wait", "pod/placed", "--for=condition=PodScheduled");
-            persistently("-n", "kube-system", "delete", "pod/placed", "--force");
+    @Order(1)
+    void theFirstMasterHasThemFromItsStart() throws GeneralSecurityException {
+        var first = defined(lab, 1, "101m")
+                .with(c -> c.kubeadm(k -> k.oidc(Oidc.issuer(issuer.url())
+                        .clientId("lab")
+                        .ca(issuer.certificate())
+                        .usernamePrefix("first:")
+                        .groupsClaim("groups")
+                        .groupsPrefix("first:"))));
+        reach(first);
+        isInForce(first, "first:", "101m");
+        persistently(
+                "-n",
+                "kube-system",
+                "run",
+                "placed",
+                "--image=none",
+                "--overrides={\"spec\": {\"schedulerName\": \"second\", \"tolerations\": [{\"operator\": \"Exists\"}]}}");
+        persistently("-n", "kube-system", "wait", "pod/placed", "--for=condition=PodScheduled");
+        persistently("-n", "kube-system", "delete", "pod/placed", "--force");
+    }
 
-            var changed = structured(defined(lab, 1, "102m"), issuer);
-            reach(changed);
-            isInForce(changed, issuer, "second:", "102m");
+    @Test
+    @Order(2)
+    void othersReplaceThemAndHoldThroughAnUpgradeAndOnALaterMaster() throws GeneralSecurityException {
+        var changed = structured(defined(lab, 1, "102m"));
+        reach(changed);
+        isInForce(changed, "second:", "102m");
 
-            var newer = labAt(Version.parse(lab.get("KHA_LAB_UPGRADES")));
-            reach(structured(defined(newer, 1, "102m"), issuer));
-            var grown = structured(defined(newer, 2, "102m"), issuer);
-            reach(grown);
-            isInForce(grown, issuer, "second:", "102m");
-        }
+        var newer = labAt(Version.parse(lab.get("KHA_LAB_UPGRADES")));
+        var upgraded = structured(defined(newer, 1, "102m"));
+        reach(upgraded);
+        isInForce(upgraded, "second:", "102m");
+        var grown = structured(defined(newer, 2, "102m"));
+        reach(grown);
+        isInForce(grown, "second:", "102m");
     }
 }

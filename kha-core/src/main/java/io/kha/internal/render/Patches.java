@@ -66,6 +66,11 @@ public final class Patches {
                 .map(files -> ControlPlaneFiles.FOLDER + "patches-" + ControlPlaneFiles.digest(files));
     }
 
+    /** The cluster for kubeadm's phases of add-ons. Given a folder of patches, they print no valid YAML. */
+    public static Cluster without(Cluster cluster) {
+        return cluster.kubeadm().patches().isEmpty() ? cluster : cluster.with(c -> c.kubeadm(k -> k.patches(Map.of())));
+    }
+
     static Map<String, ConfigFile> files(Cluster cluster) {
         var files = new TreeMap<String, ConfigFile>();
         folder(cluster)

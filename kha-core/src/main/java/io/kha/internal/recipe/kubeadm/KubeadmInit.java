@@ -11,6 +11,7 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.KubeadmDocuments;
+import io.kha.internal.render.Patches;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
@@ -121,9 +122,14 @@ public final class KubeadmInit extends NamedStep {
             return KubeadmRun.INIT.ops(seen, cluster, configuration, List.of("--skip-token-print"));
         }
         var options = List.of("--skip-token-print", "--skip-phases=addon,upload-config/kubeadm");
+        // The phases of add-ons get no patches, see Patches.without.
         var script = HostScript.of("restore-addons")
                 .restarting(seen.host(), cluster)
-                .defining("documents", List.of("cat", Names.INIT_DOCUMENT));
+                .defining(
+                        "documents",
+                        Patches.folder(cluster).isEmpty()
+                                ? List.of("cat", Names.INIT_DOCUMENT)
+                                : List.of("sed", "/^patches:$/,+1d", Names.INIT_DOCUMENT));
         var ops = new ArrayList<>(KubeadmRun.INIT.ops(seen, cluster, configuration, options));
         ops.add(ops.size() - 1, AddonScripts.of(script).attached(Duration.ofMinutes(15), Map.of()));
         return ops;

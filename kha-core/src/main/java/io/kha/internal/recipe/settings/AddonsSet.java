@@ -12,6 +12,7 @@ import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.Patches;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
 import io.kha.internal.step.PlannedFleet;
@@ -103,7 +104,7 @@ public final class AddonsSet extends SettingsStep {
                 .filter(group -> ControlPlane.existing(fleet).equals(Optional.of(seen.host())))
                 .filter(group -> group != SettingGroup.KUBE_PROXY
                         || cluster.serviceProxy().isKubeProxy())
-                .<Op>map(group -> AddonScripts.of(script("set-" + group, seen, cluster))
+                .<Op>map(group -> AddonScripts.of(script("set-" + group, seen, Patches.without(cluster)))
                         .with(List.of(String.valueOf(minutes)))
                         .detached(Duration.ofMinutes(minutes + 10), ApiLists.disturbedAnd(AddonScripts.CHANGED)))
                 .toList();

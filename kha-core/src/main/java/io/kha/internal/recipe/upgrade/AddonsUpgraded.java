@@ -7,6 +7,7 @@ import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.render.KubeadmDocuments;
+import io.kha.internal.render.Patches;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
@@ -44,7 +45,9 @@ public final class AddonsUpgraded extends NamedStep implements MaintenanceStep {
         var by = Release.of(cluster).upgradeSkipsAddons() ? "kha" : "kubeadm";
         var script = HostScript.of("upgrade-addons", "v" + cluster.kubernetes(), String.valueOf(minutes), by)
                 .restarting(seen.host(), cluster)
-                .defining("documents", List.of("printf", "%s", KubeadmDocuments.init(cluster, seen.host(), "")));
+                .defining(
+                        "documents",
+                        List.of("printf", "%s", KubeadmDocuments.init(Patches.without(cluster), seen.host(), "")));
         return Decision.change(
                 "the control plane has been upgraded",
                 AddonScripts.of(script)
