@@ -37,7 +37,6 @@ final class HostConfig {
     private static final Pattern FORWARD = Pattern.compile(
             "(?:\\S*/)?ssh(?: -q)*(?: -W \\[?%h]?:%p(?: -q)* ([^-\\s]\\S*)| ([^-\\s]\\S*)(?: -q)* -W \\[?%h]?:%p)(?: -q)*");
     private static final Pattern TOKEN = Pattern.compile("%.?|\\$\\{[^}]*}");
-    private static final String OTHERWISE = "; give this host a login of its own, with forHost(..)";
 
     private final String alias;
     private final String usualUser;
@@ -56,7 +55,8 @@ final class HostConfig {
         take(lines, null);
         for (var keyword : NOT_TAKEN) {
             line(keyword).filter(line -> !isOff(line)).ifPresent(line -> {
-                throw line.refused("kha does not take " + line.typed() + OTHERWISE);
+                throw line.refused(
+                        "kha does not take " + line.typed() + "; give kha a copy of the file without this line");
             });
         }
     }
@@ -89,7 +89,7 @@ final class HostConfig {
                 if (doubt != null) {
                     throw doubt.refused(
                             "kha takes Match only with all, host, originalhost, user and localuser, and this one decides on "
-                                    + line.typed() + OTHERWISE);
+                                    + line.typed() + "; give kha a copy of the file without this block");
                 }
                 if (keyword.equals("identityfile")) {
                     keys.add(line);
@@ -187,6 +187,10 @@ final class HostConfig {
         return line("identityagent")
                 .filter(line -> !isOff(line) && !line.value().matches("\\$?SSH_AUTH_SOCK"))
                 .map(line -> path(line, line.value().replaceFirst("^\\$(\\w+)$", "\\${$1}")));
+    }
+
+    boolean forbidsAgent() {
+        return line("identityagent").filter(HostConfig::isOff).isPresent();
     }
 
     Optional<List<Path>> knownHosts() {

@@ -41,6 +41,9 @@ final class Login {
      */
     void in(SSHClient client) throws IOException {
         LoginMethods means = means();
+        if (means.methods().isEmpty() && !means.passedOver().isEmpty()) {
+            throw refused(String.join("; ", means.passedOver()), null);
+        }
         if (means.methods().isEmpty()) {
             throw refused(
                     settings.agent == null
@@ -83,7 +86,8 @@ final class Login {
                         + (takes.isEmpty() ? "" : "; sshd takes " + String.join(", ", takes))
                         + (settings.agent != null && saysNo(inner)
                                 ? " (each key of the agent counts for MaxAuthTries: name the right key with .key(..))"
-                                : " (check that the key is in the user's ~/.ssh/authorized_keys there, and that the user may log in)"),
+                                : " (check that the key is in the user's ~/.ssh/authorized_keys there, and that the user may log in)")
+                        + (means.passedOver().isEmpty() ? "" : ". Also, " + String.join("; ", means.passedOver())),
                 e);
     }
 
@@ -106,7 +110,7 @@ final class Login {
     private LoginMethods means() throws IOException {
         try {
             return LoginMethods.of(settings, background);
-        } catch (KeyFile.UnusableException | Agent.AgentException e) {
+        } catch (KeyFile.UnusableException e) {
             throw refused(String.valueOf(e.getMessage()), null);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

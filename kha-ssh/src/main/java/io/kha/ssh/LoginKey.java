@@ -13,16 +13,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param file null if the key itself is given
  * @param itself empty if a file is given
+ * @param required whether a login fails if this key cannot be used
  */
-record LoginKey(@Nullable Path file, Secret itself) {
+record LoginKey(@Nullable Path file, Secret itself, boolean required) {
     private static final Secret NONE = Secret.of("");
 
     static LoginKey in(Path file) {
-        return new LoginKey(file, NONE);
+        return new LoginKey(file, NONE, true);
+    }
+
+    /** A key that is passed over if it cannot be used, as ssh does with those of its configuration. */
+    static LoginKey ifUsable(Path file) {
+        return new LoginKey(file, NONE, false);
     }
 
     static LoginKey of(Secret itself) {
-        return new LoginKey(null, itself);
+        return new LoginKey(null, itself, true);
     }
 
     /** The text of the key, as it was saved. */

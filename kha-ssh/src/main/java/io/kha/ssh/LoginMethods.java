@@ -2,10 +2,12 @@ package io.kha.ssh;
 
 import io.kha.Secret;
 import io.kha.internal.shell.BackgroundThreads;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import net.schmizz.sshj.userauth.keyprovider.KeyPairWrapper;
 import net.schmizz.sshj.userauth.method.AuthKeyboardInteractive;
 import net.schmizz.sshj.userauth.method.AuthMethod;
@@ -17,41 +19,40 @@ import net.schmizz.sshj.userauth.password.PasswordUtils;
 
 /**
  * The ways to log in, in the order in which they are tried: the keys that are named, by the agent where it holds them, then the
- * agent's others, then the password.
+ * agent's others, then the usual keys, then the password.
  *
  * @param methods as sshj knows them
  * @param names what they are, for messages
+ * @param passedOver why the agent, or a key that is not required, cannot be used
  */
-record LoginMethods(List<AuthMethod> methods, List<String> names) {
+record LoginMethods(List<AuthMethod> methods, List<String> names, List<String> passedOver) {
 
     /** Gathers them. */
     static LoginMethods of(Settings settings, BackgroundThreads background)
-            throws KeyFile.UnusableException, Agent.AgentException, InterruptedException {
-        var means = new LoginMethods(new ArrayList<>(), new ArrayList<>());
+            throws KeyFile.UnusableException, InterruptedException {
+        var means = new LoginMethods(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         Path socket = settings.agent;
         Agent agent = socket == null ? null : new Agent(socket, background);
-        var held = new ArrayList<HostKey>(agent == null ? List.of() : agent.keys());
+        List<HostKey> all = agent == null ? List.of() : means.keysOf(agent);
+        var held = new ArrayList<>(all);
         for (LoginKey key : settings.keys) {
-            HostKey half = held.isEmpty() ? null : key.half();
-            List<HostKey> named = half == null
-                    ? List.of()
-                    : held.stream().filter(k -> k.isAbout(half)).toList();
-            means.names.add(key.name());
+            List<HostKey> named = about(key, held);
             if (agent != null && !named.isEmpty()) {
+                means.names.add(key.name());
                 means.methods.add(new AuthAgent(agent::sign, named));
                 held.removeAll(named);
             } else {
-                KeyPair pair = pair(key, settings);
-                HostKey certificate = key.certificate();
-                if (certificate != null && certificate.isAbout(HostKey.of(pair.getPublic()))) {
-                    means.methods.add(new AuthAgent(new FileSigner(pair.getPrivate()), List.of(certificate)));
-                }
-                means.methods.add(new AuthPublickey(new KeyPairWrapper(pair)));
+                means.add(key, settings);
             }
         }
         if (agent != null && !held.isEmpty()) {
             means.methods.add(new AuthAgent(agent::sign, held));
-            means.names.add((settings.keys.isEmpty() ? "" : "other ") + "keys of the agent at " + socket);
+            means.names.add((means.names.isEmpty() ? "" : "other ") + "keys of the agent at " + socket);
+        }
+        for (LoginKey key : settings.usualKeys && settings.keys.isEmpty() ? usualKeys() : List.<LoginKey>of()) {
+            if (about(key, all).isEmpty()) {
+                means.add(key, settings);
+            }
         }
         Secret password = settings.password;
         if (password != null) {
@@ -60,6 +61,49 @@ record LoginMethods(List<AuthMethod> methods, List<String> names) {
             means.names.add("a password");
         }
         return means;
+    }
+
+    private List<HostKey> keysOf(Agent agent) throws InterruptedException {
+        try {
+            return agent.keys();
+        } catch (Agent.AgentException e) {
+            passedOver.add(String.valueOf(e.getMessage()));
+            return List.of();
+        }
+    }
+
+    private static List<HostKey> about(LoginKey key, List<HostKey> held) {
+        HostKey half = held.isEmpty() ? null : key.half();
+        return half == null
+                ? List.of()
+                : held.stream().filter(k -> k.isAbout(half)).toList();
+    }
+
+    private static List<LoginKey> usualKeys() {
+        return Stream.of("id_rsa", "id_ecdsa", "id_ed25519")
+                .map(name -> Settings.expand(Path.of("~/.ssh", name)))
+                .filter(Files::exists)
+                .map(LoginKey::ifUsable)
+                .toList();
+    }
+
+    private void add(LoginKey key, Settings settings) throws KeyFile.UnusableException {
+        KeyPair pair;
+        try {
+            pair = pair(key, settings);
+        } catch (KeyFile.UnusableException e) {
+            passedOver.add(String.valueOf(e.getMessage()));
+            if (key.required()) {
+                throw new KeyFile.UnusableException(String.join("; ", passedOver));
+            }
+            return;
+        }
+        names.add(key.name());
+        HostKey certificate = key.certificate();
+        if (certificate != null && certificate.isAbout(HostKey.of(pair.getPublic()))) {
+            methods.add(new AuthAgent(new FileSigner(pair.getPrivate()), List.of(certificate)));
+        }
+        methods.add(new AuthPublickey(new KeyPairWrapper(pair)));
     }
 
     private static KeyPair pair(LoginKey key, Settings settings) throws KeyFile.UnusableException {

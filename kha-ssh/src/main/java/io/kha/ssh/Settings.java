@@ -22,8 +22,10 @@ final class Settings {
             List.of(Path.of("/etc/ssh/ssh_known_hosts"), Path.of("/etc/ssh/ssh_known_hosts2"));
 
     String user;
+    boolean userOverConfig;
     int port = USUAL_PORT;
     List<LoginKey> keys = List.of();
+    boolean usualKeys;
 
     @Nullable
     Path agent;
@@ -62,10 +64,12 @@ final class Settings {
 
     private Settings(Settings s) {
         user = s.user;
+        userOverConfig = s.userOverConfig;
         port = s.port;
         hosts = s.hosts;
         pools = s.pools;
         keys = s.keys;
+        usualKeys = s.usualKeys;
         agent = s.agent;
         passphrase = s.passphrase;
         password = s.password;
@@ -100,7 +104,7 @@ final class Settings {
     /** A host that was defined by a DNS name must have that name's key, so that a wrong record cannot lead to another known host. */
     Reached reached(Host host, Optional<String> dnsName) {
         int own = host.port() == USUAL_PORT ? port : host.port();
-        var other = dnsName.map(addresses::get).orElse(addresses.get(Address.canonical(host.address())));
+        var other = otherAddress(host, dnsName).orElse(null);
         var dialled = other == null
                 ? host.port(own)
                 : new Host(host.name(), other.name(), other.port() == 0 ? own : other.port());
@@ -109,6 +113,12 @@ final class Settings {
         }
         return new Reached(
                 dialled, other == null ? new Host(host.name(), dnsName.orElse(host.address()), own) : dialled);
+    }
+
+    /** Where a host is dialled, if not at its own address. */
+    Optional<Address> otherAddress(Host host, Optional<String> dnsName) {
+        return dnsName.map(addresses::get)
+                .or(() -> Optional.ofNullable(addresses.get(Address.canonical(host.address()))));
     }
 
     /** The login that was set for this very host. */

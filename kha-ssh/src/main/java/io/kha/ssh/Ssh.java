@@ -59,10 +59,14 @@ public final class Ssh implements Transport {
     private final ConfiguredLogins configured;
 
     private Ssh(Settings settings, Config config, BackgroundThreads background) {
+        this(settings, config, background, new ConfiguredLogins(settings, login -> new Ssh(login, config, background)));
+    }
+
+    private Ssh(Settings settings, Config config, BackgroundThreads background, ConfiguredLogins configured) {
         this.settings = settings;
         this.config = config;
         this.background = background;
-        this.configured = new ConfiguredLogins(settings, login -> new Ssh(login, config, background));
+        this.configured = configured;
     }
 
     /** Logs in as this user. A user other than root needs {@link #sudo()} or {@link #sudoPassword}. */
@@ -75,9 +79,12 @@ public final class Ssh implements Transport {
         return settings.apply(as(user));
     }
 
-    /** Logs in as another user, with all other settings as they are. */
+    /** Logs in as another user, with all other settings as they are. After {@link #config}, this user goes before that of the file. */
     public Ssh user(String user) {
-        return with(s -> s.user = name("user", user));
+        return with(s -> {
+            s.user = name("user", user);
+            s.userOverConfig = !s.config.isEmpty();
+        });
     }
 
     /** Connects to this port instead of 22. A host that has {@linkplain Host#port() another port} in the definition keeps it. */
@@ -117,7 +124,11 @@ public final class Ssh implements Transport {
      * @throws IllegalArgumentException if the file, or one that it includes, cannot be read or has a malformed line
      */
     public Ssh config(Path file) {
-        return with(s -> s.config = ConfigLine.read(Settings.expand(file)));
+        return with(s -> {
+            s.config = ConfigLine.read(Settings.expand(file));
+            s.userOverConfig = false;
+            s.usualKeys = true;
+        });
     }
 
     /**
@@ -131,7 +142,10 @@ public final class Ssh implements Transport {
             login = inventory.keyFile(host).map(login::key).orElse(login);
             login = inventory.becomesRoot(host) && settings.elevation.equals(Elevation.NONE) ? login.sudo() : login;
             var other = inventory.loginAddress(host);
-            logins.putIfAbsent(host.name(), other.isPresent() ? login.reachedAt(host.address(), other.get()) : login);
+            login = other.isPresent() ? login.reachedAt(host.address(), other.get()) : login;
+            login = new Ssh(login.settings, config, background, configured); // so that all share their jump hosts
+            logins.putIfAbsent(host.name(), login);
+            logins.putIfAbsent(Address.canonical(host.address()), login); // for a node of another name
         }
         return with(s -> s.hosts = Map.copyOf(logins));
     }
@@ -171,6 +185,14 @@ public final class Ssh implements Transport {
             throw new IllegalArgumentException(e.getMessage()); // no cause, since a cause could contain the key
         }
         return key(given);
+    }
+
+    /**
+     * Tries {@code id_rsa}, {@code id_ecdsa} and {@code id_ed25519} in {@code ~/.ssh} where no key is named, after the keys of an agent. Those that
+     * cannot be used are passed over.
+     */
+    public Ssh usualKeys() {
+        return with(s -> s.usualKeys = true);
     }
 
     private Ssh key(LoginKey key) {
@@ -324,7 +346,9 @@ public final class Ssh implements Transport {
 
     private Ssh configured(Host host, Optional<String> dnsName) {
         try {
-            return settings.config.isEmpty() ? this : new Ssh(configured.of(host, dnsName), config, background);
+            return settings.config.isEmpty()
+                    ? this
+                    : new Ssh(configured.of(settings, host, dnsName), config, background);
         } catch (IllegalArgumentException e) {
             throw new TransportException(Kind.REFUSED, host.name(), String.valueOf(e.getMessage()));
         }
@@ -376,7 +400,9 @@ public final class Ssh implements Transport {
     private void requireKeys(Host host) {
         try {
             for (LoginKey key : settings.agent == null ? settings.keys : List.<LoginKey>of()) {
-                KeyFile.text(key, settings.passphrase);
+                if (key.required()) {
+                    KeyFile.text(key, settings.passphrase);
+                }
             }
         } catch (KeyFile.UnusableException e) {
             throw new TransportException(Kind.AUTHENTICATION, host.name(), String.valueOf(e.getMessage()));

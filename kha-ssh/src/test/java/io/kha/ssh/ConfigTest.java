@@ -1,6 +1,7 @@
 package io.kha.ssh;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -175,6 +177,52 @@ class ConfigTest extends WithSshd {
                 assertEquals(ME, whoami(ssh, host), first::toString);
             }
             assertEquals(2, gate.log().split("Accepted publickey", -1).length, "one login at the jump host");
+        }
+    }
+
+    @Test
+    void a_locked_key_and_a_stale_agent_are_passed_over_and_named_if_the_login_fails() throws Exception {
+        try (var sshd = Sshd.start(folder)) {
+            Sshd.key(folder, "locked", "ed25519", "a passphrase");
+            var known = sshd.knownHosts("[127.0.0.1]:PORT {host_ed25519}");
+            var locked = Ssh.as(ME).knownHosts(known).config(config("IdentityFile FOLDER/locked"));
+            assertEquals(ME, whoami(locked.key(folder.resolve("user")), sshd.host()));
+            var stale = locked.agent(folder.resolve("gone"));
+            assertEquals(ME, whoami(stale.key(folder.resolve("user")), sshd.host()));
+            for (var ssh : List.of(stale, stale.key(folder.resolve("host_ecdsa")))) {
+                var said = refused(Kind.AUTHENTICATION, ssh, sshd.host()).getMessage();
+                assertTrue(said.contains("has a passphrase") && said.contains("no agent answers"), said);
+            }
+        }
+    }
+
+    @Test
+    void identity_agent_none_switches_the_agent_off() throws Exception {
+        var common = new Settings(ME);
+        common.agent = folder.resolve("agent");
+        common.config = ConfigLine.read(config("Host m1\nIdentityAgent none"));
+        var logins = new ConfiguredLogins(common, any -> Ssh.as(ME));
+        assertNull(logins.of(common, Host.of("m1", "127.0.0.1"), Optional.empty()).agent);
+        assertEquals(common.agent, logins.of(common, Host.of("m2", "127.0.0.1"), Optional.empty()).agent);
+    }
+
+    @Test
+    void an_inventory_and_a_configuration_work_together_as_in_ansible() throws Exception {
+        try (var sshd = Sshd.start(folder)) {
+            var inventory = Inventory.read(Files.writeString(
+                    folder.resolve("hosts"),
+                    "m1 ip=127.0.0.8 ansible_host=inner\nm2 ip=127.0.0.9 ansible_host=inner\n[all:vars]\nansible_user="
+                            + ME));
+            var ssh = Ssh.as("nobody")
+                    .key(folder.resolve("user"))
+                    .knownHosts(sshd.knownHosts("[127.0.0.1]:PORT {host_ed25519}"))
+                    .config(config("Host inner\nUser nobody\nProxyJump gate\nHost inner gate\nHostName 127.0.0.1\nPort "
+                            + sshd.port))
+                    .logins(inventory);
+            try (var first = ssh.connect(inventory.hosts().get(0))) {
+                assertEquals(ME, whoami(ssh, Host.of("127.0.0.9")), first::toString);
+            }
+            assertEquals(4, sshd.log().split("Accepted publickey", -1).length, "two hosts, and the jump host once");
         }
     }
 
