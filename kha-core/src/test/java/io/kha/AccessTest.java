@@ -59,6 +59,24 @@ class AccessTest {
         }
     }
 
+    @Test
+    void textsThatKubectlWouldReadAsNumbersKeepTheirQuotes() throws IOException {
+        var file = Files.writeString(
+                folder.resolve("config"), "users: [{name: eks, user: {exec: {args: ['012345678901', 'y', '0o17']}}}]");
+        access("prod", "a", "CA1", "KEY1").writeTo(file);
+        for (var text : List.of("012345678901", "y", "0o17")) {
+            assertTrue(Files.readString(file).contains("- \"" + text + '"'), text);
+        }
+    }
+
+    @Test
+    void aTildeIsTheHomeFolder() {
+        var file = folder.resolve("config");
+        var home = Path.of(System.getProperty("user.home"));
+        access("prod", "a", "CA1", "KEY1").writeTo(Path.of("~").resolve(home.relativize(file)));
+        assertTrue(Files.exists(file));
+    }
+
     private static void refused(Path file, String words) throws IOException {
         var before = Files.readString(file);
         var refusal = assertThrows(

@@ -103,6 +103,20 @@ class InventoryTest {
         assertEquals(cluster(Inventory.read(YAML)), cluster(Inventory.read(wide)));
     }
 
+    @Test
+    void theLastOfTwoEqualKeysCounts() throws IOException {
+        var inventory = Inventory.read(Files.writeString(
+                folder.resolve("hosts"), "masters:\n  hosts: {m1: {ansible_user: old, ansible_user: new}}"));
+        assertEquals(Optional.of("new"), inventory.user(inventory.hosts().get(0)));
+    }
+
+    @Test
+    void aWrongFileGetsItsOwnRemedy() throws IOException {
+        says(assertThrows(InvalidClusterException.class, () -> Inventory.read(folder)), "a folder", "inventory.ini");
+        var file = Files.writeString(folder.resolve("hosts"), "m1\n# Büro", StandardCharsets.ISO_8859_1);
+        says(assertThrows(InvalidClusterException.class, () -> Inventory.read(file)), "line 2", "save the file as");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             [masters]~m1 ansible_password=my hunter2~m[a:c] | line 2: a host and its variables
@@ -115,6 +129,7 @@ class InventoryTest {
             all:~  vars: {a: hunter2~ b | is not valid YAML
             plugin: aws_ec2 | ansible-inventory --list --yaml
             [masters] | has no host
+            $ANSIBLE_VAULT;1.1;AES256~6162 | the inventory is encrypted
             """)
     void aMistakeIsNamedWithoutAnyValue(String lines, String words) throws IOException {
         var file = Files.writeString(folder.resolve("hosts"), lines.replace('~', '\n'));

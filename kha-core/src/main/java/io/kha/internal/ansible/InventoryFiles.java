@@ -52,12 +52,26 @@ final class InventoryFiles {
     }
 
     private Optional<String> text(Path path) {
-        var given = GivenFile.read(path, 16 << 20).asText(path);
+        var given = GivenFile.read(path, 16 << 20);
         if (!given.trouble().isEmpty()) {
-            error(path, given.trouble(), "name a file of text in UTF-8");
+            error(
+                    path,
+                    given.trouble().replace(": " + path, ""),
+                    path.equals(file)
+                            ? "name the file that lists the hosts, such as inventory.ini or hosts.yaml"
+                            : "correct that, or move the file away");
+            return Optional.empty();
+        }
+        var garbled = GivenText.trouble(given.bytes());
+        if (garbled.isPresent()) {
+            error(path, garbled.get(), GivenText.REMEDY);
             return Optional.empty();
         }
         var text = GivenText.of(given.bytes());
+        if (text.startsWith("$ANSIBLE_VAULT") && path.equals(file)) {
+            error(path, "the inventory is encrypted", "give kha a decrypted copy");
+            return Optional.empty();
+        }
         if (text.startsWith("$ANSIBLE_VAULT")) {
             problems.add(Problem.warning(
                     path.toString(),

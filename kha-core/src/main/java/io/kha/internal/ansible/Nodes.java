@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -60,15 +61,9 @@ final class Nodes {
         var fields = new LinkedHashMap<String, Node>();
         var open = List.of(node);
         for (int depth = 0; depth < DEEPEST_MERGE && !open.isEmpty(); depth++) {
-            var entries = open.stream()
-                    .flatMap(each ->
-                            (each instanceof MappingNode mapping ? mapping.getValue() : List.<NodeTuple>of()).stream())
-                    .toList();
-            entries.stream()
-                    .filter(entry -> !entry.getKeyNode().getTag().equals(Tag.MERGE))
-                    .forEach(entry -> fields.putIfAbsent(
-                            entry.getKeyNode() instanceof ScalarNode key ? key.getValue() : "", entry.getValueNode()));
-            open = entries.stream()
+            open.forEach(each -> own(each).forEach(fields::putIfAbsent));
+            open = open.stream()
+                    .flatMap(Nodes::entries)
                     .filter(entry -> entry.getKeyNode().getTag().equals(Tag.MERGE))
                     .flatMap(entry -> (entry.getValueNode() instanceof SequenceNode list
                                     ? list.getValue()
@@ -78,5 +73,19 @@ final class Nodes {
                     .toList();
         }
         return fields;
+    }
+
+    /** Of a key that is there twice, Ansible takes the last value. */
+    private static Map<String, Node> own(Node node) {
+        var own = new LinkedHashMap<String, Node>();
+        entries(node)
+                .filter(entry -> !entry.getKeyNode().getTag().equals(Tag.MERGE))
+                .forEach(entry -> own.put(
+                        entry.getKeyNode() instanceof ScalarNode key ? key.getValue() : "", entry.getValueNode()));
+        return own;
+    }
+
+    private static Stream<NodeTuple> entries(Node node) {
+        return node instanceof MappingNode mapping ? mapping.getValue().stream() : Stream.empty();
     }
 }

@@ -6,6 +6,7 @@ import io.kha.internal.model.GivenFile;
 import io.kha.internal.model.GivenText;
 import io.kha.internal.util.Lists;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,22 +18,32 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.representer.Representer;
 
 /** Puts a kubeconfig into a file of this machine, which is new or has others. No message has a part of either. */
 public final class KubeconfigFile {
     private static final List<String> LISTS = List.of("clusters", "users", "contexts");
+    private static final int LARGEST = 16 << 20;
+
+    /** Without quotes, kubectl may read these as numbers or switches where SnakeYAML does not, such as the account 012345678901. */
+    private static final Pattern NO_TEXT_IN_GO = Pattern.compile("[yYnN]|[-+.]*\\d[\\w.+-]*");
 
     private KubeconfigFile() {}
 
     /** Returns the name of the context. */
-    public static String merge(Secret kubeconfig, Path given) {
+    public static String merge(Secret kubeconfig, Path typed) {
+        var given = typed.startsWith("~")
+                ? Path.of(System.getProperty("user.home"), typed.toString().substring(1))
+                : typed;
         try {
             var file = Files.exists(given) ? given.toRealPath() : given.toAbsolutePath();
             var folder = Files.createDirectories(Objects.requireNonNullElse(file.getParent(), file));
@@ -57,7 +68,9 @@ public final class KubeconfigFile {
                             + (e instanceof FileAlreadyExistsException && Files.exists(Path.of(given + ".lock"))
                                     ? "another program is writing it; try again, or remove " + given
                                             + ".lock if none is"
-                                    : e),
+                                    : e instanceof AccessDeniedException
+                                            ? "this user may not write " + e.getMessage()
+                                            : e),
                     e);
         }
     }
@@ -66,11 +79,21 @@ public final class KubeconfigFile {
         var options = new DumperOptions();
         options.setDefaultFlowStyle(DumperOptions.FlowStyle.BLOCK);
         options.setSplitLines(false);
-        return new Yaml(new SafeConstructor(new LoaderOptions()), new Representer(options), options);
+        var limits = new LoaderOptions();
+        limits.setCodePointLimit(LARGEST);
+        var representer = new Representer(options) {
+            @Override
+            protected Node representScalar(Tag tag, String value, DumperOptions.ScalarStyle style) {
+                boolean quoted =
+                        tag.equals(Tag.STR) && NO_TEXT_IN_GO.matcher(value).matches();
+                return super.representScalar(tag, value, quoted ? DumperOptions.ScalarStyle.DOUBLE_QUOTED : style);
+            }
+        };
+        return new Yaml(new SafeConstructor(limits), representer, options);
     }
 
     private static Map<Object, Object> read(Path file) {
-        var given = GivenFile.read(file, 16 << 20).asText(file);
+        var given = GivenFile.read(file, LARGEST).asText(file);
         if (!given.trouble().isEmpty()) {
             throw new KhaException("the kubeconfig was not changed: " + given.trouble());
         }
