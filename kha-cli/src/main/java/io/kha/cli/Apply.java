@@ -25,6 +25,14 @@ final class Apply extends ChangingCommand {
     private @Nullable Path saved;
 
     @Override
+    void checkOptions() {
+        if (saved != null && saved.toString().matches(".*\\.ya?ml")) {
+            throw new KhaException(
+                    "a saved plan was expected, not " + saved + ". For a definition, run kha apply --file " + saved);
+        }
+    }
+
+    @Override
     boolean needsCluster() {
         return false;
     }

@@ -30,8 +30,10 @@ abstract class ChangingCommand extends ClusterCommand {
             return Main.FAILED;
         }
         if (plan.isEmpty()) {
-            result(plan.summary(), () -> document(fields(new Outcome.Applied(0, 0))));
-            return Main.DONE;
+            var outcome = kha.apply(plan); // fails if the plan was saved, and the hosts need something by now
+            boolean done = outcome instanceof Outcome.Applied;
+            result(done ? plan.summary() : outcome, () -> document(fields(outcome)));
+            return done ? Main.DONE : Main.FAILED;
         }
         people().print(diff ? plan.diff() : plan.summary());
         approval.require(terminal(), cluster.name(), plan.isDestructive());

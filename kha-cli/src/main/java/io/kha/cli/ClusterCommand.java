@@ -8,6 +8,11 @@ import io.kha.RunEvent;
 import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,6 +32,28 @@ abstract class ClusterCommand extends Subcommand {
 
     abstract int run(Kha kha, Cluster cluster) throws IOException;
 
+    /** Refuses what would fail, or do harm, only after the work on the hosts. */
+    void checkOptions() throws IOException {}
+
+    /** Lets a command replace only what an earlier run of it wrote, which begins with this text but for spaces. */
+    static void requireReplaceable(Path target, String begin) throws IOException {
+        var folder = target.toAbsolutePath().getParent();
+        if (folder != null && !Files.isDirectory(folder)) {
+            throw new NoSuchFileException(folder.toString());
+        }
+        if (Files.isDirectory(target)) {
+            throw new FileAlreadyExistsException(target.toString());
+        }
+        if (Files.isRegularFile(target)) {
+            try (var in = Files.newInputStream(target)) {
+                var found = new String(in.readNBytes(100), StandardCharsets.ISO_8859_1).replaceAll("\\s", "");
+                if (!found.isEmpty() && !found.regionMatches(true, 0, begin, 0, begin.length())) {
+                    throw new FileAlreadyExistsException(target.toString());
+                }
+            }
+        }
+    }
+
     /** Whether simulated hosts first get the cluster. */
     boolean needsCluster() {
         return true;
@@ -34,6 +61,7 @@ abstract class ClusterCommand extends Subcommand {
 
     @Override
     public final Integer call() throws IOException {
+        checkOptions();
         var cluster = Definition.read(file);
         var hosts = simulated
                 ? SimulatedFleet.of(cluster)
@@ -56,7 +84,7 @@ abstract class ClusterCommand extends Subcommand {
     }
 
     final void result(Object text, Supplier<String> document) {
-        terminal().out().println((json ? document.get() : text.toString()).stripTrailing());
+        terminal().out().println((json ? document.get() : Remedies.inOptions(text.toString())).stripTrailing());
     }
 
     /** Takes maps, lists and records. */

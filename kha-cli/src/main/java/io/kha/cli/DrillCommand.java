@@ -32,6 +32,13 @@ final class DrillCommand extends ClusterCommand {
     private @Nullable Path page;
 
     @Override
+    void checkOptions() throws IOException {
+        if (page != null) {
+            requireReplaceable(page, "<!doctypehtml");
+        }
+    }
+
+    @Override
     int run(Kha kha, Cluster cluster) throws IOException {
         var drill = parts.isEmpty()
                 ? kha.drill(cluster)

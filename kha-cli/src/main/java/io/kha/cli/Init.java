@@ -29,14 +29,20 @@ final class Init extends Subcommand {
         var text = resource("cluster.yaml");
         if (inventory != null) {
             var found = Inventory.read(inventory);
-            found.warnings().forEach(terminal().err()::println);
+            found.warnings().forEach(warning -> terminal().err().println(Remedies.inOptions(warning.toString())));
             var cluster = Definition.parse(text).with(c -> found.addTo(c.etcd(Etcd.external())));
             var onMasters = cluster.etcd().members().isEmpty();
             text = resource("from-inventory.yaml")
                     + Definition.toYaml(onMasters ? cluster.with(c -> c.etcd(Etcd.stacked())) : cluster);
         }
         Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
-        terminal().out().println("Wrote " + file + ". Put your hosts and networks into it, then run kha plan.");
+        terminal()
+                .out()
+                .println("Wrote " + file
+                        + (inventory == null
+                                ? ". Put your hosts and networks into it, then run kha plan."
+                                : ". Check its name, version, network and programs, then run kha plan --inventory "
+                                        + inventory));
         return Main.DONE;
     }
 

@@ -3,14 +3,12 @@ package io.kha.cli;
 import io.kha.Inventory;
 import io.kha.Secret;
 import io.kha.ssh.Ssh;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -20,13 +18,13 @@ final class Login {
             names = {"-u", "--user"},
             paramLabel = "NAME",
             description = "The user on the hosts. Default: root. Any other needs sudo.")
-    private String user = "root";
+    private @Nullable String user;
 
     @Option(
             names = {"-i", "--key"},
             paramLabel = "FILE",
             description =
-                    "A private key. Default: those of your agent, or else id_ed25519, id_ecdsa and id_rsa in ~/.ssh.")
+                    "A private key. Default: those of your agent, then id_ed25519, id_ecdsa and id_rsa in ~/.ssh.")
     private List<Path> keys = new ArrayList<>();
 
     @Option(
@@ -49,8 +47,8 @@ final class Login {
 
     Ssh ssh(Map<String, String> environment) {
         var agent = value(environment, "SSH_AUTH_SOCK").map(Path::of);
-        var ssh = Ssh.as(user).sudo();
-        for (var key : keys.isEmpty() && agent.isEmpty() && config == null ? usualKeys() : keys) {
+        var ssh = Ssh.as("root").sudo().usualKeys();
+        for (var key : keys) {
             ssh = ssh.key(key);
         }
         for (var pin : pins.entrySet()) {
@@ -71,17 +69,11 @@ final class Login {
                 .orElse(ssh);
         ssh = knownHosts.isEmpty() ? ssh : ssh.knownHosts(knownHosts.toArray(Path[]::new));
         ssh = config == null ? ssh : ssh.config(config);
+        ssh = user == null ? ssh : ssh.user(user); // goes before the configuration, as with ssh -l
         return inventory == null ? ssh : ssh.logins(Inventory.read(inventory));
     }
 
     private static Optional<String> value(Map<String, String> environment, String name) {
         return Optional.ofNullable(environment.get(name)).filter(value -> !value.isEmpty());
-    }
-
-    private static List<Path> usualKeys() {
-        return Stream.of("id_ed25519", "id_ecdsa", "id_rsa")
-                .map(name -> Path.of(System.getProperty("user.home"), ".ssh", name))
-                .filter(Files::exists)
-                .toList();
     }
 }

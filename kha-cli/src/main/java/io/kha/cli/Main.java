@@ -10,6 +10,7 @@ import java.nio.charset.Charset;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -83,9 +84,15 @@ public final class Main {
         return line.setOut(new PrintWriter(terminal.out(), true, Charset.defaultCharset()))
                 .setErr(new PrintWriter(terminal.err(), true, Charset.defaultCharset()))
                 .setExpandAtFiles(false)
+                .registerConverter(Path.class, Main::path)
                 .setParameterExceptionHandler(Main::misused)
                 .setExecutionExceptionHandler((e, command, parsed) -> failed(e, terminal))
                 .execute(args);
+    }
+
+    /** A shell leaves the ~ of {@code --file=~/prod.yaml} as it is. */
+    private static Path path(String typed) {
+        return typed.startsWith("~/") ? Path.of(System.getProperty("user.home"), typed.substring(2)) : Path.of(typed);
     }
 
     /** picocli's own code for this is 2, which here means changes. */
@@ -113,7 +120,7 @@ public final class Main {
                 || e instanceof IllegalArgumentException
                 || e instanceof NoSuchElementException
                 || e instanceof IOException) {
-            terminal.err().println(e.getMessage());
+            terminal.err().println(Remedies.inOptions(String.valueOf(e.getMessage())));
         } else {
             e.printStackTrace(terminal.err()); // a defect of kha
         }

@@ -3,7 +3,6 @@ package io.kha.cli;
 import io.kha.Cluster;
 import io.kha.Kha;
 import java.io.IOException;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -34,10 +33,14 @@ final class PlanCommand extends ClusterCommand {
     }
 
     @Override
-    int run(Kha kha, Cluster cluster) throws IOException {
-        if (out != null && Files.exists(out) && Files.isSameFile(out, file)) {
-            throw new FileAlreadyExistsException(out.toString());
+    void checkOptions() throws IOException {
+        if (out != null) {
+            requireReplaceable(out, "{\"format\":");
         }
+    }
+
+    @Override
+    int run(Kha kha, Cluster cluster) throws IOException {
         var plan = kha.plan(cluster, absent.names());
         result(diff ? plan.diff() : plan.summary(), plan::toJson);
         if (out != null) { // also one with errors, so that no earlier plan stays in its place

@@ -80,7 +80,15 @@ class MainTest {
                         .json()
                         .path("outcome")
                         .asText());
-        kha(0, "plan").says("no changes");
+        assertEquals(
+                0,
+                kha(0, "apply ./plan.json --yes --json").json().path("changes").asInt(-1));
+        kha(0, "plan --out ./plan.json").says("no changes");
+        kha(0, "apply ./plan.json").says("no changes");
+        Files.writeString(
+                folder.resolve("larger.yaml"),
+                Files.readString(folder.resolve("cluster.yaml")).replace("10.0.0.22]", "10.0.0.22, 10.0.0.20]"));
+        kha(1, "apply ./plan.json --yes -f ./larger.yaml").says("plan again");
         assertEquals(0, kha(0, "apply --json").json().path("changes").asInt(-1));
         assertTrue(kha(0, "verify --json").json().path("healthy").asBoolean());
         assertEquals(5, kha(0, "status --json").json().path("hosts").size());
@@ -90,6 +98,7 @@ class MainTest {
         assertEquals(2, Definition.read(folder.resolve("found.yaml")).workers().size());
         kha(0, "drill --yes --parts scheduler --html ./drill.html").says("scheduler");
         assertTrue(Files.size(folder.resolve("drill.html")) > 0);
+        kha(1, "drill --parts scheduler --html ./drill.html").says("nobody answered");
         kha(0, "take-over --yes");
 
         Files.writeString(folder.resolve("key"), "a passphrase");
@@ -123,12 +132,28 @@ class MainTest {
         kha(1, "plan --difff").says("--diff", "kha plan --help");
         kha(1, "plan --absent nobody").says("nobody");
         kha(1, "plan --out ./cluster.yaml").says("does not overwrite");
+        Files.writeString(folder.resolve("other.yaml"), "name: other");
+        kha(1, "plan --out ./other.yaml").says("does not overwrite");
+        kha(1, "drill --yes --html ./other.yaml").says("does not overwrite");
+        kha(1, "drill --yes --html ./nowhere/drill.html").says("no such file or folder");
+        kha(1, "apply ./other.yaml").says("kha apply --file");
+        Files.writeString(folder.resolve("empty"), "");
+        kha(1, "apply ./empty").says("with kha plan --out");
+        kha(1, "plan -f ~/no-such-definition").says(System.getProperty("user.home"));
         kha(1, "reset --confirm prod").says("--cluster");
         kha(1, "restore").says("name one thing");
         kha(1, "rotate both").says("trust-both, issue-new, distrust-old");
         Files.writeString(folder.resolve("cluster.yaml"), "name: prod\nmaster: [10.0.0.1]\n");
         kha(1, "plan").says("line 2", "write masters");
         assertEquals(List.of(), fleet.log());
+    }
+
+    @Test
+    void remediesNameOptionsInWrappedLinesToo() {
+        assertEquals(
+                "pin it (--pin 10.0.0.1=SHA256:a+/b), and give it in KHA_SSH_PASSPHRASE",
+                Remedies.inOptions(
+                        "pin it (.pin(\"10.0.0.1\",\n  \"SHA256:a+/b\")), and give it with\n  .passphrase(..)"));
     }
 
     @Test
