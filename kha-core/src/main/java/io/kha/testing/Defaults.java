@@ -43,13 +43,6 @@ final class Defaults {
             host.link(argv.get(3), argv.get(2));
             return Program.ok("");
         });
-        fleet.program("rm", (host, argv, input) -> {
-            if (argv.size() != 3 || !argv.get(1).equals("-rf")) {
-                return unknown(argv);
-            }
-            host.delete(argv.get(2));
-            return Program.ok("");
-        });
         fleet.program("curl", Defaults::curl);
         fleet.program("systemctl", Defaults::systemctl);
         fleet.program("swapoff", (host, argv, input) -> {
