@@ -2,11 +2,11 @@ package io.kha.internal.definition;
 
 import java.util.Optional;
 
-/** Reads the environment variables and the home folder that a definition names. No other class reads the environment. */
-final class Environment {
+/** Reads the environment variables and the home folder that a definition or a path names. No other class reads the environment. */
+public final class Environment {
     private Environment() {}
 
-    static String home() {
+    public static String home() {
         return System.getProperty("user.home");
     }
 

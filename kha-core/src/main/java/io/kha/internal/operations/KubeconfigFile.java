@@ -2,6 +2,7 @@ package io.kha.internal.operations;
 
 import io.kha.KhaException;
 import io.kha.Secret;
+import io.kha.internal.definition.Environment;
 import io.kha.internal.model.GivenFile;
 import io.kha.internal.model.GivenText;
 import io.kha.internal.util.Lists;
@@ -42,7 +43,7 @@ public final class KubeconfigFile {
     /** Returns the name of the context. */
     public static String merge(Secret kubeconfig, Path typed) {
         var given = typed.startsWith("~")
-                ? Path.of(System.getProperty("user.home"), typed.toString().substring(1))
+                ? Path.of(Environment.home(), typed.toString().substring(1))
                 : typed;
         try {
             var file = Files.exists(given) ? given.toRealPath() : given.toAbsolutePath();
