@@ -68,7 +68,9 @@ class InventoryTest {
                 "no group of masters, workers or etcd: bastion",
                 "etcd_member_name",
                 "ansible_become_password");
-        says(assertThrows(NoSuchElementException.class, () -> inventory.group("gpus")), "gpu, kube_control_plane");
+        says(
+                assertThrows(NoSuchElementException.class, () -> inventory.group("gpus")),
+                "gpu, k8s_cluster, kube_control_plane");
     }
 
     @Test
@@ -94,6 +96,16 @@ class InventoryTest {
         assertEquals(Hosts.range("10.0.1.1", 3), cluster.etcdMembers());
         assertFalse(cluster.mastersRunPods());
         says(inventory.warnings(), "ansible_user is not taken", "for w2", "ansible_password");
+    }
+
+    @Test
+    void kubespraysOwnGroupCountsAndAMisspelledOneIsNamed() throws IOException {
+        Files.writeString(
+                Files.createDirectory(folder.resolve("group_vars")).resolve("k8s_cluster.yml"), "ansible_user: ops");
+        var inventory = Inventory.read(
+                Files.writeString(folder.resolve("hosts"), "[kube_node]\nw1\n[kube_nod:vars]\nip=10.0.0.1"));
+        assertEquals(Optional.of("ops"), inventory.user(Host.of("w1")));
+        says(inventory.warnings(), "variables, but no host: kube_nod");
     }
 
     @Test

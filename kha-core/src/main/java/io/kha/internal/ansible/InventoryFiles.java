@@ -42,6 +42,11 @@ final class InventoryFiles {
     static Groups read(Path file, List<Problem> problems) {
         var files = new InventoryFiles(file, problems);
         files.text(file).ifPresent(files::inventory);
+        // kubespray makes this group itself, and keeps most variables in its folder.
+        Stream.of("kube_control_plane", "kube_node")
+                .filter(files.groups.groups::containsKey)
+                .toList()
+                .forEach(role -> files.groups.group("k8s_cluster").children.add(role));
         files.groups.groups.forEach((name, group) -> files.beside("group_vars", name, group.beside));
         files.groups.hosts.forEach((name, host) -> files.beside("host_vars", name, host.beside));
         return files.groups;

@@ -92,6 +92,16 @@ public record InventoryRoles(
                 workers.size() < nodes.size(),
                 pools(groups, masters, workers));
         roles.check(where, problems);
+        var empty = groups.keySet().stream()
+                .filter(name -> groups.getOrDefault(name, List.of()).isEmpty()
+                        && !read.group(name).inline.isEmpty())
+                .toList();
+        if (!empty.isEmpty()) {
+            problems.add(Problem.warning(
+                    where,
+                    "these groups have variables, but no host: " + shown(empty),
+                    "check how their names are spelled"));
+        }
         others.removeAll(InventoryHost.TAKEN);
         others.stream()
                 .collect(Collectors.groupingBy(name -> name.startsWith("ansible_"), TreeMap::new, Collectors.toList()))
