@@ -155,22 +155,22 @@ class ChartsOnHostsTest extends OnTheLab {
         }
     }
 
-    /** Also changes a field by hand, at which Helm 4 would stop. */
+    /** Also changes a field by hand, at which Helm 4 would stop. The nodes lack the chart's image, and do not pull it. */
     private void aReleaseFromARepositoryIsTakenOver(String helm) {
         script.ssh(
                 MASTER,
                 "mkdir /srv/charts && cd /srv/charts && " + HELM + " create plain && " + HELM + " package plain && "
                         + HELM
                         + " repo index . && systemd-run busybox httpd -f -p 127.0.0.1:8879 -h /srv/charts && " + HELM
-                        + " install plain ./plain --set replicaCount=0,token=" + PASSWORD);
+                        + " install plain ./plain --set image.pullPolicy=Never,replicaCount=0,token=" + PASSWORD);
         persistently("scale", "deployment", "plain", "--replicas=1");
         var plain = Chart.of("plain", "http://127.0.0.1:8879", "plain", "0.1.0")
-                .values("replicaCount: 0")
+                .values("{replicaCount: 0, image: {pullPolicy: Never}}")
                 .timeout(Duration.ofSeconds(20));
         says(kha.plan(defined(lab, helm, plain)).errors(), "was not installed by kha");
         says(shownAndApplied(defined(lab, helm, plain.takeOver(true))), "token: (hidden) -> (not set)");
 
-        var failed = kha.apply(kha.plan(defined(lab, helm, plain.values("replicaCount: 1"))));
+        var failed = kha.apply(kha.plan(defined(lab, helm, plain.values("{replicaCount: 1, image: {pullPolicy: Never}}"))));
         System.out.println(failed);
         says(failed, "default/Deployment/plain: availableReplicas is 0 of 1; the pod");
     }

@@ -12,6 +12,7 @@ import io.kha.CloudProvider;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Loss;
+import io.kha.Manifests;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.PlannedStep;
@@ -135,7 +136,7 @@ class ChartsTest extends WithSnapshots {
     }
 
     @Test
-    void everyOperationOfAnInstallationAndOfAPurgeCanFail() {
+    void anInstallationAndAPurgeGoOnAfterFailures() {
         build("units");
         Converged.stumbling(kha, fleet, kha.plan(with(shop)), () -> {});
         Converged.check(kha, with(shop));
@@ -171,6 +172,18 @@ class ChartsTest extends WithSnapshots {
         Files.delete(folder.resolve("shop/templates/data.yaml"));
         says("the chart changes from shop 1.0.0", Converged.to(kha, with(shop)).diff());
         assertTrue(has(DEPLOYMENT) && has(CLAIM));
+    }
+
+    @Test
+    void chartsAndManifestsComeInTheDefinitionsOrderAndGoTogether() {
+        build("units");
+        var before = Manifests.of("space", "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}");
+        var after = Manifests.of("map", "{apiVersion: v1, kind: ConfigMap, metadata: {name: map, namespace: shop}}");
+        Converged.to(kha, with(before, shop, after));
+        var log = fleet.log().toString();
+        assertTrue(log.matches("(?s).*Namespace shop.*helm upgrade.*ConfigMap shop/map.*"), log);
+        Converged.to(kha, cluster);
+        assertFalse(has(DEPLOYMENT) || has("/api/v1/namespaces/shop/configmaps/map"));
     }
 
     @Test
