@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.net.URI;
 import io.kha.internal.model.ChartValues;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -72,6 +73,35 @@ class ChartDefinitionTest {
                         .map(problem -> problem.where().replace("addons.", ""))
                         .collect(Collectors.joining(" ")));
         assertFalse(refused.getMessage().contains("swordfish"), refused::getMessage);
+    }
+
+    @Test
+    void theWrongFileOrKeyIsNamedWithItsRemedy() throws IOException {
+        var addons = Addons.of(
+                        Chart.of("a", Files.writeString(folder.resolve("Chart.yaml"), "name: a")),
+                        Manifests.of("b", Files.writeString(folder.resolve("kustomization.yaml"), "a: b").getParent()),
+                        Manifests.of("c", URI.create("ftp://me:swordfish@example.org/c.yaml")),
+                        Manifests.of("d", URI.create("http://127.0.0.1:99999/d.yaml")))
+                .helm(Files.writeString(folder.resolve("helm.tar.gz"), ""));
+        var said = assertThrows(InvalidClusterException.class, () -> PLAIN.with(c -> c.addons(addons))).getMessage();
+        assertTrue(
+                said.matches("(?s).*not the archive of a chart.*output of kustomize.*ftp://.*:99999.*is an archive.*"), said);
+        assertFalse(said.contains("swordfish"), said);
+
+        var text = Definition.toYaml(PLAIN)
+                + "addons: {install: [{name: a, chart: a/b, version: 1.2.3}, {name: b, manifests: b, namespace: b}]}";
+        said = assertThrows(InvalidClusterException.class, () -> Definition.parse(text)).getMessage();
+        assertTrue(said.contains("add repository") && !said.contains("move namespace"), said);
+    }
+
+    @Test
+    void aPasswordAmongTheValuesIsWarnedOf() {
+        var chart = REMOTE.values("{db: {rootPassword: swordfish, password: ''}, mountToken: true}");
+        var warnings = PLAIN.with(c -> c.addons(HELM.install(List.of(chart)))).warnings().stream()
+                .filter(warning -> warning.where().startsWith("addons"))
+                .map(Problem::what)
+                .toList();
+        assertEquals(List.of("\"db.rootPassword\" seems to be a secret, and plans and diagnoses may show values"), warnings);
     }
 
     @Test

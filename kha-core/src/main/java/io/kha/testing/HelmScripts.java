@@ -60,7 +60,11 @@ final class HelmScripts {
 
     static void objects(SimulatedHost host, List<String> arguments) {
         var objects = HostScripts.objects(host);
-        for (var argument : arguments.subList(1, arguments.size())) {
+        boolean give = arguments.get(0).equals("give");
+        var marks = give
+                ? Map.of("meta.helm.sh/release-namespace", arguments.get(1).replaceFirst("/.*", ""), "meta.helm.sh/release-name", arguments.get(1).replaceFirst(".*/", ""))
+                : Map.of("helm.sh/resource-policy", "keep");
+        for (var argument : arguments.subList(give ? 2 : 1, arguments.size())) {
             var parts = argument.split("/", 3);
             var path = path(parts[1].replaceFirst("\\..*", ""), parts[0], parts[2]);
             var object = objects.get(path);
@@ -68,7 +72,7 @@ final class HelmScripts {
                 objects.remove(path);
             } else if (object != null) {
                 var kept = object.deepCopy();
-                kept.withObject("/metadata/annotations").put("helm.sh/resource-policy", "keep");
+                marks.forEach(kept.withObject("/metadata/annotations")::put);
                 objects.put(path, kept);
             }
         }

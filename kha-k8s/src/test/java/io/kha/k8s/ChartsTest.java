@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Manifests;
 import io.kha.Addon;
 import io.kha.Addons;
 import io.kha.Chart;
@@ -12,7 +13,6 @@ import io.kha.CloudProvider;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Loss;
-import io.kha.Manifests;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.PlannedStep;
@@ -184,6 +184,43 @@ class ChartsTest extends WithSnapshots {
         assertTrue(log.matches("(?s).*Namespace shop.*helm upgrade.*ConfigMap shop/map.*"), log);
         Converged.to(kha, cluster);
         assertFalse(has(DEPLOYMENT) || has("/api/v1/namespaces/shop/configmaps/map"));
+    }
+
+    @Test
+    void aRenamedChartGetsTheDataOfItsFormerRelease_andAnUpgradeUninstallsADroppedOne() throws IOException {
+        var volume = "/api/v1/persistentvolumes/disk";
+        write("shop/templates/disk.yaml", "{apiVersion: v1, kind: PersistentVolume, metadata: {name: disk}}");
+        build("units");
+        apply(kha.plan(with(shop.values("db: {password: former-one}"))));
+        var changed = with(shop.values("db: {password: latter-one}"));
+        says("db.password: (hidden) -> (hidden)", kha.verify(changed).findings());
+        assertFalse(kha.plan(changed).toJson().matches("(?s).*(former|latter)-one.*"));
+
+        Converged.to(kha, with(shop.name("store")));
+        assertFalse(has(DEPLOYMENT));
+
+        var upgrade = Converged.to(kha, cluster.with(c -> c.kubernetes("1.36.2")));
+        assertEquals(List.of("store"), upgrade.destroys().stream().map(Loss::name).toList());
+        assertTrue(has(CLAIM) && has(volume) && has(DEFINITIONS + "orders.example.org"));
+    }
+
+    @Test
+    void aPurgedNamespaceTakesNoOtherReleaseWithIt() throws IOException {
+        write("db/Chart.yaml", "{apiVersion: v2, name: db, version: 1.0.0}");
+        write("db/templates/role.yaml", "{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: db}}");
+        build("units");
+        apply(kha.plan(with(
+                Manifests.of("spaces", "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}"),
+                shop,
+                Chart.of("store-db", folder.resolve("db")).namespace("shop"))));
+        says(
+                "Namespace shop of the add-on spaces has the release shop",
+                kha.plan(cluster.with(c -> c.addons(helm.purge("spaces")))).errors());
+        var one = kha.plan(cluster.with(c -> c.addons(helm.purge("shop"))));
+        assertFalse(one.destroys().toString().contains("Namespace/shop"), one::diff);
+
+        Converged.to(kha, cluster.with(c -> c.addons(helm.purge("shop", "store-db"))));
+        assertFalse(has("/api/v1/namespaces/shop") || has("/apis/rbac.authorization.k8s.io/v1/clusterroles/db"));
     }
 
     @Test

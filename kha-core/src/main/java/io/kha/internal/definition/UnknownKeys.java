@@ -48,6 +48,8 @@ final class UnknownKeys {
         near.ifPresent(key -> remedies.add("write " + key));
         Meant.noKubeProxy(value)
                 .filter(remedy -> name.equals("kubeProxy"))
+                .or(() -> Optional.of("add repository, or remove version: a chart on this machine has its own")
+                        .filter(remedy -> name.equals("version") && known.contains("chart")))
                 .or(() -> parent(name, given))
                 .ifPresent(remedies::add);
         context.error(
@@ -82,6 +84,7 @@ final class UnknownKeys {
         // In another section, a key of the same name is about something else.
         var near = parents.stream()
                 .filter(parent -> !parent.isEmpty())
+                .filter(parent -> !parent.equals(given.where().replaceFirst("\\[[0-9]+]$", ""))) // another kind of item has the key
                 .filter(parent -> within(parent, given.where()) || within(given.where(), parent))
                 .toList();
         return near.isEmpty() || near.size() > 3

@@ -1,5 +1,6 @@
 package io.kha.internal.model;
 
+import java.nio.file.Path;
 import io.kha.Addon;
 import io.kha.Chart;
 import io.kha.CloudProvider;
@@ -111,10 +112,14 @@ final class AddonCheck implements Check {
                             + findings.syntax(
                                     "Addons.helm(Path.of(\"linux-amd64/helm\"))", "addons: {helm: linux-amd64/helm}"));
         }
-        helm.filter(path -> !Architecture.all(path).stream().allMatch(Files::isRegularFile))
+        helm.filter(path -> isArchive(path) || !Architecture.all(path).stream().allMatch(Files::isRegularFile))
                 .ifPresent(path -> findings.error(
                         "addons.helm",
-                        Shown.quoted(path.toString()) + " is not a file",
+                        Shown.quoted(path.toString()) + (isArchive(path) ? " is an archive" : " is not a file"),
                         "give the path of the program helm, unpacked from its archive"));
+    }
+
+    private static boolean isArchive(Path path) {
+        return path.toString().matches("(?is).*\\.(tar\\.gz|tgz|zip)");
     }
 }

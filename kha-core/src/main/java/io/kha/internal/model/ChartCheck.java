@@ -25,7 +25,13 @@ final class ChartCheck {
                     NameForms.LABEL_REMEDY);
         }
         if (!chart.trouble().isEmpty()) {
-            findings.error(where + ".values", Shown.plain(chart.trouble()), "give the values as one mapping in YAML");
+            findings.error(where + ".values", Shown.plain(chart.trouble()), "give the values as one mapping in YAML, in UTF-8");
+        }
+        for (var key : ChartValues.exposed(chart)) {
+            findings.warning(
+                    where + ".values",
+                    Shown.quoted(key) + " seems to be a secret, and plans and diagnoses may show values",
+                    "move it to secretValue");
         }
         AddonCheck.timeout(where, chart.timeout(), findings);
         chart.secretValues().keySet().forEach(path -> secret(where + ".secretValue", path, chart, findings));
@@ -38,6 +44,11 @@ final class ChartCheck {
                     where,
                     Shown.quoted(path.toString()) + " is neither a file nor a folder with Chart.yaml",
                     "give a chart's archive or folder; or its name together with a repository and a version");
+        } else if (Files.isRegularFile(path) && path.toString().matches("(?is).*\\.(ya?ml|json)")) {
+            findings.error(
+                    where,
+                    Shown.quoted(path.toString()) + " is not the archive of a chart",
+                    "give the folder that has Chart.yaml, or an archive from `helm package`; give plain objects as manifests");
         }
     }
 

@@ -1,5 +1,7 @@
 package io.kha.internal.model;
 
+import java.util.TreeMap;
+import java.util.Map;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -63,6 +65,35 @@ public final class ChartValues {
                 ? TextNode.valueOf(EndpointPlaced.in(value.asText(), cluster.endpoint())
                         .replace("{podSubnet}", cluster.network().podSubnet()))
                 : value;
+    }
+
+    /** The values that are no mappings, or empty ones, by the paths of their keys. */
+    public static Map<String, JsonNode> leaves(JsonNode values) {
+        var leaves = new TreeMap<String, JsonNode>();
+        for (var field : values.properties()) {
+            var key = field.getKey().replace(".", "\\.");
+            if (field.getValue().isObject() && !field.getValue().isEmpty()) {
+                leaves(field.getValue()).forEach((beneath, value) -> leaves.put(key + "." + beneath, value));
+            } else {
+                leaves.put(key, field.getValue());
+            }
+        }
+        return leaves;
+    }
+
+    /** The keys of the values that plans show, though they seem to be passwords or tokens. */
+    static List<String> exposed(Chart chart) {
+        return leaves(JSON.valueToTree(chart.values())).entrySet().stream()
+                .filter(leaf -> looksSecret(leaf.getKey(), leaf.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Whether a value seems to be a password or a token, by its key. */
+    public static boolean looksSecret(String key, JsonNode value) {
+        return (value.isTextual() || value.isNumber())
+                && !value.asText().isEmpty()
+                && key.matches("(?is).*(passw(or)?d|token)");
     }
 
     /** Values as one line of JSON. */

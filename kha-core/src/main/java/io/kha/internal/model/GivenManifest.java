@@ -48,6 +48,10 @@ public record GivenManifest(String source, String text, String trouble) {
         try (var files = Files.list(path)) {
             for (var file : files.sorted().toList()) {
                 if (file.getFileName().toString().matches("[^.].*\\.(ya?ml|json)") && !Files.isDirectory(file)) {
+                    if (file.getFileName().toString().startsWith("kustomization.")) {
+                        return new GivenManifest(
+                                source, "", "the folder has " + file.getFileName() + ", but kha takes only the output of kustomize");
+                    }
                     var one = read(file);
                     if (!one.trouble().isEmpty()) {
                         return new GivenManifest(source, "", file.getFileName() + ": " + one.trouble());
@@ -76,8 +80,9 @@ public record GivenManifest(String source, String text, String trouble) {
     /** Downloads one by http or https. */
     public static GivenManifest download(URI url) {
         var source = Objects.requireNonNull(url, "manifest").toString();
-        if (!source.matches("(?i)https?://[^/]+.*")) {
-            return new GivenManifest(source, "", "not an http or https URL: " + source);
+        var shown = Logins.masked(source);
+        if (!source.matches("(?i)https?://[^/]+.*") || url.getPort() > 65_535) {
+            return new GivenManifest(source, "", "not an http or https URL: " + shown);
         }
         try {
             var connection = (HttpURLConnection) url.toURL().openConnection();
@@ -85,16 +90,16 @@ public record GivenManifest(String source, String text, String trouble) {
             connection.setReadTimeout(READ);
             int status = connection.getResponseCode();
             if (status != HttpURLConnection.HTTP_OK) {
-                return new GivenManifest(source, "", source + " answered " + status);
+                return new GivenManifest(source, "", shown + " answered " + status);
             }
             try (var in = connection.getInputStream()) {
                 var bytes = in.readNBytes(LIMIT + 1);
                 return bytes.length > LIMIT
-                        ? new GivenManifest(source, "", source + " has more than " + (LIMIT >> 20) + " MiB")
+                        ? new GivenManifest(source, "", shown + " has more than " + (LIMIT >> 20) + " MiB")
                         : of(source, bytes, "");
             }
         } catch (IOException | IllegalArgumentException e) {
-            return new GivenManifest(source, "", "cannot download " + source + " (" + e + ")");
+            return new GivenManifest(source, "", "cannot download " + shown + " (" + Logins.masked(e.toString()) + ")");
         }
     }
 

@@ -1,5 +1,8 @@
 package io.kha.internal.recipe.addons;
 
+import io.kha.internal.util.Lists;
+import java.util.stream.Stream;
+import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Loss;
 import io.kha.internal.recipe.base.ApiLists;
@@ -12,7 +15,8 @@ import io.kha.internal.recipe.base.ApiLists;
 record ChartObject(String apiVersion, String kind, String namespace, String name) {
     static final String CLAIM = "PersistentVolumeClaim";
     static final String NAMESPACE = "Namespace";
-    private static final String DEFINITION = "CustomResourceDefinition";
+    static final String DEFINITION = "CustomResourceDefinition";
+    private static final String VOLUME = "PersistentVolume";
 
     static ChartObject of(JsonNode object, String releaseNamespace) {
         var namespace = object.at("/metadata/namespace").asText("");
@@ -23,9 +27,16 @@ record ChartObject(String apiVersion, String kind, String namespace, String name
                 ApiLists.name(object));
     }
 
+    /** The objects of a document: its items if it is a list, otherwise itself. */
+    static Stream<JsonNode> unlisted(JsonNode document) {
+        return document.path("kind").asText().endsWith("List") && document.has("items")
+                ? Lists.stream(document.path("items"))
+                : Stream.of(document);
+    }
+
     /** Whether data would go with the object, which is why it is only deleted when asked. */
     boolean holdsData() {
-        return kind.equals(DEFINITION) || (apiVersion.equals("v1") && (kind.equals(NAMESPACE) || kind.equals(CLAIM)));
+        return kind.equals(DEFINITION) || (apiVersion.equals("v1") && List.of(NAMESPACE, CLAIM, VOLUME).contains(kind));
     }
 
     /** The form that the script {@code helm-objects} takes. */
@@ -43,9 +54,11 @@ record ChartObject(String apiVersion, String kind, String namespace, String name
                         host,
                         kind + "/" + name,
                         step,
-                        kind.equals(NAMESPACE)
-                                ? "the namespace is deleted with all that is in it"
-                                : "the definition is deleted with all objects of its kind");
+                        switch (kind) {
+                            case NAMESPACE -> "the namespace is deleted with all that is in it";
+                            case VOLUME -> "the volume is deleted, and its data may be too";
+                            default -> "the definition is deleted with all objects of its kind";
+                        });
     }
 
     @Override

@@ -14,9 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** How a release differs from its chart in the definition. Says nothing of a secret value but its key. */
@@ -52,6 +50,12 @@ final class ChartState {
                         + archive(chart, fleet)
                                 .map(file -> file.sha256().substring(0, 16))
                                 .orElse("unknown");
+    }
+
+    /** Whether a revision was made of this chart: of the same files, or of any version of a chart with its name in a repository. */
+    static boolean isFrom(Revision revision, Chart chart, Fleet fleet) {
+        return revision.description().startsWith(MADE + origin(chart, fleet) + SECRET)
+                || (chart.path().isEmpty() && revision.chart().startsWith(chart.chart() + " "));
     }
 
     /** Why Helm has to run for a release of kha's; empty if it is as defined. */
@@ -94,8 +98,8 @@ final class ChartState {
             Documents.all("keys: " + noted[1])
                     .forEach(list -> list.path("keys").forEach(key -> secret.add(key.asText())));
         }
-        var before = leaves(deployed.values());
-        var after = leaves(ChartValues.of(chart, fleet.cluster()));
+        var before = ChartValues.leaves(deployed.values());
+        var after = ChartValues.leaves(ChartValues.of(chart, fleet.cluster()));
         var keys = new TreeSet<>(before.keySet());
         keys.addAll(after.keySet());
         var lines = new ArrayList<String>();
@@ -103,8 +107,8 @@ final class ChartState {
             var old = before.getOrDefault(key, MissingNode.getInstance());
             var wanted = after.getOrDefault(key, MissingNode.getInstance());
             if (!old.equals(SAME, wanted)) {
-                lines.add(Shown.plain(key) + ": " + shown(old, !ours || secret.contains(key)) + " -> "
-                        + shown(wanted, chart.secretValues().containsKey(key)));
+                lines.add(Shown.plain(key) + ": " + shown(old, !ours || secret.contains(key) || ChartValues.looksSecret(key, old)) + " -> "
+                        + shown(wanted, chart.secretValues().containsKey(key) || ChartValues.looksSecret(key, wanted)));
             }
         }
         if (!lines.isEmpty()) {
@@ -120,19 +124,5 @@ final class ChartState {
         }
         var text = secret ? "(hidden)" : Logins.masked(value.toString());
         return text.length() > LONGEST ? text.substring(0, LONGEST) + "..." : text;
-    }
-
-    /** The values that are no mappings, or empty ones, by the paths of their keys. */
-    private static Map<String, JsonNode> leaves(JsonNode values) {
-        var leaves = new TreeMap<String, JsonNode>();
-        for (var field : values.properties()) {
-            var key = field.getKey().replace(".", "\\.");
-            if (field.getValue().isObject() && !field.getValue().isEmpty()) {
-                leaves(field.getValue()).forEach((beneath, value) -> leaves.put(key + "." + beneath, value));
-            } else {
-                leaves.put(key, field.getValue());
-            }
-        }
-        return leaves;
     }
 }

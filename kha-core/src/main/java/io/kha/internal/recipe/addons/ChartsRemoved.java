@@ -1,8 +1,11 @@
 package io.kha.internal.recipe.addons;
 
-import io.kha.Cluster;
+import io.kha.internal.model.GivenManifest;
+import io.kha.internal.step.PlannedFleet;
+import java.util.function.Function;
+import java.util.Optional;
+import io.kha.Chart;
 import io.kha.Loss;
-import io.kha.Manifests;
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.model.Charts;
 import io.kha.internal.recipe.base.ApiLists;
@@ -51,10 +54,12 @@ final class ChartsRemoved extends NamedStep implements MaintenanceStep, Destruct
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        if (!Helm.runsOn(seen.host(), fleet)) {
-            return Decision.satisfied();
-        }
+        return Helm.runsOn(seen.host(), fleet) ? removal(fleet) : Decision.satisfied();
+    }
+
+    private static Decision removal(Fleet fleet) {
         var ops = new ArrayList<Op>();
+        var purging = new ArrayList<Op>(); // last, because a namespace may have the record of another release
         var dropped = dropped(fleet);
         for (var last : dropped) {
             var uninstall = Helm.call("uninstall", last.name(), last.namespace(), TIMEOUT)
@@ -65,6 +70,7 @@ final class ChartsRemoved extends NamedStep implements MaintenanceStep, Destruct
                 ops.addAll(Helm.objects("delete", last.blockingHooks()));
             }
             if (purged.isEmpty()) {
+                successor(last, fleet).ifPresent(next -> ops.addAll(Helm.given(next, inherited(last, next))));
                 ops.add(uninstall.detached(Helm.limit(TIMEOUT), ApiLists.LEASES));
                 continue;
             }
@@ -72,19 +78,53 @@ final class ChartsRemoved extends NamedStep implements MaintenanceStep, Destruct
             if (!last.is("uninstalled")) {
                 ops.add(uninstall.with(List.of("--keep-history")).detached(Helm.limit(TIMEOUT), ApiLists.LEASES));
             }
-            ops.addAll(Helm.objects("delete", purged.stream()));
-            ops.add(uninstall.attached(Duration.ofMinutes(2), ApiLists.LEASES));
+            purging.addAll(Helm.objects("delete", purged.stream()));
+            purging.add(uninstall.attached(Duration.ofMinutes(2), ApiLists.LEASES));
         }
         return Decision.of(
                 "the definition no longer has "
-                        + dropped.stream().map(Revision::name).collect(Collectors.joining(", ")),
-                ops);
+                        + dropped.stream()
+                                .map(last -> last.name() + " in the namespace " + last.namespace())
+                                .collect(Collectors.joining(", ")),
+                Lists.concat(ops, purging));
     }
 
-    /** Nothing is destroyed that a plan cannot name. The first plan that can ask the API does. */
+    /** The same chart under another name or in another namespace, if it is still to be installed. */
+    private static Optional<Chart> successor(Revision last, Fleet fleet) {
+        return Charts.of(fleet.cluster()).stream()
+                .filter(chart -> Revision.of(chart, fleet).isEmpty() && ChartState.isFrom(last, chart, fleet))
+                .findFirst();
+    }
+
+    /** What stays of a release and its successor gives too. Helm installs nothing over an object of another release. */
+    private static Stream<ChartObject> inherited(Revision last, Chart next) {
+        return last.objects()
+                .filter(ChartObject::holdsData)
+                .filter(object -> !object.kind().equals(ChartObject.CLAIM)
+                        || object.namespace().equals(next.namespace()))
+                .filter(object -> object.kind().equals(ChartObject.DEFINITION)
+                        || next.name().equals(last.name())
+                        || !object.name().contains(last.name())); // the successor will have its own
+    }
+
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
-        return Decision.satisfied();
+        return Helm.runsOn(seen.host(), fleet) ? asNow(fleet, ChartsRemoved::removal) : Decision.satisfied();
+    }
+
+    /**
+     * Decides on the releases as they are now, which an upgrade does not change. Nothing is destroyed that a plan cannot name: if the API
+     * does not answer, that is left to the first plan that can ask it.
+     */
+    static Decision asNow(Fleet fleet, Function<Fleet, Decision> decide) {
+        try {
+            return decide.apply(PlannedFleet.unchanged(fleet));
+        } catch (UnknownRead unknown) {
+            if (unknown.why() == UnknownRead.Why.UNASKED) {
+                throw unknown;
+            }
+            return Decision.satisfied();
+        }
     }
 
     @Override
@@ -114,8 +154,7 @@ final class ChartsRemoved extends NamedStep implements MaintenanceStep, Destruct
         return Stream.of(last.objects(), last.definitions(), claims(last, fleet), Stream.of(own))
                 .flatMap(objects -> objects)
                 .filter(ChartObject::holdsData)
-                .filter(object ->
-                        !object.kind().equals(ChartObject.NAMESPACE) || !isNeeded(object.name(), fleet.cluster()))
+                .filter(object -> !object.kind().equals(ChartObject.NAMESPACE) || !isNeeded(object.name(), fleet))
                 .distinct()
                 .sorted(Comparator.comparing(object -> object.equals(own)))
                 .toList();
@@ -139,16 +178,19 @@ final class ChartsRemoved extends NamedStep implements MaintenanceStep, Destruct
                 });
     }
 
-    /** Whether a namespace is Kubernetes' own, or another add-on of the definition is in it. */
-    private static boolean isNeeded(String namespace, Cluster cluster) {
+    /** Whether a namespace is Kubernetes' own, the definition has something in it, or a release that is not purged leaves its data there. */
+    private static boolean isNeeded(String namespace, Fleet fleet) {
+        var cluster = fleet.cluster();
         return namespace.equals("default")
                 || namespace.startsWith("kube-")
                 || Charts.of(cluster).stream()
                         .anyMatch(chart -> chart.namespace().equals(namespace))
-                || cluster.addons().all().stream()
-                        .flatMap(addon -> addon instanceof Manifests given
-                                ? Documents.all(given.text()).stream()
-                                : Stream.empty())
+                || dropped(fleet).stream()
+                        .anyMatch(other -> other.namespace().equals(namespace)
+                                && !cluster.addons().purged().contains(other.name()))
+                || GivenManifest.textsOf(cluster)
+                        .flatMap(text -> Documents.all(text).stream())
+                        .flatMap(ChartObject::unlisted)
                         .map(object -> ChartObject.of(object, ""))
                         .anyMatch(object -> namespace.equals(
                                 object.kind().equals(ChartObject.NAMESPACE) ? object.name() : object.namespace()));

@@ -25,19 +25,23 @@ final class DataSpared extends NamedStep implements MaintenanceStep {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        if (fleet.answering(fleet.cluster().masters()).stream().noneMatch(master -> Helm.runsOn(master, fleet))) {
-            return Decision.satisfied();
-        }
+        return hasHelm(fleet) ? sparing(fleet) : Decision.satisfied();
+    }
+
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        return hasHelm(fleet) ? ChartsRemoved.asNow(fleet, DataSpared::sparing) : Decision.satisfied();
+    }
+
+    private static boolean hasHelm(Fleet fleet) {
+        return fleet.answering(fleet.cluster().masters()).stream().anyMatch(master -> Helm.runsOn(master, fleet));
+    }
+
+    private static Decision sparing(Fleet fleet) {
         return Decision.of(
                 "Helm would delete them",
                 ChartsRemoved.dropped(fleet).stream()
                         .flatMap(last -> last.sparing(fleet).stream())
                         .toList());
-    }
-
-    /** See {@link ChartsRemoved#bound}. */
-    @Override
-    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
-        return Decision.satisfied();
     }
 }

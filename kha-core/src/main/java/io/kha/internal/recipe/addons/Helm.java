@@ -1,5 +1,7 @@
 package io.kha.internal.recipe.addons;
 
+import io.kha.internal.util.Lists;
+import io.kha.Chart;
 import io.kha.Host;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.HostScript;
@@ -46,6 +48,12 @@ final class Helm {
     static List<Op> objects(String verb, Stream<ChartObject> objects) {
         var names = objects.map(ChartObject::argument).distinct().toList();
         return names.isEmpty() ? List.of() : List.of(objects(verb, names).partOf(anyObjects(verb)));
+    }
+
+    /** Makes objects those of a chart's release; no operation if there are none. */
+    static List<Op> given(Chart to, Stream<ChartObject> objects) {
+        var names = objects.map(ChartObject::argument).distinct().toList();
+        return names.isEmpty() ? List.of() : List.of(objects("give", Lists.concat(List.of(to.namespace() + "/" + to.name()), names)));
     }
 
     /** What a plan shows in place of {@link #objects(String, Stream)} if it cannot know them. */

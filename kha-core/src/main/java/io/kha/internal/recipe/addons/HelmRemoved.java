@@ -29,9 +29,9 @@ final class HelmRemoved extends NamedStep implements MaintenanceStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var ops = NeededOps.removed(seen, Helm.PROGRAM);
-        if (!ops.isEmpty()
-                && ControlPlane.existing(PlannedFleet.unchanged(fleet)).isPresent()) {
-            ChartsRemoved.dropped(fleet); // throws if the plan cannot know the releases, and so does not uninstall them
+        var now = PlannedFleet.unchanged(fleet);
+        if (!ops.isEmpty() && ControlPlane.existing(now).isPresent()) {
+            ChartsRemoved.dropped(now); // throws if the plan cannot know the releases, and so does not uninstall them
         }
         return Decision.of("the definition has no Helm", ops);
     }

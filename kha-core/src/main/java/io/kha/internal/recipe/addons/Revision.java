@@ -125,7 +125,7 @@ final class Revision {
 
     /** The objects that the templates gave, without hooks. */
     Stream<JsonNode> documents() {
-        return texts().flatMap(text -> Documents.all(text).stream());
+        return texts().flatMap(text -> Documents.all(text).stream()).flatMap(ChartObject::unlisted);
     }
 
     Stream<ChartObject> objects() {
@@ -180,9 +180,10 @@ final class Revision {
                         fleet.seen(Fleet.API).get(ALL)))); // an apply reads it again; a plan can go on with what it has
     }
 
+    /** Helm looks at documents, so a list with one such object is kept as a whole. */
     private String spared(String text) {
         for (var document : Documents.all(text)) {
-            if (ChartObject.of(document, namespace()).holdsData()
+            if (ChartObject.unlisted(document).anyMatch(object -> ChartObject.of(object, namespace()).holdsData())
                     && !document.at("/metadata/annotations/helm.sh~1resource-policy")
                             .asText()
                             .equals("keep")) {

@@ -75,6 +75,9 @@ public final class RestoreRecipe {
                                     with(placement, new EtcdDataChecked(restore.swaps())));
                         // The sizes that the plan sees are not those of the restored data.
                         case EtcdShrunk.ID -> List.of(on(cluster -> List.of(), placement.step()));
+                        // Nor are its releases. The next plan uninstalls those that the definition lacks.
+                        case "charts/spared", "charts/removed", "charts/helm-removed" ->
+                            List.of(on(cluster -> List.of(), placement.step()));
                         case "host/claim" ->
                             List.of(with(
                                     placement, new HostClaim(restore.backup().isPresent())));

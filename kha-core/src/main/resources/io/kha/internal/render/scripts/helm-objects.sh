@@ -1,10 +1,15 @@
 # plan: $1 $2..
 verb=$1
 shift
+marks=(helm.sh/resource-policy=keep)
+if [ "$verb" = give ]; then # to the release NAMESPACE/NAME
+  marks=("meta.helm.sh/release-namespace=${1%/*}" "meta.helm.sh/release-name=${1#*/}")
+  shift
+fi
 for object; do
   IFS=/ read -r namespace kind name <<<"$object"
-  if [ "$verb" = keep ]; then # with a selector, because an object may be gone
-    as_admin annotate -n "$namespace" --overwrite --field-selector "metadata.name=$name" -- "$kind" helm.sh/resource-policy=keep
+  if [ "$verb" != delete ]; then # with a selector, because an object may be gone
+    as_admin annotate -n "$namespace" --overwrite --field-selector "metadata.name=$name" -- "$kind" "${marks[@]}"
   else
     as_admin delete -n "$namespace" --ignore-not-found --wait=false -- "$kind" "$name"
   fi

@@ -113,6 +113,14 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
                                 + " has objects of the definition, which would be deleted with it",
                         "add it to the manifests of an add-on that stays, or remove " + each.addon() + " from purge");
             }
+            var release = releaseIn(each, seen);
+            if (release.isPresent()) {
+                return Decision.refused(
+                        "addons.purge",
+                        each + " of the add-on " + each.addon() + " has the release " + release.get()
+                                + ", which Helm could not uninstall without it",
+                        "remove " + each.addon() + " from purge for this apply, and purge it in the next one");
+            }
             turns.computeIfAbsent(turn(each), turn -> new ArrayList<>()).add(each);
         }
         var ops = new ArrayList<Op>();
@@ -128,6 +136,15 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
                         ? "kha has noted objects that are no longer its own"
                         : "the definition has dropped objects of " + String.join(", ", addons),
                 ops);
+    }
+
+    /** A release of kha's whose record is in this namespace. Dropped charts are uninstalled only after this step. */
+    private static Optional<String> releaseIn(Installed each, Seen seen) {
+        return !each.kind().equals("Namespace")
+                ? Optional.empty()
+                : Doc.list(seen, each.path() + "/secrets?labelSelector=io.kha/chart,owner%3Dhelm").stream()
+                        .map(record -> record.text("metadata", "labels", "name"))
+                        .findFirst();
     }
 
     private static boolean isNeeded(Installed each, List<String> staying, Cluster cluster) {
