@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.net.URI;
 import io.kha.internal.model.ChartValues;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -79,18 +79,24 @@ class ChartDefinitionTest {
     void theWrongFileOrKeyIsNamedWithItsRemedy() throws IOException {
         var addons = Addons.of(
                         Chart.of("a", Files.writeString(folder.resolve("Chart.yaml"), "name: a")),
-                        Manifests.of("b", Files.writeString(folder.resolve("kustomization.yaml"), "a: b").getParent()),
+                        Manifests.of(
+                                "b",
+                                Files.writeString(folder.resolve("kustomization.yaml"), "a: b")
+                                        .getParent()),
                         Manifests.of("c", URI.create("ftp://me:swordfish@example.org/c.yaml")),
                         Manifests.of("d", URI.create("http://127.0.0.1:99999/d.yaml")))
                 .helm(Files.writeString(folder.resolve("helm.tar.gz"), ""));
-        var said = assertThrows(InvalidClusterException.class, () -> PLAIN.with(c -> c.addons(addons))).getMessage();
+        var said = assertThrows(InvalidClusterException.class, () -> PLAIN.with(c -> c.addons(addons)))
+                .getMessage();
         assertTrue(
-                said.matches("(?s).*not the archive of a chart.*output of kustomize.*ftp://.*:99999.*is an archive.*"), said);
+                said.matches("(?s).*not the archive of a chart.*output of kustomize.*ftp://.*:99999.*is an archive.*"),
+                said);
         assertFalse(said.contains("swordfish"), said);
 
         var text = Definition.toYaml(PLAIN)
                 + "addons: {install: [{name: a, chart: a/b, version: 1.2.3}, {name: b, manifests: b, namespace: b}]}";
-        said = assertThrows(InvalidClusterException.class, () -> Definition.parse(text)).getMessage();
+        said = assertThrows(InvalidClusterException.class, () -> Definition.parse(text))
+                .getMessage();
         assertTrue(said.contains("add repository") && !said.contains("move namespace"), said);
     }
 
@@ -101,7 +107,8 @@ class ChartDefinitionTest {
                 .filter(warning -> warning.where().startsWith("addons"))
                 .map(Problem::what)
                 .toList();
-        assertEquals(List.of("\"db.rootPassword\" seems to be a secret, and plans and diagnoses may show values"), warnings);
+        assertEquals(
+                List.of("\"db.rootPassword\" seems to be a secret, and plans and diagnoses may show values"), warnings);
     }
 
     @Test

@@ -62,7 +62,11 @@ final class HelmScripts {
         var objects = HostScripts.objects(host);
         boolean give = arguments.get(0).equals("give");
         var marks = give
-                ? Map.of("meta.helm.sh/release-namespace", arguments.get(1).replaceFirst("/.*", ""), "meta.helm.sh/release-name", arguments.get(1).replaceFirst(".*/", ""))
+                ? Map.of(
+                        "meta.helm.sh/release-namespace",
+                        arguments.get(1).replaceFirst("/.*", ""),
+                        "meta.helm.sh/release-name",
+                        arguments.get(1).replaceFirst(".*/", ""))
                 : Map.of("helm.sh/resource-policy", "keep");
         for (var argument : arguments.subList(give ? 2 : 1, arguments.size())) {
             var parts = argument.split("/", 3);

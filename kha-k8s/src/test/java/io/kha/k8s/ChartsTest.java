@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.Manifests;
 import io.kha.Addon;
 import io.kha.Addons;
 import io.kha.Chart;
@@ -13,6 +12,7 @@ import io.kha.CloudProvider;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Loss;
+import io.kha.Manifests;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.PlannedStep;
@@ -200,14 +200,17 @@ class ChartsTest extends WithSnapshots {
         assertFalse(has(DEPLOYMENT));
 
         var upgrade = Converged.to(kha, cluster.with(c -> c.kubernetes("1.36.2")));
-        assertEquals(List.of("store"), upgrade.destroys().stream().map(Loss::name).toList());
+        assertEquals(
+                List.of("store"), upgrade.destroys().stream().map(Loss::name).toList());
         assertTrue(has(CLAIM) && has(volume) && has(DEFINITIONS + "orders.example.org"));
     }
 
     @Test
     void aPurgedNamespaceTakesNoOtherReleaseWithIt() throws IOException {
         write("db/Chart.yaml", "{apiVersion: v2, name: db, version: 1.0.0}");
-        write("db/templates/role.yaml", "{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: db}}");
+        write(
+                "db/templates/role.yaml",
+                "{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: db}}");
         build("units");
         apply(kha.plan(with(
                 Manifests.of("spaces", "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}"),

@@ -84,7 +84,8 @@ final class UnknownKeys {
         // In another section, a key of the same name is about something else.
         var near = parents.stream()
                 .filter(parent -> !parent.isEmpty())
-                .filter(parent -> !parent.equals(given.where().replaceFirst("\\[[0-9]+]$", ""))) // another kind of item has the key
+                .filter(parent -> !parent.equals(
+                        given.where().replaceFirst("\\[[0-9]+]$", ""))) // another kind of item has the key
                 .filter(parent -> within(parent, given.where()) || within(given.where(), parent))
                 .toList();
         return near.isEmpty() || near.size() > 3

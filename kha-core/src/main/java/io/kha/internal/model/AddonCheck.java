@@ -1,12 +1,12 @@
 package io.kha.internal.model;
 
-import java.nio.file.Path;
 import io.kha.Addon;
 import io.kha.Chart;
 import io.kha.CloudProvider;
 import io.kha.Cni;
 import io.kha.Manifests;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -25,7 +25,10 @@ final class ChartCheck {
                     NameForms.LABEL_REMEDY);
         }
         if (!chart.trouble().isEmpty()) {
-            findings.error(where + ".values", Shown.plain(chart.trouble()), "give the values as one mapping in YAML, in UTF-8");
+            findings.error(
+                    where + ".values",
+                    Shown.plain(chart.trouble()),
+                    "give the values as one mapping in YAML, in UTF-8");
         }
         for (var key : ChartValues.exposed(chart)) {
             findings.warning(

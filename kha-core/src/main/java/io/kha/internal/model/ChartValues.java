@@ -1,7 +1,5 @@
 package io.kha.internal.model;
 
-import java.util.TreeMap;
-import java.util.Map;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,6 +7,8 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.kha.Chart;
 import io.kha.Cluster;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 

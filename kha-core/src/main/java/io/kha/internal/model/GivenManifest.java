@@ -50,7 +50,10 @@ public record GivenManifest(String source, String text, String trouble) {
                 if (file.getFileName().toString().matches("[^.].*\\.(ya?ml|json)") && !Files.isDirectory(file)) {
                     if (file.getFileName().toString().startsWith("kustomization.")) {
                         return new GivenManifest(
-                                source, "", "the folder has " + file.getFileName() + ", but kha takes only the output of kustomize");
+                                source,
+                                "",
+                                "the folder has " + file.getFileName()
+                                        + ", but kha takes only the output of kustomize");
                     }
                     var one = read(file);
                     if (!one.trouble().isEmpty()) {

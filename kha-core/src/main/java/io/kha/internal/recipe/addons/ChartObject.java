@@ -1,11 +1,11 @@
 package io.kha.internal.recipe.addons;
 
-import io.kha.internal.util.Lists;
-import java.util.stream.Stream;
-import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Loss;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.util.Lists;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * An object of a release.
@@ -36,7 +36,8 @@ record ChartObject(String apiVersion, String kind, String namespace, String name
 
     /** Whether data would go with the object, which is why it is only deleted when asked. */
     boolean holdsData() {
-        return kind.equals(DEFINITION) || (apiVersion.equals("v1") && List.of(NAMESPACE, CLAIM, VOLUME).contains(kind));
+        return kind.equals(DEFINITION)
+                || (apiVersion.equals("v1") && List.of(NAMESPACE, CLAIM, VOLUME).contains(kind));
     }
 
     /** The form that the script {@code helm-objects} takes. */

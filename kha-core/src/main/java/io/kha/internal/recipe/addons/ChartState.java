@@ -107,7 +107,8 @@ final class ChartState {
             var old = before.getOrDefault(key, MissingNode.getInstance());
             var wanted = after.getOrDefault(key, MissingNode.getInstance());
             if (!old.equals(SAME, wanted)) {
-                lines.add(Shown.plain(key) + ": " + shown(old, !ours || secret.contains(key) || ChartValues.looksSecret(key, old)) + " -> "
+                lines.add(Shown.plain(key) + ": "
+                        + shown(old, !ours || secret.contains(key) || ChartValues.looksSecret(key, old)) + " -> "
                         + shown(wanted, chart.secretValues().containsKey(key) || ChartValues.looksSecret(key, wanted)));
             }
         }

@@ -1,17 +1,15 @@
 package io.kha.internal.recipe.addons;
 
-import io.kha.internal.model.GivenManifest;
-import io.kha.internal.step.PlannedFleet;
-import java.util.function.Function;
-import java.util.Optional;
 import io.kha.Chart;
 import io.kha.Loss;
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.model.Charts;
+import io.kha.internal.model.GivenManifest;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -24,7 +22,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

@@ -1,10 +1,10 @@
 package io.kha.internal.recipe.addons;
 
-import io.kha.internal.util.Lists;
 import io.kha.Chart;
 import io.kha.Host;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -53,7 +53,9 @@ final class Helm {
     /** Makes objects those of a chart's release; no operation if there are none. */
     static List<Op> given(Chart to, Stream<ChartObject> objects) {
         var names = objects.map(ChartObject::argument).distinct().toList();
-        return names.isEmpty() ? List.of() : List.of(objects("give", Lists.concat(List.of(to.namespace() + "/" + to.name()), names)));
+        return names.isEmpty()
+                ? List.of()
+                : List.of(objects("give", Lists.concat(List.of(to.namespace() + "/" + to.name()), names)));
     }
 
     /** What a plan shows in place of {@link #objects(String, Stream)} if it cannot know them. */

@@ -183,7 +183,8 @@ final class Revision {
     /** Helm looks at documents, so a list with one such object is kept as a whole. */
     private String spared(String text) {
         for (var document : Documents.all(text)) {
-            if (ChartObject.unlisted(document).anyMatch(object -> ChartObject.of(object, namespace()).holdsData())
+            if (ChartObject.unlisted(document).anyMatch(object -> ChartObject.of(object, namespace())
+                            .holdsData())
                     && !document.at("/metadata/annotations/helm.sh~1resource-policy")
                             .asText()
                             .equals("keep")) {
