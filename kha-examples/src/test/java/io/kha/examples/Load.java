@@ -1,5 +1,6 @@
 package io.kha.examples;
 
+import java.net.Socket;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cluster;
@@ -71,6 +72,7 @@ final class Load implements AutoCloseable {
             socket.connect(server, PATIENCE_MS);
             socket.getOutputStream().write(("GET " + path + " HTTP/1.0\r\n\r\n").getBytes(StandardCharsets.UTF_8));
             said = new String(socket.getInputStream().readNBytes(12), StandardCharsets.UTF_8);
+            said += said.isEmpty() || said.endsWith(" 200") ? "" : " (" + cause(socket) + ")";
         } catch (IOException e) {
             said = e.toString();
         }
@@ -78,6 +80,17 @@ final class Load implements AutoCloseable {
         sent.incrementAndGet();
         if (!said.endsWith(" 200") || took > PATIENCE_MS) {
             failed.add("at " + (at - begun) / 1_000_000_000 + " s, after " + took + " ms: " + said);
+        }
+    }
+
+    /** The body of an answer that is an error, in one line. */
+    private static String cause(Socket socket) {
+        try {
+            return new String(socket.getInputStream().readNBytes(2000), StandardCharsets.UTF_8)
+                    .replaceFirst("(?s).*?\r\n\r\n", "")
+                    .replaceAll("\\s+", " ");
+        } catch (IOException e) {
+            return "no body: " + e;
         }
     }
 
