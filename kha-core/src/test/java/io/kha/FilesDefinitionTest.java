@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -133,7 +134,7 @@ class FilesDefinitionTest {
                         "{apiVersion: kubescheduler.config.k8s.io/v1beta3, kind: KubeSchedulerConfiguration}"),
                 "kubescheduler.config.k8s.io/v1 ");
         for (var path :
-                "a.conf /etc/../a /etc/a/ /etc/kubernetes/manifests/a.yaml /var/lib/kha/a /var/lib/etcd/a /etc/hosts"
+                "a.conf /etc/../a /etc/a/ /etc/kubernetes/manifests/a.yaml /var/lib/kha/a /var/lib/etcd/a /etc/hosts /tmp/a /etc/systemd/system/kubelet.service"
                         .split(" ", -1)) {
             refusedAs("1.34.3", c -> c.system(s -> s.file(path, text)), "system.files." + path);
         }
@@ -180,5 +181,17 @@ class FilesDefinitionTest {
         var written = Definition.toYaml(expected, where -> Map.of("file", secret.toString()));
         assertFalse(written.contains("hidden"), written);
         assertEquals(expected, Definition.read(Files.writeString(file, written)));
+    }
+
+    @Test
+    void aConfigurationThatKhaWritesAnewMeansTheSame() {
+        var head = "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n";
+        Function<String, Object> sent =
+                text -> ControlPlaneFiles.all(cluster("1.34.3", c -> c.kubeadm(k -> k.schedulerConfig(head + text))));
+        assertEquals(
+                sent.apply("enableProfiling: false\nprofiles: [{a: 1, b: [x]}, {a: 2, b: [x]}, {b: [x]}]"),
+                sent.apply("enableProfiling: no\nprofiles: [&p {a: 1, b: &b [x]}, {a: 2, <<: *p}, {b: *b}]"));
+        refused("1.34.3", k -> k.schedulerConfig(head + "profiles: *none"), "near its line 3");
+        refused("1.34.3", k -> k.schedulerConfig(head + "profiles: &p [*p]"), "not YAML");
     }
 }

@@ -196,6 +196,9 @@ class DefinedFilesTest {
         refuses(
                 kha.plan(FULL.with(c -> c.system(s -> s.file("/etc/motd", ConfigFile.text("Hello\n"))))),
                 "not written: /etc/motd");
+        refuses(
+                kha.plan(FULL.with(c -> c.system(s -> s.file("/usr/bin", ConfigFile.text("a"))))),
+                "a folder: /usr/bin");
         kha.apply(kha.resetCluster(FULL)).orThrow();
         assertFalse(master.file(RESOLVER).exists());
         assertEquals(List.of(), master.below(FILES));
@@ -220,6 +223,7 @@ class DefinedFilesTest {
                         .map(master::text)
                         .sorted()
                         .toList());
+        assertEquals(List.of(), kha.undoRestore(later).errors());
     }
 
     @Test
@@ -237,5 +241,25 @@ class DefinedFilesTest {
                 .findFirst()
                 .orElseThrow();
         assertEquals("b", master.text(master.text(first)));
+    }
+
+    @Test
+    void manyFilesKeepNeitherSnapshotsFromBeingMadeNorKeysFromComingBack(@TempDir Path folder) {
+        var files = Kubeadm.defaults();
+        for (int i = 0; i < 35; i++) {
+            files = files.file(SCHEDULER, "file-" + i, ConfigFile.text("a"));
+        }
+        var kubeadm = files;
+        var many = PLAIN.with(c -> c.kubeadm(kubeadm));
+        var master = running(many);
+        var key = master.text("/etc/kubernetes/pki/ca.key");
+        assertEquals(List.of(), kha.plan(many.with(c -> c.kubernetes("1.36.3"))).errors());
+
+        var backup = Backup.at(folder.resolve("backup"));
+        kha.backup(many, backup);
+        assertEquals(List.of(), kha.restore(many, backup).errors());
+        kha.apply(kha.resetCluster(many)).orThrow();
+        kha.apply(kha.restore(many, backup)).orThrow();
+        assertEquals(key, master.text("/etc/kubernetes/pki/ca.key"));
     }
 }

@@ -16,9 +16,10 @@ final class FilesCheck implements Check {
     private static final Pattern PATH = Pattern.compile("(/(?!\\.\\.?(/|$))[A-Za-z0-9_.@:+-]{1,128}){2,30}");
     private static final Pattern KEY = Pattern.compile("PRIVATE KEY-----|\\bclient-key-data\\b");
     /** What kha, kubeadm or the kernel keeps, and what is gone after a reboot. */
-    private static final Pattern TAKEN = Pattern.compile("/(proc|sys|dev|run|var/run)/.*|.*/([0-9]+-)?kha([/.-].*)?"
+    private static final Pattern TAKEN = Pattern.compile("/(proc|sys|dev|run|tmp|var/run)/.*|.*/([0-9]+-)?kha([/.-].*)?"
             + "|/etc/kubernetes(/(manifests|pki|files|tmp)(/.*)?|/(admin|super-admin|kubelet|controller-manager|scheduler)\\.conf)?"
             + "|/var/lib/kubelet(/(pki(/.*)?|config\\.yaml|kubeadm-flags\\.env))?|.*/10-kubeadm\\.conf"
+            + "|/etc/systemd/system/(kubelet|kube-(apiserver|controller-manager|scheduler|proxy))\\.service"
             + "|/etc/(hosts|fstab|containerd/config\\.toml|docker/daemon\\.json)");
 
     @Override

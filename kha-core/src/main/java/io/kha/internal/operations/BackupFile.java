@@ -40,7 +40,11 @@ record BackupFile(BackupContents contents, long bytes) {
     private static final String ABOUT = "backup.json";
     private static final String SNAPSHOT = "snapshot.db.gz";
     private static final int DIGEST = 32;
-    private static final int MOST_KEYS = 32;
+
+    /** Keys and files are held in memory. */
+    private static final int MOST_FILES = 4096;
+
+    private static final int MOST_MIB = 32;
 
     /** Writes all but the snapshot, which goes into the returned stream. */
     static OutputStream begin(OutputStream out, BackupContents contents) throws IOException {
@@ -65,6 +69,7 @@ record BackupFile(BackupContents contents, long bytes) {
             JsonNode about = JSON.missingNode();
             var keys = new TreeMap<String, Secret>();
             long bytes = 0;
+            long held = 0;
             for (var entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 if (entry.getName().equals(SNAPSHOT)) {
                     var copied = new TeeInputStream(zip, snapshot);
@@ -72,8 +77,14 @@ record BackupFile(BackupContents contents, long bytes) {
                     copied.transferTo(OutputStream.nullOutputStream());
                 } else if (entry.getName().equals(ABOUT)) {
                     about = about(zip);
-                } else if (keys.size() < MOST_KEYS && !entry.isDirectory()) {
-                    keys.put("/" + entry.getName(), Secret.of(zip.readNBytes(Read.File.LIMIT)));
+                } else if (!entry.isDirectory()) {
+                    var key = zip.readNBytes(Read.File.LIMIT);
+                    held += key.length + entry.getName().length();
+                    if (keys.size() == MOST_FILES || held > MOST_MIB << 20) {
+                        throw new IOException("the file has more than " + MOST_FILES
+                                + " keys and files of the control plane, or more than " + MOST_MIB + " MiB of them");
+                    }
+                    keys.put("/" + entry.getName(), Secret.of(key));
                 }
             }
             plain.transferTo(OutputStream.nullOutputStream());

@@ -8,6 +8,7 @@ import java.util.Optional;
 
 /** The apiservers' audit policy and log. */
 public final class AuditLog {
+    static final String POLICIES = PkiFiles.FOLDER + "audit-policy-";
     private static final String PATH = "audit-log-path";
     private static final String LOG = "/var/log/kubernetes/audit/audit.log";
 
@@ -17,8 +18,7 @@ public final class AuditLog {
     public static Optional<String> policyPath(Cluster cluster) {
         return Optional.of(cluster.kubeadm().auditPolicy())
                 .filter(policy -> !policy.isEmpty())
-                .map(policy -> PkiFiles.FOLDER + "audit-policy-"
-                        + Content.of(policy).sha256().substring(0, 8) + ".yaml");
+                .map(policy -> POLICIES + Content.of(policy).sha256().substring(0, 8) + ".yaml");
     }
 
     static Map<String, String> flags(Cluster cluster) {

@@ -7,7 +7,7 @@ import io.kha.ConfigFile;
 import io.kha.Kubeadm;
 import io.kha.Kubeadm.Component;
 import io.kha.Secret;
-import io.kha.internal.model.Tabs;
+import io.kha.internal.model.GivenDocuments;
 import io.kha.transport.Content;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -51,6 +51,11 @@ public final class ControlPlaneFiles {
         return all;
     }
 
+    /** Whether a path is among {@link #all} of some definition. */
+    public static boolean isOne(String path) {
+        return path.startsWith(FOLDER) || path.startsWith(AuditLog.POLICIES);
+    }
+
     /** The texts that a program is given by a flag, by that flag. */
     private static Map<String, String> configurations(Cluster cluster, Component program) {
         var kubeadm = cluster.kubeadm();
@@ -69,7 +74,7 @@ public final class ControlPlaneFiles {
     }
 
     private static ObjectNode document(String text) {
-        return (ObjectNode) Yaml.nodes(Tabs.blanked(text, scalar -> true)).stream()
+        return (ObjectNode) GivenDocuments.read(text).stream()
                 .filter(JsonNode::isObject)
                 .findFirst()
                 .orElseThrow();

@@ -3,6 +3,7 @@ package io.kha.internal.operations;
 import static org.junit.jupiter.api.Assertions.*;
 
 import io.kha.Backup;
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -39,5 +40,16 @@ class BackupFileTest {
         for (int length = 30; length < 70; length++) {
             assertEquals("the file is cut off", cause(Files.write(file, Arrays.copyOf(whole.toByteArray(), length))));
         }
+    }
+
+    @Test
+    void tooManyFilesAreRefusedAndNotLeftOut(@TempDir Path folder) throws IOException {
+        var file = folder.resolve("backup");
+        try (var zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
+            for (int i = 0; i <= 4096; i++) {
+                zip.putNextEntry(new ZipEntry("etc/kubernetes/files/" + i));
+            }
+        }
+        assertTrue(cause(file).contains("more than 4096 keys and files"));
     }
 }

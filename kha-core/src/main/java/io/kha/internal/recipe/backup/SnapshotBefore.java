@@ -20,6 +20,7 @@ import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.pki.EncryptionFile;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.RunningSettings;
+import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.Safeguard;
@@ -107,6 +108,7 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements Safeguard {
         Stream.concat(BackupContents.PATHS.stream(), BackupContents.paths(scope.cluster()).stream())
                 .map(Read::file)
                 .forEach(reads::add);
+        ControlPlaneFiles.all(scope.cluster()).keySet().forEach(path -> reads.add(Read.file(path)));
         reads.addAll(occasion.reads());
         return reads;
     }
@@ -182,7 +184,7 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements Safeguard {
     /** A member that is about to become a unit, or to get another etcd, may not have the etcdctl that would tell. */
     private boolean serves(Host host, Fleet fleet) {
         var health = fleet.seen(host).get(EtcdMember.of(host, fleet).healthRead());
-        return health.ok() || health.exit() == CommandAnswer.NO_PROGRAM && !occasion.mendsEtcd();
+        return health.ok() || (health.exit() == CommandAnswer.NO_PROGRAM && !occasion.mendsEtcd());
     }
 
     private static List<String> keys(Seen master, Cluster cluster) {

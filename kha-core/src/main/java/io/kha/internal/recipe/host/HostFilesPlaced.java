@@ -14,6 +14,7 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
+import io.kha.transport.FileState;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -42,12 +43,21 @@ public final class HostFilesPlaced extends NamedStep {
         var noted = DefinedFiles.noted(seen);
         var changed = new ArrayList<String>();
         var foreign = new ArrayList<String>();
+        var folders = new ArrayList<String>();
         files.forEach((path, file) -> {
             var has = seen.get(DefinedFiles.read(path, file));
-            if (!has.sha256().equals(file.content().sha256())) {
+            if (has.kind() == FileState.Kind.DIRECTORY) {
+                folders.add(path);
+            } else if (!has.sha256().equals(file.content().sha256())) {
                 (has.exists() && !noted.contains(path) ? foreign : changed).add(path);
             }
         });
+        if (!folders.isEmpty()) {
+            return Decision.refused(
+                    seen.host().name(),
+                    "system.files has the path of a folder: " + String.join(", ", folders),
+                    "end the path with the name of the file");
+        }
         if (!foreign.isEmpty()) {
             return Decision.refused(
                     seen.host().name(),

@@ -14,6 +14,8 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.recipe.state.RunningSettings;
+import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.PkiFiles;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -64,10 +66,13 @@ record FormerCluster(String text) {
         nodes(fleet).forEach(host -> lines.add("node " + host.name()));
         ControlPlane.existing(fleet).map(fleet::seen).ifPresent(master -> {
             EncryptionFile.names(master, cluster).forEach(name -> lines.add("encryption " + name));
-            // A certificate stands for its key.
+            var encryption = new RunningSettings(master, cluster).encryptionFile();
+            // A certificate stands for its key. The former data fits any configuration, but only its own keys for
+            // Secrets.
             new TreeSet<>(restore.contents().keys().keySet())
                     .stream()
                             .filter(path -> RestoredKeys.isPlaced(path, cluster) && !path.endsWith(PkiFiles.KEY))
+                            .filter(path -> !ControlPlaneFiles.isOne(path) || encryption.equals(Optional.of(path)))
                             .forEach(path ->
                                     lines.add("file " + master.file(path).sha256() + " " + path));
         });
