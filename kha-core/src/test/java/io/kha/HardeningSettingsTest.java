@@ -109,4 +109,14 @@ class HardeningSettingsTest {
                 refused(c -> c.kubeadm(
                         k -> k.extraArgs(Component.APISERVER, Map.of("admission-control-config-file", "/etc/a")))));
     }
+
+    @Test
+    void aPatchCannotGiveEtcdAnotherUser() {
+        var patches = Map.of(
+                "etcd.yaml", "{spec: {securityContext: {runAsUser: 999}}}",
+                "etcd1.yaml", "{spec: {priority: 1}} # no runAsUser",
+                "kube-scheduler.yaml", "{spec: {securityContext: {runAsUser: 999}}}");
+        assertEquals(List.of("kubeadm.patches.etcd.yaml"), refused(c -> c.etcd(Etcd.stacked())
+                .kubeadm(k -> k.patches(patches))));
+    }
 }

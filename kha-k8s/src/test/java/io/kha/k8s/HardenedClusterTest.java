@@ -124,4 +124,13 @@ class HardenedClusterTest extends WithSnapshots {
         host(0).write(APISERVER, "0600", "root:root", manifest.getBytes(StandardCharsets.UTF_8));
         Converged.check(kha, cluster);
     }
+
+    /** Without failures, after each of which the hosts are read anew. */
+    @Test
+    void oneApplyUpgradesAStackedMemberAndGivesItItsUserBack() {
+        cluster = hardened();
+        build("stacked");
+        become(cluster.with(c -> c.kubernetes("1.36.2")));
+        membersAre("etcd", "0640");
+    }
 }

@@ -102,6 +102,16 @@ final class HardeningCheck implements Check {
                     "see to its user, its folder and its flags yourself (CIS 1.1.7, 1.1.8, 1.1.11, 1.1.12, and section 2)");
             return;
         }
+        draft.kubeadm().patches().forEach((name, text) -> {
+            var patches = GivenDocuments.all("", "", text, new Findings(false)).orElse(List.of());
+            if (name.startsWith("etcd")
+                    && patches.toString().matches("(?s).*[\"/](runAsUser|runAsGroup|supplementalGroups)[\"/].*")) {
+                findings.error(
+                        "kubeadm.patches." + Shown.plain(name),
+                        "the patch sets etcd's user or groups, and hardening does so too",
+                        "remove runAsUser, runAsGroup and supplementalGroups from the patch");
+            }
+        });
         if (Math.min(etcd.clientPort(), etcd.peerPort()) < 1024) {
             findings.error(
                     "etcd",

@@ -14,11 +14,13 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.certificates.KubeadmRenewed;
 import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.components.StaticPods;
+import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.node.KubernetesPresent;
 import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.EtcdUser;
 import io.kha.internal.render.FeatureGates;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
@@ -60,7 +62,11 @@ public final class ControlPlaneUpgraded extends NamedStep implements Maintenance
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return Lists.concat(Roles.reads(), Pending.MANIFESTS, List.of(Pending.UPGRADE.read()));
+        var reads = Lists.concat(Roles.reads(), Pending.MANIFESTS, List.of(Pending.UPGRADE.read()));
+        // So it is read again afterwards, and hardening sees that kubeadm has written it for root.
+        return EtcdUser.isWanted(scope.cluster()) && scope.cluster().etcd().isStacked()
+                ? Lists.with(reads, StackedEtcd.MANIFEST)
+                : reads;
     }
 
     @Override
