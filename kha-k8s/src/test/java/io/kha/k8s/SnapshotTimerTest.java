@@ -131,7 +131,7 @@ class SnapshotTimerTest extends WithSnapshots {
         var moved = planWith(TIMER.folder("/srv/snapshots"));
         says("snapshots in /var/lib/kha/backups/timer are deleted", moved.destroys());
         become(moved);
-        assertEquals(1, taken().size());
+        assertEquals(2, taken().size(), "one from before the former folder went, and one from after");
         assertEquals(List.of(), host(0).below("/var/lib/kha/backups/timer"));
 
         Cluster timed = cluster;
@@ -209,6 +209,22 @@ class SnapshotTimerTest extends WithSnapshots {
         cluster = cluster.with(c -> c.masters(hosts.get(0)).leaving(hosts.subList(1, 3)));
         apply(kha.plan(cluster));
         assertEquals(List.of(), leftOn(1));
+        assertEquals(List.of(), findings());
+    }
+
+    @Test
+    void aRestoreDeletesNone_andAFolderInsideTheFormerGetsOne() {
+        build("units");
+        var untimed = cluster;
+        apply(planWith(TIMER.folder("/srv/snapshots")));
+        var snapshot = taken().get(0);
+        planWith(TIMER.folder("/srv/snapshots/kha-prod-" + hosts.get(0).name()));
+        assertFalse(kha.restore(untimed, snapshot).diff().contains("timer/"));
+        apply(kha.restore(cluster, snapshot));
+        assertEquals(List.of(snapshot), taken());
+
+        become(kha.plan(cluster));
+        assertEquals(1, taken().size());
         assertEquals(List.of(), findings());
     }
 }

@@ -397,12 +397,12 @@ public final class StandardRecipe {
                 oneAtATime(MASTERS, new VipReleased()))),
             List.of(on(HOSTS, new DroppedFilesRemoved()).after(and(and(CONTROL_PLANE, NODES_CHANGED), "stacked/flags", "binaries/control-plane-set"))),
             // The timer labels its snapshots with the definition, so it changes after the cluster has.
-            List.of(on(Where::mastersAndEtcd, new TimerSet()).after(ETCD).after(CONTROL_PLANE).after("encryption/rewritten", Names.NODE_UNITS_STEP)),
+            List.of(on(Where::mastersAndEtcd, new TimerSet(true)).after(ETCD).after(CONTROL_PLANE).after("encryption/rewritten", Names.NODE_UNITS_STEP)),
             // Last come the steps on the API, which kha-k8s brings, and the add-ons.
             AddonRecipe.around(api).stream().map(StandardRecipe::afterHosts).toList(),
             List.of(on(theApi, ended(DRAINS)).after(NODES_CHANGED).after(RUNTIME.id())),
             // A snapshot that fails holds up nothing else.
-            List.of(oneAtATime(TimerTried::members, new TimerTried()).after(ids(api)).after(NODES_CHANGED).after(TimerSet.ID, Names.JOIN_MASTER_STEP, "kubeadm/join-stacked", "kubeadm/join", "leaving/reset")))
+            List.of(oneAtATime(TimerTried::members, new TimerTried(true)).after(ids(api)).after(NODES_CHANGED).after(TimerSet.ID, Names.JOIN_MASTER_STEP, "kubeadm/join-stacked", "kubeadm/join", "leaving/reset")))
         .flatMap(List::stream).toList();
     }
     // spotless:on

@@ -29,8 +29,12 @@ import java.util.stream.Stream;
 public final class TimerSet extends NamedStep implements MaintenanceStep, Destructive {
     public static final String ID = "timer/set";
 
-    public TimerSet() {
+    private final boolean deletes;
+
+    /** @param deletes false in a restore, after which another of the snapshots may be needed */
+    public TimerSet(boolean deletes) {
         super(ID, "the host has the definition's timer for snapshots, or none");
+        this.deletes = deletes;
     }
 
     @Override
@@ -51,12 +55,13 @@ public final class TimerSet extends NamedStep implements MaintenanceStep, Destru
         return TimerFiles.wanted(seen.host(), fleet.cluster())
                 .map(timer -> Decision.of(
                         "the timer is missing, stopped, or was set for another definition", set(timer, seen, fleet)))
-                .orElseGet(() -> Decision.of("the definition has no timer for this host", TimerFiles.removed(seen)));
+                .orElseGet(() -> Decision.of(
+                        "the definition has no timer for this host", deletes ? TimerFiles.removed(seen) : List.of()));
     }
 
     @Override
     public List<Loss> losses(Seen seen, Fleet fleet) {
-        return TimerFiles.wanted(seen.host(), fleet.cluster()).isPresent()
+        return !deletes || TimerFiles.wanted(seen.host(), fleet.cluster()).isPresent()
                 ? List.of()
                 : TimerFiles.losses(ID, seen.host(), TimerFiles.folders(seen));
     }

@@ -23,8 +23,14 @@ import java.util.Map;
  * upgrade. Only then do the snapshots in a former folder go.
  */
 public final class TimerTried extends NamedStep implements MaintenanceStep, Destructive {
-    public TimerTried() {
-        super("timer/tried", "the timer has taken a snapshot of the cluster as it is defined");
+    public static final String ID = "timer/tried";
+
+    private final boolean deletes;
+
+    /** @param deletes false in a restore, which leaves a change of the folder to the next plan */
+    public TimerTried(boolean deletes) {
+        super(ID, "the timer has taken a snapshot of the cluster as it is defined");
+        this.deletes = deletes;
     }
 
     /** The members that are to have a timer. */
@@ -46,14 +52,16 @@ public final class TimerTried extends NamedStep implements MaintenanceStep, Dest
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        if (!seen.get(TimerFiles.UNTRIED).exists()) {
+        var former = former(seen, fleet.cluster());
+        if (!seen.get(TimerFiles.UNTRIED).exists() || (!deletes && !former.isEmpty())) {
             return Decision.satisfied();
         }
         var ops = new ArrayList<Op>();
-        ops.add(HostScript.of("snapshot-now", TimerFiles.SERVICE).attached(Duration.ofMinutes(65), Map.of()));
-        var former = former(seen, fleet.cluster());
+        var snapshot = HostScript.of("snapshot-now", TimerFiles.SERVICE).attached(Duration.ofMinutes(65), Map.of());
+        ops.add(snapshot);
         if (!former.isEmpty()) {
             ops.add(TimerFiles.deleted(former));
+            ops.add(snapshot); // the new folder may lie in the former one, or be the same by a link or a mount
             ops.addAll(TimerFiles.noted(seen, List.of(TimerFiles.folder(seen.host(), fleet.cluster()))));
         }
         ops.add(new Op.Remove(TimerFiles.UNTRIED.path()));
@@ -62,6 +70,6 @@ public final class TimerTried extends NamedStep implements MaintenanceStep, Dest
 
     @Override
     public List<Loss> losses(Seen seen, Fleet fleet) {
-        return TimerFiles.losses(id(), seen.host(), former(seen, fleet.cluster()));
+        return deletes ? TimerFiles.losses(ID, seen.host(), former(seen, fleet.cluster())) : List.of();
     }
 }

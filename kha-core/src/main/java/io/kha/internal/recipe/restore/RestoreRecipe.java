@@ -7,6 +7,8 @@ import io.kha.Cluster;
 import io.kha.KhaException;
 import io.kha.Plan;
 import io.kha.internal.recipe.backup.SnapshotBefore;
+import io.kha.internal.recipe.backup.TimerSet;
+import io.kha.internal.recipe.backup.TimerTried;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Order;
 import io.kha.internal.recipe.base.Where;
@@ -61,7 +63,7 @@ public final class RestoreRecipe {
         }
         var origin =
                 restore.backup().map(backup -> backup.contents().identity()).orElse(ClusterIdentity.NONE);
-        var replaces = restore.backup().isPresent() || restore.kind() == Restore.Kind.UNDO && restore.swaps();
+        var replaces = restore.backup().isPresent() || (restore.kind() == Restore.Kind.UNDO && restore.swaps());
         var all = new ArrayList<Placement>();
         for (var placement : recipe.placements()) {
             all.addAll(
@@ -78,6 +80,8 @@ public final class RestoreRecipe {
                         // Nor are its releases. The next plan uninstalls those that the definition lacks.
                         case "charts/spared", "charts/removed", "charts/helm-removed" ->
                             List.of(on(cluster -> List.of(), placement.step()));
+                        case TimerSet.ID -> List.of(with(placement, new TimerSet(false)));
+                        case TimerTried.ID -> List.of(with(placement, new TimerTried(false)));
                         case "host/claim" ->
                             List.of(with(
                                     placement, new HostClaim(restore.backup().isPresent())));
