@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.internal.engine.Redactor;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.transport.Content;
 import java.io.IOException;
@@ -193,5 +194,18 @@ class FilesDefinitionTest {
                 sent.apply("enableProfiling: no\nprofiles: [&p {a: 1, b: &b [x]}, {a: 2, <<: *p}, {b: *b}]"));
         refused("1.34.3", k -> k.schedulerConfig(head + "profiles: *none"), "near its line 3");
         refused("1.34.3", k -> k.schedulerConfig(head + "profiles: &p [*p]"), "not YAML");
+    }
+
+    /** A diagnosis takes files of hosts, and logs that may quote a file. */
+    @Test
+    void secretFilesAreMaskedAlsoInRunsThatDoNotSendThem() {
+        var cluster = cluster(
+                "1.34.3", c -> c.system(s -> s.file("/etc/own/a", ConfigFile.secret(Secret.of("[a]\nkey = hidden-1\n")))
+                                .file("/etc/own/b", ConfigFile.text("shown as it is")))
+                        .kubeadm(k -> k.file(APISERVER, "a", ConfigFile.secret(Secret.of("hidden-2,ci,1")))
+                                .file(APISERVER, "b", ConfigFile.secret(Secret.of(new byte[] {-1, 0, -2})))));
+        assertEquals(
+                "******, ******, shown as it is",
+                Redactor.of(cluster).masked("key = hidden-1, hidden-2,ci,1, shown as it is"));
     }
 }

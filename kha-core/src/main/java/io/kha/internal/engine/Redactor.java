@@ -11,6 +11,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.kha.Cluster;
 import io.kha.ExistingEtcd;
 import io.kha.Finding;
+import io.kha.Kubeadm;
 import io.kha.Problem;
 import io.kha.Secret;
 import io.kha.internal.model.Charts;
@@ -94,6 +95,15 @@ public final class Redactor {
                 .flatMap(text -> Logins.passwords(text).stream())
                 .forEach(this::password);
         cluster.kubeadm().encryptionKeys().forEach(this::learn);
+        Stream.concat(
+                        Stream.of(cluster.system().files()),
+                        Stream.of(Kubeadm.Component.values()).map(cluster.kubeadm()::files))
+                .flatMap(files -> files.values().stream())
+                .forEach(file -> {
+                    if (file.content() instanceof Content.Hidden hidden) {
+                        learn(hidden.secret());
+                    }
+                });
         cluster.etcd().existing().flatMap(ExistingEtcd::credentials).ifPresent(given -> learn(given.key()));
         Charts.of(cluster).forEach(chart -> chart.secretValues().values().forEach(it -> password(it.revealText())));
         var pki = cluster.pki();
