@@ -98,6 +98,15 @@ class HardenedClusterTest extends WithSnapshots {
     }
 
     @Test
+    void aKubeletFromBinariesHasItsDefaultsSpelledOut() {
+        cluster = hardened();
+        build("binaries");
+        var text = host(5).text(KUBELET);
+        List.of("  anonymous:\n    enabled: false\n", "    clientCAFile: ", "authorization:\n  mode: \"Webhook\"\n")
+                .forEach(lines -> says(lines, text));
+    }
+
+    @Test
     void verifyNamesDriftAndItsRemediesWork() {
         cluster = hardened();
         build("units");

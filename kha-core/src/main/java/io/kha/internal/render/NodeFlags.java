@@ -1,5 +1,6 @@
 package io.kha.internal.render;
 
+import io.kha.internal.model.Given;
 import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Host;
@@ -16,6 +17,11 @@ import java.util.Optional;
 public final class NodeFlags {
     private static final String KUBELET = "/var/lib/kubelet/config.yaml";
     private static final String PROXY = "/etc/kubernetes/proxy.yaml";
+
+    /** Defaults of the kubelet that the benchmark wants to see in its file. kubeadm writes them by itself. */
+    private static final Map<String, Object> SPELLED_OUT = Given.tree("kubelet", Map.of(
+            "authentication", Map.of("anonymous", Map.of("enabled", false)),
+            "authorization", Map.of("mode", "Webhook")));
 
     private NodeFlags() {}
 
@@ -98,7 +104,8 @@ public final class NodeFlags {
                     .set("clusterDNS", dns(cluster).map(List::of))
                     .set("clusterDomain", cluster.dnsDomain())
                     .set("resolvConf", found.resolver())
-                    .over(KubeadmDefaults.kubelet(cluster, found.cgroupDriver()));
+                    .over(KubeadmDefaults.kubelet(cluster, found.cgroupDriver()))
+.over(cluster.hardening().isPresent() ? SPELLED_OUT : Map.of());
             return Map.of(KUBELET, Yaml.write(fields.over(PoolKubelet.fields(cluster, host))));
         }
         if (program == UnitProgram.PROXY && Release.of(cluster).hasProxyFile()) {
