@@ -1,9 +1,9 @@
 package io.kha.internal.render;
 
-import io.kha.internal.model.Given;
 import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.model.Given;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.model.KubeProxyFlags;
 import io.kha.internal.model.Release;
@@ -19,9 +19,11 @@ public final class NodeFlags {
     private static final String PROXY = "/etc/kubernetes/proxy.yaml";
 
     /** Defaults of the kubelet that the benchmark wants to see in its file. kubeadm writes them by itself. */
-    private static final Map<String, Object> SPELLED_OUT = Given.tree("kubelet", Map.of(
-            "authentication", Map.of("anonymous", Map.of("enabled", false)),
-            "authorization", Map.of("mode", "Webhook")));
+    private static final Map<String, Object> SPELLED_OUT = Given.tree(
+            "kubelet",
+            Map.of(
+                    "authentication", Map.of("anonymous", Map.of("enabled", false)),
+                    "authorization", Map.of("mode", "Webhook")));
 
     private NodeFlags() {}
 
@@ -105,7 +107,7 @@ public final class NodeFlags {
                     .set("clusterDomain", cluster.dnsDomain())
                     .set("resolvConf", found.resolver())
                     .over(KubeadmDefaults.kubelet(cluster, found.cgroupDriver()))
-.over(cluster.hardening().isPresent() ? SPELLED_OUT : Map.of());
+                    .over(cluster.hardening().isPresent() ? SPELLED_OUT : Map.of());
             return Map.of(KUBELET, Yaml.write(fields.over(PoolKubelet.fields(cluster, host))));
         }
         if (program == UnitProgram.PROXY && Release.of(cluster).hasProxyFile()) {
