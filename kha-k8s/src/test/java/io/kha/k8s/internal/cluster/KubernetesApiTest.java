@@ -267,9 +267,8 @@ class KubernetesApiTest {
         var text = ManifestsTest.SHOP
                 .replace("name: shop}", "name: store}")
                 .replace("namespace: shop", "namespace: default");
-        var gadget =
-                "{apiVersion: shop.example/v1, kind: Gadget, metadata: {name: late}}"; // in no namespace, and no
-                                                                                       // gadgets
+        // It is in no namespace, and the cluster has no gadgets.
+        var gadget = "{apiVersion: shop.example/v1, kind: Gadget, metadata: {name: late}}";
         var cache = new AddonObjects.Cache();
         var shop = Manifests.of("shop", text).timeout(Duration.ofSeconds(1));
         var cluster = Examples.ha().with(c -> c.addons(io.kha.Addons.of(shop)));
