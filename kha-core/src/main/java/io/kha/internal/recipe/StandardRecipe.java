@@ -71,6 +71,7 @@ import io.kha.internal.recipe.foreign.EtcdDataOurs;
 import io.kha.internal.recipe.foreign.EtcdFilesPlaced;
 import io.kha.internal.recipe.hardening.HardeningUndone;
 import io.kha.internal.recipe.hardening.HostHardened;
+import io.kha.internal.recipe.hardening.ModesReleased;
 import io.kha.internal.recipe.hardening.StackedUserSet;
 import io.kha.internal.recipe.host.Firewall;
 import io.kha.internal.recipe.host.HostAddress;
@@ -253,6 +254,7 @@ public final class StandardRecipe {
                 on(HOSTS, new HostNames()),
                 on(HOSTS, new HostPackages()),
                 on(HostHardened::hosts, new HostHardened()),
+                on(BINARIES_NODES, new ModesReleased()),
                 on(HOSTS, new TimeKept()),
                 on(HOSTS, new Selinux()),
                 on(Where::withLeaving, new Firewall()),

@@ -1,0 +1,39 @@
+package io.kha.internal.recipe.hardening;
+
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.render.HardenedFiles;
+import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.List;
+
+/**
+ * After a cluster from binaries has dropped its hardening: removes the kubelet's drop-in before kha writes the programs' files with their usual
+ * mode. Otherwise the kubelet's restart would close them again.
+ */
+public final class ModesReleased extends NamedStep implements MaintenanceStep {
+    public ModesReleased() {
+        super("hardening/modes-released", "the kubelet changes no modes when it starts");
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of(Read.file(HardenedFiles.DROP_IN));
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        return fleet.cluster().hardening().isPresent()
+                        || !seen.file(HardenedFiles.DROP_IN).exists()
+                ? Decision.satisfied()
+                : Decision.change(
+                        "the host was hardened",
+                        new Op.Remove(HardenedFiles.DROP_IN),
+                        new Op.Unit(Names.KUBELET, Op.Unit.Action.RELOAD));
+    }
+}
