@@ -66,6 +66,7 @@ public final class Kha implements AutoCloseable {
     private final Map<String, Failure> failures = new HashMap<>();
 
     private Kha(Transport transport, Builder options) {
+        Libraries.exportToClassPath();
         Libraries.check();
         var api = options.chosenApi();
         this.incomplete = api == null && options.recipe == null;

@@ -7,10 +7,12 @@ import io.kha.KhaException;
 import io.kha.step.ClusterApi;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +68,18 @@ public final class Libraries {
         if (together("org.bouncycastle.cert.X509v3CertificateBuilder", "org.bouncycastle.cert.DeltaCertificateTool")
                 && !together(EXTENSION, "org.bouncycastle.asn1.x509.DeltaCertificateDescriptor")) {
             throw mismatch(new NoClassDefFoundError("org/bouncycastle/asn1/x509/DeltaCertificateDescriptor"));
+        }
+    }
+
+    /**
+     * kha-k8s is on the class path also where kha-core is a named module, and a module's descriptor cannot export to the class path alone.
+     */
+    public static void exportToClassPath() {
+        var core = Libraries.class.getModule();
+        for (var name : List.of("io.kha.internal.nodes", "io.kha.internal.step", "io.kha.internal.util")) {
+            Stream.of(core.getClassLoader(), Thread.currentThread().getContextClassLoader())
+                    .filter(Objects::nonNull)
+                    .forEach(loader -> core.addExports(name, loader.getUnnamedModule()));
         }
     }
 
