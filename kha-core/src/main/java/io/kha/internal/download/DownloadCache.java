@@ -1,0 +1,218 @@
+package io.kha.internal.download;
+
+import io.kha.KhaException;
+import io.kha.internal.inventory.Tar;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * A folder of downloaded files that threads and processes share. It holds nothing open between calls, so there is nothing to close. Every
+ * failure is a {@link KhaException} that says what to do.
+ *
+ * <ul>
+ *   <li>A file is {@code files/SHA256/NAME}, and gets that name only after its digest was compared. It is compared again when its size or time
+ *       has changed, and fetched again if it is damaged.
+ *   <li>A file that is there costs no request, even if its digest came from a checksum file.
+ *   <li>A download has four attempts, 1, 2 and 4 seconds apart; one that brings a MiB or more is not counted. A server may be silent for 30
+ *       seconds, and ask for a wait of up to 30 seconds. What was cut off or cancelled stays in {@code partial}, and the next call continues it.
+ *   <li>A file may have 4 GiB, a checksum file 1 MiB; {@link Tar#unpack} has the limits of archives. Ten redirects are followed, none from https
+ *       to http.
+ *   <li>kha deletes nothing that is whole. The folder can be deleted whenever no plan or apply uses it.
+ * </ul>
+ */
+@SuppressWarnings("try") // locks are held, not used
+public final class DownloadCache {
+    private final Path folder;
+    private final Watcher watcher;
+    private final Transfers transfers;
+
+    /** The folder is made when the first file is fetched. */
+    public DownloadCache(Path folder, Network network, Watcher watcher) {
+        this.folder = folder.toAbsolutePath().normalize();
+        this.watcher = watcher;
+        this.transfers = new Transfers(network, watcher);
+    }
+
+    /** Returns a file, which is downloaded unless the cache has it. */
+    public Fetched fetch(Wanted wanted) throws InterruptedException {
+        try {
+            var known = wanted.pinned().isPresent() ? wanted.pinned() : note(checksumNote(wanted));
+            if (known.isPresent() && isUntouched(file(wanted, known.get()))) {
+                return new Fetched(file(wanted, known.get()), known.get(), wanted.checksums());
+            }
+            var sha256 = known.isPresent() && (wanted.pinned().isPresent() || Files.exists(file(wanted, known.get())))
+                    ? known.get()
+                    : listed(wanted);
+            var file = file(wanted, sha256);
+            try (var lock = lock(sha256)) {
+                if (!isUntouched(file)) {
+                    if (!Files.isRegularFile(file) || !Disk.sha256(file).equals(sha256)) {
+                        Disk.delete(file);
+                        download(wanted, sha256, file);
+                    }
+                    write(stateNote(file), state(file), sha256);
+                }
+                if (wanted.checksums().isPresent()) {
+                    write(checksumNote(wanted), sha256, sha256);
+                }
+            }
+            return new Fetched(file, sha256, wanted.checksums());
+        } catch (IOException e) {
+            throw unusable(Addresses.shown(wanted.address()), e);
+        }
+    }
+
+    /** Returns a folder with the content of a tar archive, as {@link Tar#unpack} leaves it. It is unpacked again only if it was changed. */
+    public Path unpacked(Fetched archive) throws InterruptedException {
+        var into = folder.resolve("unpacked").resolve(archive.sha256());
+        try {
+            if (isUntouched(into)) {
+                return into;
+            }
+            try (var lock = lock(archive.sha256())) {
+                if (!isUntouched(into)) {
+                    var part = partial(archive.sha256() + ".unpacked");
+                    try {
+                        Disk.delete(part); // of a process that was killed
+                        Tar.unpack(archive.file(), Files.createDirectory(part));
+                        Disk.publish(part, into);
+                    } finally {
+                        Disk.delete(part);
+                    }
+                    write(stateNote(into), state(into), archive.sha256());
+                }
+            }
+            return into;
+        } catch (IOException e) {
+            throw unusable("the content of " + archive.file().getFileName(), e);
+        }
+    }
+
+    private String listed(Wanted wanted) throws InterruptedException {
+        var address = wanted.checksums().orElseThrow();
+        var text = new String(transfers.read(address, ChecksumFile.LARGEST), StandardCharsets.UTF_8);
+        return ChecksumFile.digest(text, wanted.name(), Addresses.shown(address));
+    }
+
+    private void download(Wanted wanted, String sha256, Path file) throws IOException, InterruptedException {
+        var part = partial(sha256);
+        var validator = partial(sha256 + ".version");
+        var continuable = true;
+        try {
+            var pieced = transfers.complete(wanted, part, validator);
+            var found = Disk.sha256(part);
+            if (pieced && !found.equals(sha256)) { // the older piece may be the wrong one
+                Files.delete(part);
+                transfers.complete(wanted, part, validator);
+                found = Disk.sha256(part);
+            }
+            continuable = false;
+            if (!found.equals(sha256)) {
+                throw wrong(wanted, sha256, found, part);
+            }
+            Disk.publish(part, file);
+        } catch (IOException e) {
+            continuable = Stop.isAsked(watcher); // a full disk gets its room back
+            throw e;
+        } finally {
+            if (!continuable || !Files.exists(part) || Files.size(part) == 0) {
+                Files.deleteIfExists(part);
+                Files.deleteIfExists(validator);
+            }
+        }
+    }
+
+    private static KhaException wrong(Wanted wanted, String sha256, String found, Path part) throws IOException {
+        String head;
+        try (var in = Files.newInputStream(part)) {
+            head = new String(in.readNBytes(512), StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT);
+        }
+        var address = Addresses.shown(wanted.address());
+        if (head.contains("<html") || head.contains("<!doctype html")) {
+            return new KhaException(address + " gives a web page instead of the file: check the address, and whether a"
+                    + " proxy or a login page answers in its place");
+        }
+        return new KhaException(address + " has the SHA-256 " + found + ", but "
+                + wanted.checksums()
+                        .map(list -> Addresses.shown(list) + " says ")
+                        .orElse("the pinned one is ")
+                + sha256 + ", so kha has discarded the file: check the digest, and whether the server has the"
+                + " original file");
+    }
+
+    private Path file(Wanted wanted, String sha256) {
+        var name = wanted.name().matches("\\w[\\w.+-]{0,200}") ? wanted.name() : "file";
+        return folder.resolve("files").resolve(sha256).resolve(name);
+    }
+
+    private Lock lock(String sha256) throws IOException, InterruptedException {
+        return Lock.take(folder.resolve("locks"), sha256, watcher);
+    }
+
+    /** A place for unfinished work, which only the holder of its digest's lock may use. */
+    private Path partial(String name) throws IOException {
+        return Files.createDirectories(folder.resolve("partial")).resolve(name);
+    }
+
+    /** Whether a file or folder is as it was when it was last checked. */
+    private boolean isUntouched(Path path) throws IOException {
+        try {
+            return note(stateNote(path)).equals(Optional.of(state(path)));
+        } catch (NoSuchFileException | UncheckedIOException e) {
+            return false; // another process is replacing it
+        }
+    }
+
+    /** A digest of names, sizes and times. */
+    private static String state(Path top) throws IOException {
+        var all = new StringBuilder();
+        for (var path : Disk.tree(top)) {
+            all.append(top.relativize(path)).append('\n');
+            if (Files.isRegularFile(path)) {
+                all.append(Files.size(path) + " " + Files.getLastModifiedTime(path) + "\n");
+            }
+        }
+        return Disk.sha256(all.toString());
+    }
+
+    private Path stateNote(Path path) {
+        return folder.resolve("checked").resolve(Disk.sha256(folder.relativize(path).toString()));
+    }
+
+    private Path checksumNote(Wanted wanted) {
+        var key = wanted.checksums().map(URI::toString).orElseThrow() + " " + wanted.name();
+        return folder.resolve("checksums").resolve(Disk.sha256(key));
+    }
+
+    /** The digest in a note; empty if there is none, or if it is damaged. */
+    private static Optional<String> note(Path note) throws IOException {
+        return Files.isRegularFile(note)
+                ? Optional.of(Files.readString(note, StandardCharsets.ISO_8859_1))
+                        .filter(text -> text.matches("[0-9a-f]{64}"))
+                : Optional.empty();
+    }
+
+    private void write(Path note, String digest, String locked) throws IOException {
+        var part = partial(locked + ".note");
+        try {
+            Disk.publish(Files.writeString(part, digest), note);
+        } finally {
+            Files.deleteIfExists(part);
+        }
+    }
+
+    private KhaException unusable(String what, IOException e) throws InterruptedException {
+        Stop.check(watcher); // an interrupt closes files
+        return new KhaException(
+                "cannot store " + what + " in the cache " + folder + " (" + Disk.reason(e)
+                        + "): make sure that the folder has room and can be written, or use another one",
+                e);
+    }
+}

@@ -1,0 +1,252 @@
+package io.kha.internal.download;
+
+import io.kha.HttpProxy;
+import io.kha.Secret;
+import io.kha.internal.model.Shown;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import javax.net.ssl.SSLHandshakeException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One GET with its redirects, on the caller's thread. Every failure is a {@link Failed}.
+ *
+ * <p>The JDK's clients do not serve here. Both refuse to send a password to a proxy for https unless a property of the whole JVM allows it,
+ * and Java 17's HttpClient cannot be closed, so its thread would stay.
+ */
+final class Get implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Get.class);
+    private static final int REDIRECTS = 10;
+    private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
+
+    private final URI first;
+    private final Network network;
+    private final Watcher watcher;
+    private URI address;
+    private @Nullable Socket socket;
+
+    Get(URI address, Network network, Watcher watcher) {
+        this.first = address;
+        this.address = address;
+        this.network = network;
+        this.watcher = watcher;
+    }
+
+    /** Returns an answer with the status 200 or, if there are headers that ask for a range, 206 or 416. */
+    Answer send(List<String> range) throws Failed {
+        for (int redirects = 0; redirects <= REDIRECTS; redirects++) {
+            var answer = ask(range);
+            var status = answer.status();
+            if (status == 200 || (!range.isEmpty() && (status == 206 || status == 416))) {
+                return answer;
+            }
+            if (!Set.of(301, 302, 303, 307, 308).contains(status)) {
+                throw refusal(answer, server());
+            }
+            close();
+            address = target(answer.header("location"));
+        }
+        throw Failed.lasting("it is redirected more than " + REDIRECTS + " times: check the address");
+    }
+
+    /** Reads from the body. */
+    int read(Answer answer, byte[] into) throws Failed {
+        try {
+            return answer.read(into, 0, into.length);
+        } catch (Failed e) {
+            throw e;
+        } catch (IOException e) {
+            throw because(
+                    Failed.passing("the download from " + server() + " broke off (" + reason(e)
+                            + "): check the network, and try again"),
+                    e);
+        }
+    }
+
+    private URI target(String location) throws Failed {
+        URI target;
+        try {
+            target = address.resolve(new URI(location.startsWith("?") ? address.getRawPath() + location : location));
+        } catch (URISyntaxException e) {
+            throw noTarget();
+        }
+        if (location.isEmpty() || !Addresses.isValid(target)) {
+            throw noTarget();
+        }
+        if (Addresses.isTls(address) && !Addresses.isTls(target)) {
+            throw Failed.lasting(server() + " redirects from https to " + Addresses.shown(target)
+                    + ", which kha does not follow: have the server redirect to https");
+        }
+        return target;
+    }
+
+    private Failed noTarget() {
+        return Failed.lasting(server() + " redirects, but not to a valid http or https address: check the server");
+    }
+
+    private Answer ask(List<String> range) throws Failed {
+        var proxy = network.proxyFor(address);
+        var next = proxy.map(Network::address).orElse(address);
+        var peer = proxy.isPresent() ? "the proxy " + Addresses.hostAndPort(next) : server();
+        try {
+            var open = Sockets.connect(next, network.stall(), watcher);
+            socket = open;
+            if (proxy.isPresent() && Addresses.isTls(next)) {
+                open = Sockets.secure(open, next, network.authorities());
+            }
+            if (Addresses.isTls(address)) {
+                if (proxy.isPresent()) {
+                    tunnel(open, proxy.get(), peer);
+                    peer = server();
+                }
+                open = Sockets.secure(open, address, network.authorities());
+            }
+            write(open, request(proxy.filter(p -> !Addresses.isTls(address)), range));
+            return new Answer(new BufferedInputStream(open.getInputStream(), 64 << 10));
+        } catch (Failed e) {
+            throw e;
+        } catch (IOException e) {
+            throw because(unreached(peer, e), e);
+        }
+    }
+
+    private List<String> request(Optional<HttpProxy> reader, List<String> range) {
+        var ascii = URI.create(address.toASCIIString());
+        var path = (ascii.getRawPath().isEmpty() ? "/" : ascii.getRawPath())
+                + (ascii.getRawQuery() == null ? "" : "?" + ascii.getRawQuery());
+        var lines = new ArrayList<>(List.of(
+                "GET " + (reader.isPresent() ? "http://" + ascii.getRawAuthority() : "") + path + " HTTP/1.1",
+                "Host: " + ascii.getRawAuthority(),
+                "User-Agent: kha",
+                "Accept: */*",
+                "Accept-Encoding: identity",
+                "Connection: close"));
+        lines.addAll(range);
+        reader.ifPresent(proxy -> lines.addAll(login(proxy)));
+        if (!isElsewhere()) {
+            network.loginFor(address)
+                    .ifPresent(login -> lines.add("Authorization: Basic " + basic(login.user(), login.password())));
+        }
+        return lines;
+    }
+
+    private void tunnel(Socket open, HttpProxy proxy, String name) throws IOException {
+        var to = Addresses.hostAndPort(address);
+        var lines = new ArrayList<>(List.of("CONNECT " + to + " HTTP/1.1", "Host: " + to, "User-Agent: kha"));
+        lines.addAll(login(proxy));
+        write(open, lines);
+        var answer = new Answer(open.getInputStream());
+        if (answer.status() == 407) {
+            throw refusal(answer, name);
+        }
+        if (answer.status() / 100 != 2) {
+            var message = name + " does not connect to " + to + " (status " + answer.status()
+                    + "): check that the proxy allows and reaches this server";
+            throw answer.status() >= 500 ? Failed.passing(message) : Failed.lasting(message);
+        }
+    }
+
+    private static List<String> login(HttpProxy proxy) {
+        return proxy.user()
+                .map(user -> "Proxy-Authorization: Basic "
+                        + basic(user, proxy.password().orElse(Secret.of(""))))
+                .stream()
+                .toList();
+    }
+
+    /** RFC 7617. */
+    static String basic(String user, Secret password) {
+        return Base64.getEncoder()
+                .encodeToString((user + ":" + password.revealText()).getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static void write(Socket socket, List<String> lines) throws IOException {
+        socket.getOutputStream().write((String.join("\r\n", lines) + "\r\n\r\n").getBytes(StandardCharsets.ISO_8859_1));
+        socket.getOutputStream().flush();
+    }
+
+    private boolean isElsewhere() {
+        return !Addresses.origin(address).equals(Addresses.origin(first));
+    }
+
+    private String server() {
+        return Addresses.hostAndPort(address) + (isElsewhere() ? ", to which it is redirected," : "");
+    }
+
+    private Failed refusal(Answer answer, String who) {
+        var status = answer.status();
+        var after = answer.header("retry-after");
+        var wait = Duration.ofSeconds(after.matches("\\d{1,9}") ? Long.parseLong(after) : 0);
+        var later = "try again " + (wait.isZero() ? "later" : "in " + wait.toSeconds() + " s") + ", or use a mirror";
+        var message = switch (status) {
+            case 401, 403 -> who + " refuses access (status " + status + "): " + accessRemedy();
+            case 404, 410 -> who + " has no such file (status " + status + "): check the version and the address";
+            case 407 ->
+                network.proxy().flatMap(HttpProxy::user).isPresent()
+                        ? "the proxy refuses the login (status 407): check its user and password"
+                        : "the proxy wants a login (status 407): set its user and password";
+            case 429 -> who + " limits the rate of requests (status 429): " + later;
+            default -> who + " answers with the status " + status + ": " + (status < 500 ? "check the address" : later);
+        };
+        var passes = Set.of(408, 429, 500, 502, 503, 504).contains(status) && wait.compareTo(LONGEST_WAIT) <= 0;
+        return passes ? Failed.passing(message, wait) : Failed.lasting(message);
+    }
+
+    private String accessRemedy() {
+        if (network.loginFor(first).isEmpty()) {
+            return "check the address, and whether it needs a login";
+        }
+        return isElsewhere()
+                ? "a login does not follow a redirect to another server, so use that server's address"
+                : "check the user and the password";
+    }
+
+    private static Failed unreached(String peer, IOException e) {
+        if (e instanceof SSLHandshakeException && e.getCause() instanceof CertificateException) {
+            Throwable root = e;
+            while (root.getCause() != null) {
+                root = root.getCause();
+            }
+            return Failed.lasting("the certificate of " + peer + " is not trusted (" + reason(root)
+                    + "): check the address, or add the certificate's authority to those that are trusted");
+        }
+        return Failed.passing(peer + " cannot be reached ("
+                + (e instanceof UnknownHostException ? "its name is not found" : reason(e))
+                + "): check the network, and whether this machine needs a proxy or a mirror");
+    }
+
+    private static String reason(Throwable e) {
+        return Shown.plain(e.getMessage() == null ? e.toString() : e.getMessage());
+    }
+
+    private static Failed because(Failed failed, IOException cause) {
+        failed.initCause(cause);
+        return failed;
+    }
+
+    /** Closes the socket below TLS, which would wait for the server's farewell. */
+    @Override
+    public void close() {
+        try {
+            if (socket != null) {
+                socket.close();
+            }
+        } catch (IOException e) {
+            LOG.debug("cannot close the connection to {}", Addresses.hostAndPort(address), e);
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package io.kha.internal.download;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Keeps other threads and processes from an entry of the cache. The system releases it when its process dies. */
+final class Lock implements AutoCloseable {
+    /** A process loses its lock on a file when it closes any channel to that file, so only one thread may have one. */
+    private static final Set<Path> OPEN = ConcurrentHashMap.newKeySet();
+
+    private static final Duration AGAIN = Duration.ofMillis(Stop.MILLIS);
+
+    private final Path path;
+    private final FileChannel channel;
+
+    private Lock(Path path, FileChannel channel) {
+        this.path = path;
+        this.channel = channel;
+    }
+
+    /** Waits for the lock. Its file is never deleted: another process may be waiting on it. */
+    static Lock take(Path folder, String name, Watcher watcher) throws IOException, InterruptedException {
+        if (!Files.isDirectory(folder)) {
+            Files.createDirectories(folder);
+        }
+        var path = folder.toRealPath().resolve(name);
+        while (!OPEN.add(path)) {
+            Stop.pause(AGAIN, watcher);
+        }
+        Lock lock;
+        try {
+            lock = new Lock(path, FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE));
+        } catch (IOException | RuntimeException e) {
+            OPEN.remove(path);
+            throw e;
+        }
+        try {
+            while (!lock.isTaken()) {
+                Stop.pause(AGAIN, watcher);
+            }
+            return lock;
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            lock.close();
+            throw e;
+        }
+    }
+
+    private boolean isTaken() throws IOException {
+        try {
+            return channel.tryLock() != null;
+        } catch (OverlappingFileLockException e) {
+            return false; // a copy of kha in another class loader has it
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try {
+            channel.close();
+        } finally {
+            OPEN.remove(path);
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package io.kha.internal.download;
+
+import inet.ipaddr.IPAddressString;
+import io.kha.HttpProxy;
+import io.kha.KhaException;
+import io.kha.RegistryLogin;
+import io.kha.internal.model.Shown;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * How this machine reaches servers. Neither the environment's nor the JVM's proxy is used.
+ *
+ * @param proxy the proxy for all servers but those of its {@code noProxy}
+ * @param logins the logins for basic authentication, by origin. None follows a redirect to another scheme, host or port
+ * @param authorities certificates in PEM that are trusted besides the JVM's; empty for none
+ * @param stall how long a server may be silent: 30 seconds
+ * @param pause the wait before the second of four attempts, which then doubles: one second
+ */
+public record Network(
+        Optional<HttpProxy> proxy,
+        Map<String, RegistryLogin> logins,
+        String authorities,
+        Duration stall,
+        Duration pause) {
+
+    /** Without a proxy and without logins. */
+    public static Network direct() {
+        return new Network(Optional.empty(), Map.of(), "", Duration.ofSeconds(30), Duration.ofSeconds(1));
+    }
+
+    /** Sets the proxy. */
+    public Network through(HttpProxy proxy) {
+        address(proxy);
+        return new Network(Optional.of(proxy), logins, authorities, stall, pause);
+    }
+
+    /** Adds the login for all addresses with the scheme, host and port of {@code site}, such as a mirror or a registry. */
+    public Network login(URI site, RegistryLogin login) {
+        var more = new HashMap<>(logins);
+        more.put(Addresses.origin(Addresses.require(site)), login);
+        return new Network(proxy, Map.copyOf(more), authorities, stall, pause);
+    }
+
+    /** Adds trusted certificates, in PEM. */
+    public Network trusting(String pem) {
+        return new Network(proxy, logins, authorities + pem + "\n", stall, pause);
+    }
+
+    /** Sets the two times. */
+    public Network waiting(Duration stall, Duration pause) {
+        return new Network(proxy, logins, authorities, stall, pause);
+    }
+
+    Optional<RegistryLogin> loginFor(URI address) {
+        return Optional.ofNullable(logins.get(Addresses.origin(address)));
+    }
+
+    Optional<HttpProxy> proxyFor(URI address) {
+        return proxy.filter(p -> p.noProxy().stream().noneMatch(entry -> covers(entry, address)));
+    }
+
+    /** As Go reads NO_PROXY, so that an entry means the same here, on hosts and for skopeo. */
+    private static boolean covers(String given, URI address) {
+        var entry = given.toLowerCase(Locale.ROOT).replaceFirst("^\\*\\.", ".");
+        if (entry.equals("*") || entry.equals(Addresses.hostAndPort(address))) {
+            return true;
+        }
+        var host = Addresses.host(address);
+        if (host.contains(":") || host.matches("[0-9.]+")) {
+            return new IPAddressString(entry).contains(new IPAddressString(host));
+        }
+        return host.equals(entry) || host.endsWith(entry.startsWith(".") ? entry : "." + entry);
+    }
+
+    static URI address(HttpProxy proxy) {
+        try {
+            return Addresses.require(new URI(proxy.url()));
+        } catch (URISyntaxException e) { // its message could show a password
+            throw new KhaException(Shown.quoted(proxy.url())
+                    + " is not the address of a proxy: give one such as http://proxy.example.org:3128");
+        }
+    }
+}

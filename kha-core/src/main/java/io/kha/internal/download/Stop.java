@@ -1,0 +1,33 @@
+package io.kha.internal.download;
+
+import io.kha.KhaException;
+import java.time.Duration;
+
+/** Ends a download that was cancelled, or whose thread was interrupted. */
+final class Stop {
+    /** How long a wait lasts before it looks again. */
+    static final int MILLIS = 100;
+
+    private Stop() {}
+
+    static boolean isAsked(Watcher watcher) {
+        return Thread.currentThread().isInterrupted() || watcher.isCancelled();
+    }
+
+    static void check(Watcher watcher) throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException("the download was interrupted");
+        }
+        if (watcher.isCancelled()) {
+            throw new KhaException("the download was cancelled: run the same call again to continue it");
+        }
+    }
+
+    static void pause(Duration time, Watcher watcher) throws InterruptedException {
+        for (long left = time.toMillis(); left > 0; left -= MILLIS) {
+            check(watcher);
+            Thread.sleep(Math.min(left, MILLIS));
+        }
+        check(watcher);
+    }
+}

@@ -1,0 +1,22 @@
+package io.kha.internal.download;
+
+/** Follows downloads, and can stop them. Called by the thread that downloads. */
+public interface Watcher {
+    /** Follows nothing. */
+    Watcher NONE = new Watcher() {};
+
+    /**
+     * Called when the bytes of a file begin to come, at most five times a second afterwards, and at their end. Not called for a file that the
+     * cache has.
+     *
+     * @param name the name of the file or image
+     * @param done the bytes so far, with those of an earlier attempt
+     * @param total all bytes; -1 if the server does not say, until the last call, in which it equals {@code done}
+     */
+    default void progress(String name, long done, long total) {}
+
+    /** Asked about ten times a second, also while kha waits for a server or for another process. */
+    default boolean isCancelled() {
+        return false;
+    }
+}
