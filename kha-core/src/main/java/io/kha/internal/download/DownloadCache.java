@@ -183,7 +183,8 @@ public final class DownloadCache {
     }
 
     private Path stateNote(Path path) {
-        return folder.resolve("checked").resolve(Disk.sha256(folder.relativize(path).toString()));
+        return folder.resolve("checked")
+                .resolve(Disk.sha256(folder.relativize(path).toString()));
     }
 
     private Path checksumNote(Wanted wanted) {

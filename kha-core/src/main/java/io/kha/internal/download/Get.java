@@ -161,7 +161,8 @@ final class Get implements AutoCloseable {
     }
 
     private static List<String> login(HttpProxy proxy) {
-        return proxy.user()
+        return proxy
+                .user()
                 .map(user -> "Proxy-Authorization: Basic "
                         + basic(user, proxy.password().orElse(Secret.of(""))))
                 .stream()
@@ -192,16 +193,20 @@ final class Get implements AutoCloseable {
         var after = answer.header("retry-after");
         var wait = Duration.ofSeconds(after.matches("\\d{1,9}") ? Long.parseLong(after) : 0);
         var later = "try again " + (wait.isZero() ? "later" : "in " + wait.toSeconds() + " s") + ", or use a mirror";
-        var message = switch (status) {
-            case 401, 403 -> who + " refuses access (status " + status + "): " + accessRemedy();
-            case 404, 410 -> who + " has no such file (status " + status + "): check the version and the address";
-            case 407 ->
-                network.proxy().flatMap(HttpProxy::user).isPresent()
-                        ? "the proxy refuses the login (status 407): check its user and password"
-                        : "the proxy wants a login (status 407): set its user and password";
-            case 429 -> who + " limits the rate of requests (status 429): " + later;
-            default -> who + " answers with the status " + status + ": " + (status < 500 ? "check the address" : later);
-        };
+        var message =
+                switch (status) {
+                    case 401, 403 -> who + " refuses access (status " + status + "): " + accessRemedy();
+                    case 404, 410 ->
+                        who + " has no such file (status " + status + "): check the version and the address";
+                    case 407 ->
+                        network.proxy().flatMap(HttpProxy::user).isPresent()
+                                ? "the proxy refuses the login (status 407): check its user and password"
+                                : "the proxy wants a login (status 407): set its user and password";
+                    case 429 -> who + " limits the rate of requests (status 429): " + later;
+                    default ->
+                        who + " answers with the status " + status + ": "
+                                + (status < 500 ? "check the address" : later);
+                };
         var passes = Set.of(408, 429, 500, 502, 503, 504).contains(status) && wait.compareTo(LONGEST_WAIT) <= 0;
         return passes ? Failed.passing(message, wait) : Failed.lasting(message);
     }
