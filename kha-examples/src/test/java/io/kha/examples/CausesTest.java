@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.kha.Cluster;
-import io.kha.Event;
 import io.kha.HttpProxy;
 import io.kha.Kha;
 import io.kha.Kubeadm.Component;
@@ -28,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * One master is broken by hand and mended, in turn, while it is built and upgraded to the version in {@code KHA_LAB_UPGRADES}. Each time
- * the plan refuses, or the step fails within two minutes, with the cause. The archive of {@code diagnose} has the cause too, and no secret.
+ * the plan refuses, or plan and apply fail within two minutes, with the cause. The archive of {@code diagnose} has the cause too, and no secret.
  */
 @Tag("proof")
 @Tag("kept")
@@ -136,19 +135,11 @@ class CausesTest extends OnTheLab {
 
     /** Applies a definition whose failure has to name a cause, which is returned, and to say more. */
     private String fails(Cluster wanted, String cause, String... more) throws IOException {
-        var began = new HashMap<String, Long>();
         long start = System.nanoTime();
-        var outcome = kha.apply(kha.plan(wanted), event -> {
-            if (event instanceof Event.Began operation) {
-                began.putIfAbsent(operation.step(), System.nanoTime());
-            }
-        });
-        long end = System.nanoTime();
+        var outcome = kha.apply(kha.plan(wanted), Progress.console());
+        var took = Duration.ofNanos(System.nanoTime() - start);
         var failure = assertInstanceOf(Outcome.Failed.class, outcome).failure();
-        var took = Duration.ofNanos(end - began.getOrDefault(failure.step(), start));
-        System.out.printf(
-                "    the step failed after %d s, plan and apply took %d s%n",
-                took.toSeconds(), Duration.ofNanos(end - start).toSeconds());
+        System.out.println("    plan and apply took " + took.toSeconds() + " s");
         var keys = ssh(
                 "find /etc/kubernetes /var/lib/kubelet/pki -type f \\( -name '*.key' -o -name '*.pem' \\) -exec cat {} + 2>/dev/null;"
                         + " sed -n 's/.*client-key-data: //p' /etc/kubernetes/*.conf 2>/dev/null | base64 -d; true");
