@@ -193,9 +193,14 @@ public final class Cluster {
         return runtime;
     }
 
-    /** The source of the Kubernetes programs. The default is {@link Programs#apt()}. */
+    /** The source of the Kubernetes programs. The default is {@link Programs#apt()} without settings, with which kha downloads them. */
     public Programs programs() {
         return draft.programs();
+    }
+
+    /** How kha downloads programs; empty if the definition names a source of Kubernetes and says nothing of downloads. */
+    public Optional<Downloads> downloads() {
+        return draft.effectiveDownloads();
     }
 
     /** The source of the container images. The default is {@link Images#pulled()}. */
@@ -432,9 +437,17 @@ public final class Cluster {
             return set(v -> v.runtime = Objects.requireNonNull(runtime, "runtime"));
         }
 
-        /** Sets the source of the Kubernetes programs. The default is {@link Programs#apt()}. */
+        /** Sets the source of the Kubernetes programs. By default, kha {@linkplain Downloads downloads} them. */
         public Builder programs(Programs programs) {
             return set(v -> v.programs = Objects.requireNonNull(programs, "programs"));
+        }
+
+        /**
+         * Changes how kha downloads programs. In a definition that names {@link #programs}, this also lets kha download what it names no
+         * source for: etcd, Helm, containerd and runc.
+         */
+        public Builder downloads(UnaryOperator<Downloads> change) {
+            return set(v -> v.changeDownloads(change));
         }
 
         /** Sets the source of the container images. The default is {@link Images#pulled()}. */

@@ -9,7 +9,7 @@ import java.util.Map;
 
 /** The keys for the proxy and for the logins of registries. */
 final class AccessSettings {
-    private static final String PASSWORD = "Where the password is. The password itself is not allowed here.";
+    static final String PASSWORD = "Where the password is. The password itself is not allowed here.";
 
     static final Codec<HttpProxy> PROXY = new SectionCodec<>(
             Section.by(

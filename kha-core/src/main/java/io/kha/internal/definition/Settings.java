@@ -182,10 +182,17 @@ final class Settings {
             .key(
                     "programs",
                     "{apt: {key: {file: kubernetes.asc}}}",
-                    "The source of kubeadm, kubelet, kubectl and the CNI plugins. Default: the packages of pkgs.k8s.io, whose key is required.",
+                    "The source of kubeadm, kubelet, kubectl and the CNI plugins. Default: kha downloads them.",
                     ProgramSettings.PROGRAMS,
                     Draft::programs,
                     Cluster.Builder::programs)
+            .key(
+                    "downloads",
+                    "{mirror: \"https://files.example.org\"}",
+                    "How kha downloads the programs that the definition names no source for. Default: from the projects' sites, and nothing if programs is set.",
+                    new SectionCodec<>(DownloadSettings.DOWNLOADS),
+                    Draft::downloads,
+                    (builder, downloads) -> builder.downloads(before -> downloads))
             .key(
                     "images",
                     "{repository: registry.example.org/k8s}",

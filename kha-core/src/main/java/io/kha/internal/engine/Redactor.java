@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.kha.Cluster;
+import io.kha.Downloads;
 import io.kha.ExistingEtcd;
 import io.kha.Finding;
 import io.kha.Kubeadm;
@@ -85,8 +86,13 @@ public final class Redactor {
     private void learn(Cluster cluster) {
         names.add(cluster.name());
         cluster.hosts().forEach(host -> names.add(host.name()));
-        cluster.system().proxy().ifPresent(proxy -> proxy.password()
-                .ifPresent(password -> login(proxy.user().orElse(""), password.revealText())));
+        Stream.of(cluster.system().proxy(), cluster.downloads().flatMap(Downloads::proxy))
+                .flatMap(Optional::stream)
+                .forEach(proxy -> proxy.password()
+                        .ifPresent(password -> login(proxy.user().orElse(""), password.revealText())));
+        cluster.downloads().ifPresent(downloads -> downloads
+                .password()
+                .ifPresent(password -> login(downloads.user().orElse(""), password.revealText())));
         cluster.images()
                 .logins()
                 .values()

@@ -9,13 +9,12 @@ import java.util.regex.Pattern;
 
 /** Checks the proxy and the logins of registries. No message repeats what may be a password. */
 final class AccessCheck implements Check {
-    private static final String PROXY = "system.proxy";
     private static final String LOGIN = "images.login";
     private static final Pattern URL = Pattern.compile("https?://(?:[A-Za-z0-9.-]+|\\[[0-9A-Fa-f:]+]):([0-9]{1,5})");
 
     @Override
     public void check(Draft draft, Findings findings) {
-        draft.system().proxy().ifPresent(proxy -> proxy(proxy, findings));
+        draft.system().proxy().ifPresent(proxy -> proxy("system.proxy", proxy, findings));
         draft.images().logins().forEach((registry, login) -> {
             var where = registry.contains("@") ? LOGIN : LOGIN + "." + Shown.plain(registry);
             registry(where, registry, draft, findings);
@@ -26,30 +25,30 @@ final class AccessCheck implements Check {
         });
     }
 
-    private static void proxy(HttpProxy proxy, Findings findings) {
+    static void proxy(String where, HttpProxy proxy, Findings findings) {
         var url = URL.matcher(proxy.url());
         if (proxy.url().contains("@")) {
             findings.error(
-                    PROXY + ".url",
+                    where + ".url",
                     "the address contains a login",
                     "remove the login from the address, and set "
                             + findings.syntax(".user(..) and .password(..)", "user and password"));
         } else if (url.matches() && NameForms.web(proxy.url())) {
-            findings.port(PROXY + ".url", Integer.parseInt(url.group(1)));
+            findings.port(where + ".url", Integer.parseInt(url.group(1)));
         } else { // without a port curl takes 1080, and Go takes 80
             findings.error(
-                    PROXY + ".url",
+                    where + ".url",
                     Shown.quoted(proxy.url()) + " is not an http or https address with a port and without a path",
                     Corrections.proxy(proxy.url()));
         }
         if (proxy.user().isPresent() || proxy.password().isPresent()) {
-            login(PROXY, proxy.user().orElse(""), proxy.password().orElse(Secret.of("")), findings);
+            login(where, proxy.user().orElse(""), proxy.password().orElse(Secret.of("")), findings);
         }
         for (var name : proxy.noProxy()) {
             if (!NameForms.dnsName(name.replaceFirst("^\\.", ""))
                     && Ip.address(name).or(() -> Ip.network(name)).isEmpty()) {
                 findings.error(
-                        PROXY + ".noProxy",
+                        where + ".noProxy",
                         Shown.quoted(name) + " is not a name, a domain, an address or a network",
                         "give each by itself, without * and without a port: mirror.example.org, .example.org, 10.0.0.0/8");
             }
@@ -78,7 +77,7 @@ final class AccessCheck implements Check {
         }
     }
 
-    private static void login(String where, String user, Secret password, Findings findings) {
+    static void login(String where, String user, Secret password, Findings findings) {
         if (user.isEmpty()) {
             findings.error(where + ".user", "the user is missing", "set the user whose password this is");
         } else if (user.contains(":")) {

@@ -6,6 +6,7 @@ import io.kha.CloudProvider;
 import io.kha.Cni;
 import io.kha.ContainerRuntime;
 import io.kha.Dns;
+import io.kha.Downloads;
 import io.kha.DualStack;
 import io.kha.Endpoint;
 import io.kha.Etcd;
@@ -50,6 +51,7 @@ public record Draft(
         @Nullable CloudProvider cloudProvider,
         Addons addons,
         Programs programs,
+        @Nullable Downloads downloads,
         Images images,
         Kubeadm kubeadm,
         Pki pki,
@@ -80,6 +82,7 @@ public record Draft(
                 null,
                 Addons.none(),
                 Programs.apt(),
+                null,
                 Images.pulled(),
                 Kubeadm.defaults(),
                 Pki.generated(),
@@ -123,6 +126,7 @@ public record Draft(
                 cloudProvider,
                 addons,
                 programs,
+                downloads,
                 images,
                 kubeadm,
                 pki,
@@ -155,6 +159,13 @@ public record Draft(
     /** The container runtime that was set, else the version's default. */
     public Optional<ContainerRuntime> effectiveRuntime() {
         return runtime != null ? Optional.of(runtime) : version().map(ContainerRuntime::of);
+    }
+
+    /** The settings of downloads: those that were set, else the defaults if no source of Kubernetes is named. */
+    public Optional<Downloads> effectiveDownloads() {
+        return downloads == null && Artifacts.isDefault(programs)
+                ? Optional.of(Downloads.defaults())
+                : Optional.ofNullable(downloads);
     }
 
     /** The endpoint that was set, else a single master's own address. */

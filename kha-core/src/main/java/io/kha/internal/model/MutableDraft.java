@@ -6,6 +6,7 @@ import io.kha.CloudProvider;
 import io.kha.Cni;
 import io.kha.ContainerRuntime;
 import io.kha.Dns;
+import io.kha.Downloads;
 import io.kha.DualStack;
 import io.kha.Endpoint;
 import io.kha.Etcd;
@@ -20,6 +21,8 @@ import io.kha.Pool;
 import io.kha.Programs;
 import io.kha.ServiceProxy;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The values of a {@link Draft} while a builder changes them. */
@@ -42,6 +45,7 @@ public final class MutableDraft {
     public @Nullable ContainerRuntime runtime;
     public Addons addons;
     public Programs programs;
+    public @Nullable Downloads downloads;
     public Images images;
     public Kubeadm kubeadm;
     public Pki pki;
@@ -70,6 +74,7 @@ public final class MutableDraft {
         runtime = draft.runtime();
         addons = draft.addons();
         programs = draft.programs();
+        downloads = draft.downloads();
         images = draft.images();
         kubeadm = draft.kubeadm();
         pki = draft.pki();
@@ -78,6 +83,11 @@ public final class MutableDraft {
         maintenance = draft.maintenance();
         hardening = draft.hardening();
         binaries = draft.binaries();
+    }
+
+    public void changeDownloads(UnaryOperator<Downloads> change) {
+        downloads =
+                Objects.requireNonNull(change.apply(downloads == null ? Downloads.defaults() : downloads), "downloads");
     }
 
     public Draft draft() {
@@ -100,6 +110,7 @@ public final class MutableDraft {
                         cloudProvider,
                         addons,
                         programs,
+                        downloads,
                         images,
                         kubeadm,
                         pki,

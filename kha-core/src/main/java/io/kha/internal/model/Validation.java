@@ -37,6 +37,7 @@ public final class Validation {
                 new AddonCheck(),
                 new DualStackCheck(),
                 new ProgramCheck(),
+                new DownloadCheck(),
                 new SystemCheck(),
                 new MaintenanceCheck(),
                 new PoolCheck(),

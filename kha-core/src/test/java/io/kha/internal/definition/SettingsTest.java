@@ -37,6 +37,9 @@ class SettingsTest {
     private static final Set<String> OTHERS = Set.of(
             "Builder.controlPlane", // the same as masters
             "Dns.zone", // zones
+            "Downloads.site", // sites
+            "Downloads.version", // versions
+            "Downloads.digest", // digests
             "Vip.keepalived", // the only choice
             "Kubeadm.file", // files: {PROGRAM: {NAME: ..}}
             "NodeProxy.port", // nodeProxy: PORT
@@ -63,6 +66,7 @@ class SettingsTest {
             Programs.class,
             Programs.Archive.class,
             AptPrograms.class,
+            io.kha.Downloads.class,
             Images.class,
             HttpProxy.class,
             Kubeadm.class,

@@ -91,6 +91,7 @@ class PkiCheckTest {
                                 null,
                                 draft.addons(),
                                 draft.programs(),
+                                null,
                                 draft.images(),
                                 draft.kubeadm(),
                                 pki,

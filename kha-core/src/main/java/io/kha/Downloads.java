@@ -1,0 +1,184 @@
+package io.kha;
+
+import io.kha.internal.model.Given;
+import java.net.URI;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * How the machine that runs kha downloads the programs that a definition names no source for: Kubernetes, etcd, the CNI plugins, crictl,
+ * containerd, runc and Helm. The hosts get them over SSH. Immutable: every setter returns a new value. Values are checked when a
+ * {@link Cluster} is built.
+ */
+public final class Downloads {
+    private static final Downloads DEFAULTS = new Downloads(new Values());
+
+    private final Values values;
+
+    /** Changed only before the value that holds it is made. */
+    private static final class Values {
+        Optional<String> mirror = Optional.empty();
+        Map<String, String> sites = Map.of();
+        Optional<String> user = Optional.empty();
+        Optional<Secret> password = Optional.empty();
+        Optional<HttpProxy> proxy = Optional.empty();
+        Map<String, String> versions = Map.of();
+        Map<String, String> digests = Map.of();
+
+        Values copy() {
+            var copy = new Values();
+            copy.mirror = mirror;
+            copy.sites = sites;
+            copy.user = user;
+            copy.password = password;
+            copy.proxy = proxy;
+            copy.versions = versions;
+            copy.digests = digests;
+            return copy;
+        }
+
+        List<Object> all() {
+            return List.of(mirror, sites, user, password, proxy, versions, digests);
+        }
+    }
+
+    private Downloads(Values values) {
+        this.values = values;
+    }
+
+    private Downloads with(Consumer<Values> change) {
+        var copy = values.copy();
+        change.accept(copy);
+        return new Downloads(copy);
+    }
+
+    /** Downloads from the projects' own sites, without a proxy. */
+    public static Downloads defaults() {
+        return DEFAULTS;
+    }
+
+    /** Sets a mirror that has a folder for each site: {@code MIRROR/dl.k8s.io/release/..}, {@code MIRROR/github.com/etcd-io/..}, {@code MIRROR/get.helm.sh/..}. */
+    public Downloads mirror(URI address) {
+        return mirror(Objects.requireNonNull(address, "mirror").toString());
+    }
+
+    /** The same as {@link #mirror(URI)}. */
+    public Downloads mirror(String address) {
+        return with(v -> v.mirror = Optional.of(Given.path("mirror", address)));
+    }
+
+    /**
+     * Sets the mirror of one site. It goes before {@link #mirror(URI)}.
+     *
+     * @param site {@code dl.k8s.io}, {@code github.com} or {@code get.helm.sh}
+     * @param address what takes the place of {@code https://SITE}
+     */
+    public Downloads site(String site, String address) {
+        var name = Given.word("site", site).toLowerCase(Locale.ROOT);
+        return with(v -> v.sites = plus(v.sites, name, Given.path("address", address)));
+    }
+
+    /** Sets the user for basic authentication at the mirrors. The projects' own sites never get the login. */
+    public Downloads user(String user) {
+        return with(v -> v.user = Optional.of(Given.word("user", user)));
+    }
+
+    /** Sets the user's password or access token. */
+    public Downloads password(Secret password) {
+        return with(v -> v.password = Optional.of(Objects.requireNonNull(password, "password")));
+    }
+
+    /** Sets the proxy of the machine that runs kha. That of the hosts is {@link OperatingSystem#proxy(HttpProxy)}. */
+    public Downloads proxy(HttpProxy proxy) {
+        return with(v -> v.proxy = Optional.of(Objects.requireNonNull(proxy, "proxy")));
+    }
+
+    /**
+     * Sets the version of a component, in place of the one that kha chooses for the Kubernetes release.
+     *
+     * @param component {@code etcd}, {@code cni}, {@code crictl}, {@code containerd}, {@code runc} or {@code helm}
+     * @param version such as {@code 3.6.14}
+     */
+    public Downloads version(String component, String version) {
+        var name = Given.word("component", component).toLowerCase(Locale.ROOT);
+        var plain = Given.word("version", version).replaceFirst("^v(?=\\d)", "");
+        return with(v -> v.versions = plus(v.versions, name, plain));
+    }
+
+    /**
+     * Sets the digest that a file must have, in place of the one that kha knows or the project's checksum file has.
+     *
+     * @param file its address at the project's site, without {@code https://}: {@code dl.k8s.io/release/v1.36.2/bin/linux/amd64/kubelet}
+     * @param sha256 64 hexadecimal digits
+     */
+    public Downloads digest(String file, String sha256) {
+        var name = Given.word("file", file).replaceFirst("^https://", "");
+        var plain = Given.word("sha256", sha256).toLowerCase(Locale.ROOT).replaceFirst("^sha256:", "");
+        return with(v -> v.digests = plus(v.digests, name, plain));
+    }
+
+    private static Map<String, String> plus(Map<String, String> map, String key, String value) {
+        var all = new TreeMap<>(map);
+        all.put(key, value);
+        return Collections.unmodifiableMap(all);
+    }
+
+    /** The mirror of all sites; empty if none is set. */
+    public Optional<String> mirror() {
+        return values.mirror;
+    }
+
+    /** The mirrors of single sites, by site. */
+    public Map<String, String> sites() {
+        return values.sites;
+    }
+
+    /** The user at the mirrors; empty if they ask for none. */
+    public Optional<String> user() {
+        return values.user;
+    }
+
+    /** The password at the mirrors; empty if they ask for none. */
+    public Optional<Secret> password() {
+        return values.password;
+    }
+
+    /** The proxy of the machine that runs kha; empty if none is set. */
+    public Optional<HttpProxy> proxy() {
+        return values.proxy;
+    }
+
+    /** The versions that are set, by component. */
+    public Map<String, String> versions() {
+        return values.versions;
+    }
+
+    /** The digests that are set, by file. */
+    public Map<String, String> digests() {
+        return values.digests;
+    }
+
+    @Override
+    public boolean equals(Object o) {
+        return o instanceof Downloads other && values.all().equals(other.values.all());
+    }
+
+    @Override
+    public int hashCode() {
+        return values.all().hashCode();
+    }
+
+    @Override
+    public String toString() {
+        // an address that was not checked yet may have a password
+        return "downloads from "
+                + mirror().map(address -> address.substring(address.lastIndexOf('@') + 1))
+                        .orElse("the projects' sites");
+    }
+}

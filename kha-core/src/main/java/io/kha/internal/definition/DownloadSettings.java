@@ -1,0 +1,75 @@
+package io.kha.internal.definition;
+
+import io.kha.Downloads;
+import io.kha.internal.model.Shown;
+import java.util.Map;
+
+/** The keys for the downloads of programs. */
+final class DownloadSettings {
+    private static final String DIGEST = "1f8de130dfbd04de64978e7b852a7a547be1404956a366608276d2520b678670";
+
+    static final Section<Downloads, Downloads> DOWNLOADS = Section.of(Downloads::defaults)
+            .optional(
+                    "mirror",
+                    "https://files.example.org",
+                    "A mirror with the folders dl.k8s.io, github.com and get.helm.sh. Default: these sites themselves.",
+                    Scalars.TEXT,
+                    downloads -> downloads.mirror(),
+                    (downloads, address) -> downloads.mirror(address))
+            .key(
+                    "sites",
+                    "{github.com: \"https://files.example.org/github\"}",
+                    "The mirrors of single sites. They go before mirror.",
+                    new MapCodec<>(Scalars.TEXT, site -> Shown.plain(site) + ": https://files.example.org/site"),
+                    Downloads::sites,
+                    (downloads, sites) -> with(downloads, sites, Downloads::site))
+            .optional(
+                    "user",
+                    "kha",
+                    "The user for basic authentication at the mirrors.",
+                    Scalars.FLAG,
+                    Downloads::user,
+                    Downloads::user)
+            .optional(
+                    "password",
+                    "{file: mirror-password}",
+                    AccessSettings.PASSWORD,
+                    ContentCodec.PASSWORD,
+                    Downloads::password,
+                    Downloads::password)
+            .optional(
+                    "proxy",
+                    "http://proxy.example.org:3128",
+                    "The proxy of the machine that runs kha. That of the hosts is system.proxy.",
+                    AccessSettings.PROXY,
+                    Downloads::proxy,
+                    Downloads::proxy)
+            .key(
+                    "versions",
+                    "{etcd: 3.6.14}",
+                    "The versions of etcd, cni, crictl, containerd, runc and helm. Default: those that kha chooses for the Kubernetes release.",
+                    new MapCodec<>(Scalars.TEXT, component -> Shown.plain(component) + ": 1.2.3"),
+                    Downloads::versions,
+                    (downloads, versions) -> with(downloads, versions, Downloads::version))
+            .key(
+                    "digests",
+                    "{get.helm.sh/helm-v4.2.0-linux-arm64.tar.gz: " + DIGEST + "}",
+                    "The SHA-256 of files, by their addresses at the projects' own sites. Default: the digest that kha knows, else that of the project's checksum file.",
+                    new MapCodec<>(Scalars.TEXT, file -> Shown.plain(file) + ": " + DIGEST),
+                    Downloads::digests,
+                    (downloads, digests) -> with(downloads, digests, Downloads::digest));
+
+    private DownloadSettings() {}
+
+    private interface Setter {
+        Downloads set(Downloads downloads, String key, String value);
+    }
+
+    private static Downloads with(Downloads downloads, Map<String, String> entries, Setter setter) {
+        var with = downloads;
+        for (var entry : entries.entrySet()) {
+            with = setter.set(with, entry.getKey(), entry.getValue());
+        }
+        return with;
+    }
+}

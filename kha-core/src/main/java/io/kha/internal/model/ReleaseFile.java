@@ -1,0 +1,63 @@
+package io.kha.internal.model;
+
+import io.kha.Cluster;
+import io.kha.Downloads;
+import java.net.URI;
+import java.util.Optional;
+
+/** An artifact in one version and for one architecture, as a definition downloads it. */
+public record ReleaseFile(Artifact artifact, String version, Architecture architecture, Downloads downloads) {
+    /** The file of a cluster that downloads. */
+    public static ReleaseFile of(Cluster cluster, Artifact artifact, Architecture architecture) {
+        var downloads = cluster.downloads().orElseThrow();
+        var version = downloads.versions().getOrDefault(artifact.toString(), artifact.version(cluster.kubernetes()));
+        return new ReleaseFile(artifact, version, architecture, downloads);
+    }
+
+    /** The address at the project's site without {@code https://}, which names the file wherever it comes from. */
+    public String id() {
+        return artifact.address(version, architecture);
+    }
+
+    /** The last part of the address, as checksum files have it. */
+    public String name() {
+        return id().substring(id().lastIndexOf('/') + 1);
+    }
+
+    public URI address() {
+        return at(id());
+    }
+
+    /** The address of the project's file with the SHA-256. */
+    public URI checksums() {
+        return at(artifact.checksums(version, architecture));
+    }
+
+    /** The SHA-256 that the definition gives or kha knows; empty if only the checksum file tells. */
+    public Optional<String> digest() {
+        return Optional.ofNullable(downloads.digests().get(id())).or(() -> PinnedDigests.of(id()));
+    }
+
+    /** Whether it comes from a mirror, which gets the definition's login. */
+    public boolean isMirrored() {
+        return mirror().isPresent();
+    }
+
+    private String site() {
+        return id().substring(0, id().indexOf('/'));
+    }
+
+    private Optional<String> mirror() {
+        return Optional.ofNullable(downloads.sites().get(site()))
+                .or(() -> downloads.mirror().map(all -> all + "/" + site()));
+    }
+
+    private URI at(String official) {
+        return URI.create(mirror().orElse("https://" + site()) + official.substring(site().length()));
+    }
+
+    @Override
+    public String toString() {
+        return artifact + " " + version + " for " + architecture;
+    }
+}
