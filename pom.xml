@@ -42,6 +42,10 @@
     <temporal.version>1.38.0</temporal.version>
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
+    <!-- Checks that do not suit this code. OperatorPrecedence: && before || needs no brackets. StringSplitter: its remedy is Guava, and
+         dropping empty last parts is meant. RedundantControlFlow: continue marks a branch that is empty on purpose.
+         ArrayRecordComponent: such records only carry bytes. InvalidBlockTag: it refuses @hidden on a class, where javadoc takes it. -->
+    <errorprone.off>-Xep:OperatorPrecedence:OFF -Xep:StringSplitter:OFF -Xep:RedundantControlFlow:OFF -Xep:ArrayRecordComponent:OFF -Xep:InvalidBlockTag:OFF</errorprone.off>
     <!-- Whether test classes run side by side in one JVM. A class that looks at the whole JVM is then marked @Isolated. -->
     <test.parallel>true</test.parallel>
     <!-- The tests' JVM. This collector needs the least processor time; MarkSweepDeadRatio keeps dead bytes out of dumps of the heap. -->
@@ -114,7 +118,7 @@
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-Xlint:deprecation,unchecked,rawtypes</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
+            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode ${errorprone.off} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
           </compilerArgs>
           <annotationProcessorPaths>
             <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
@@ -130,7 +134,7 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-Xlint:unchecked,rawtypes</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:OFF</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode ${errorprone.off} -Xep:NullAway:OFF</arg>
               </compilerArgs>
             </configuration>
           </execution>

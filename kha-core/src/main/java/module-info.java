@@ -1,4 +1,5 @@
 /** The model, the engine, the standard recipe, the local transport and the simulated fleet. */
+@SuppressWarnings("module") // kha-ssh and kha-k8s are compiled later
 module io.kha.core {
     requires static org.jspecify;
     requires org.slf4j;

@@ -28,7 +28,12 @@ final class ClientCertificates {
     private KeyPair key;
 
     ClientCertificates(CheapKeys keys, Clock clock) {
-        this.issuer = new Issuer(new SecureRandom(), () -> key == null ? key = keys.next() : key);
+        this.issuer = new Issuer(new SecureRandom(), () -> {
+            if (key == null) {
+                key = keys.next();
+            }
+            return key;
+        });
         this.clock = clock;
     }
 

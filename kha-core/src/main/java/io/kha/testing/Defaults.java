@@ -192,6 +192,7 @@ final class Defaults {
     }
 
     /** Fails loudly. */
+    @SuppressWarnings("DoNotCallSuggester") // it stands where an answer is expected
     static CommandAnswer unknown(List<String> argv) {
         throw new IllegalStateException("the simulated " + argv.get(0) + " knows no " + argv.subList(1, argv.size()));
     }

@@ -21,7 +21,7 @@ final class EtcdClusters {
     private final SimulatedFleet fleet;
     private final Changes.Memo<List<Running>> running;
     private final Map<Long, EtcdCluster> clusters = new LinkedHashMap<>();
-    private final Map<Launch, EtcdSettings> settings = new IdentityHashMap<>();
+    private final IdentityHashMap<Launch, EtcdSettings> settings = new IdentityHashMap<>();
 
     private long looks;
 

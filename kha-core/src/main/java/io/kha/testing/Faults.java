@@ -54,6 +54,7 @@ final class Faults {
 
     /** The fault at this point, or null. A fault that strikes once is removed. */
     @Nullable
+    @SuppressWarnings("ModifyCollectionInEnhancedForLoop") // the loop ends there
     Failure at(Point point) {
         for (var fault : all) {
             var kind = fault.failure().kind();

@@ -1,7 +1,6 @@
 package io.kha.testing;
 
 import io.kha.transport.Batch;
-import io.kha.transport.CommandAnswer;
 import io.kha.transport.Connection;
 import io.kha.transport.Lease;
 import io.kha.transport.Op;
@@ -163,8 +162,9 @@ final class SimulatedConnection implements Connection {
 
     private OpResult await(Op.Await await) throws InterruptedException {
         var deadline = fleet.clock().instant().plus(await.deadline());
-        CommandAnswer last;
-        while (!(last = operations.ask(host, await.condition())).ok()) {
+        for (var last = operations.ask(host, await.condition());
+                !last.ok();
+                last = operations.ask(host, await.condition())) {
             if (!fleet.clock().instant().isBefore(deadline)) {
                 return new OpResult(
                         137, "", "the last answer, with exit status " + last.exit() + ":\n" + last.out() + last.err());

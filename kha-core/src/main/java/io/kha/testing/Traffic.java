@@ -57,6 +57,7 @@ final class Traffic {
     }
 
     /** Waits for a change by another execution; says false at once when no other could make one. */
+    @SuppressWarnings("WaitNotInLoop") // the caller has the loop
     boolean awaitOthers(Object lock) throws InterruptedException {
         if (waiting + 1 >= underWay) {
             return false;

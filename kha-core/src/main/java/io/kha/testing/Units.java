@@ -23,7 +23,7 @@ final class Units {
             "/usr/lib/systemd/system/",
             "/lib/systemd/system/");
 
-    private record Process(Launch launch, Daemon daemon, String digest, boolean announces) {}
+    private record Started(Launch launch, Daemon daemon, String digest, boolean announces) {}
 
     private final SimulatedHost host;
     private final Files files;
@@ -32,7 +32,7 @@ final class Units {
     private final Map<String, String> enablements = new HashMap<>();
     private long known = -1;
     private final Map<String, String> loaded = new HashMap<>();
-    private final TreeMap<String, Process> running = new TreeMap<>();
+    private final TreeMap<String, Started> running = new TreeMap<>();
     private final TreeSet<String> failed = new TreeSet<>();
 
     /** Units that systemd starts again and again, because the check for etcd's data fails. They count as running, without a process. */
@@ -79,11 +79,11 @@ final class Units {
     List<Launch> processes() {
         return running.values().stream()
                 .filter(process -> !waits(process))
-                .map(Process::launch)
+                .map(Started::launch)
                 .toList();
     }
 
-    private boolean waits(Process process) {
+    private boolean waits(Started process) {
         var name = process.launch().name();
         if (waiting.containsKey(name) && EtcdGuards.pass(host, waiting.get(name))) {
             waiting.remove(name);
@@ -224,7 +224,7 @@ final class Units {
             return;
         }
         var digest = environment.getOrDefault("KHA_CONFIG", "");
-        var process = new Process(
+        var process = new Started(
                 launch, host.daemon(argv.get(0)), digest, unit.last("Type").equals("notify"));
         if (!EtcdGuards.pass(host, unit)) {
             waiting.put(name, unit);
@@ -248,7 +248,7 @@ final class Units {
 
     private void remain(Launch launch) {
         changes.mark();
-        running.put(launch.name(), new Process(launch, (h, l) -> Daemon.State.ACTIVE, "", false));
+        running.put(launch.name(), new Started(launch, (h, l) -> Daemon.State.ACTIVE, "", false));
     }
 
     private void halt(String name) {
@@ -261,7 +261,7 @@ final class Units {
         }
     }
 
-    private Daemon.State stateOf(Process process) {
+    private Daemon.State stateOf(Started process) {
         return waits(process) ? Daemon.State.ACTIVATING : process.daemon().state(host, process.launch());
     }
 

@@ -105,7 +105,7 @@ public sealed interface Op {
 
         @Override
         public Duration timeout() {
-            return Duration.ofSeconds(120);
+            return Duration.ofMinutes(2);
         }
     }
 

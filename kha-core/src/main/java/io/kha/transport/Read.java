@@ -48,6 +48,7 @@ public sealed interface Read<A> {
     record Unit(String name) implements Read<UnitState> {}
 
     /** The state of a package of the distribution (dpkg). */
+    @SuppressWarnings("JavaLangClash") // always written as Read.Package
     record Package(String name) implements Read<PackageState> {}
 
     /** The value of a kernel setting, such as {@code net.ipv4.ip_forward}; empty if the kernel does not have the setting. */

@@ -11,6 +11,7 @@ package io.kha.transport;
  *     {@code KHA_CONFIG}; empty if the variable is not set
  * @param needsReload whether unit files have changed on disk since systemd read them
  */
+@SuppressWarnings("InvalidParam") // "inactive" is a word of systemd
 public record UnitState(boolean exists, String enabled, String active, String digest, boolean needsReload) {
 
     /** A unit that does not exist. */

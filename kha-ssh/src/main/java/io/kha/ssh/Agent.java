@@ -135,7 +135,7 @@ final class Agent {
         try {
             channel.close();
         } catch (IOException e) {
-            Thread.yield(); // it is closed all the same
+            // it is closed all the same
         }
     }
 }

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /** Calls that might wait for a host for ever. Each runs beside the caller, so that the caller can give up. */
+@SuppressWarnings("FutureReturnValueIgnored") // results and exceptions arrive by futures of its own
 final class Bounded {
     private Bounded() {}
 

@@ -80,7 +80,7 @@ final class CommandChannel extends SessionChannel {
         try {
             end();
         } catch (TransportException e) {
-            Thread.yield(); // the connection has ended, which is told to all of them
+            // the connection has ended, which is told to all of them
         }
         super.closeAllStreams();
     }

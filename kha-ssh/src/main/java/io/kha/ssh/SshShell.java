@@ -239,7 +239,7 @@ final class SshShell implements ShellHost {
         } catch (InterruptedException e) {
             interrupted = true;
         } catch (Exception e) {
-            Thread.yield(); // it is said later, or the connection is gone and the channel with it
+            // it is said later, or the connection is gone and the channel with it
         }
         if (interrupted) {
             Thread.currentThread().interrupt();

@@ -56,7 +56,7 @@ final class TunnelChannel extends DirectConnection {
         try {
             end();
         } catch (TransportException e) {
-            Thread.yield(); // the connection has ended, which is told to all of them
+            // the connection has ended, which is told to all of them
         }
         super.closeAllStreams();
     }

@@ -40,7 +40,7 @@ final class TunnelSocket extends Socket {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // closed
         } catch (IOException e) {
-            Thread.yield(); // it is closed all the same
+            // it is closed all the same
         }
     }
 
@@ -70,6 +70,7 @@ final class TunnelSocket extends Socket {
     }
 
     @Override
+    @SuppressWarnings("UnsynchronizedOverridesSynchronized") // close must not wait for a reader
     public void close() throws IOException {
         watch.interrupt();
         tunnel.close();

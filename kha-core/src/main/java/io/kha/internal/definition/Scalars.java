@@ -113,8 +113,8 @@ final class Scalars {
         part(text, time.toDaysPart(), "d");
         part(text, time.toHoursPart(), "h");
         part(text, time.toMinutesPart(), "m");
-        if (time.getNano() > 0 || time.toSecondsPart() > 0) {
-            text.append(Duration.ofSeconds(time.toSecondsPart(), time.getNano())
+        if (time.toNanosPart() > 0 || time.toSecondsPart() > 0) {
+            text.append(Duration.ofSeconds(time.toSecondsPart(), time.toNanosPart())
                     .toString()
                     .substring(2)
                     .toLowerCase(Locale.ROOT));

@@ -155,8 +155,9 @@ public final class DrillPage {
         var bars = new ArrayList<Map<String, ?>>();
         worst.forEach((x, sent) -> {
             var kind = sent.noticed() ? "bad" : sent.took().toMillis() > 250 ? "slow" : "good";
-            var height =
-                    sent.answered() ? Math.min(TALL, 4 + Math.sqrt(sent.took().toMillis())) : TALL;
+            var height = sent.answered()
+                    ? Math.min(TALL, 4 + Math.sqrt((double) sent.took().toMillis()))
+                    : TALL;
             bars.add(Bar.plain(kind, x, height, sent.answered() ? sent.took().toMillis() + " ms" : "failed"));
         });
         report.acts().stream()

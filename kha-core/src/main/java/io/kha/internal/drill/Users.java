@@ -42,6 +42,7 @@ final class Users {
     });
 
     /** Opens all connections through a host, and begins. */
+    @SuppressWarnings("FutureReturnValueIgnored") // a request records its own failure
     Users(DrillTarget target, Host through) throws InterruptedException {
         this.target = target;
         this.read = new Read.Api("https://" + target.cluster().endpoint().hostPort() + Counter.PATH);

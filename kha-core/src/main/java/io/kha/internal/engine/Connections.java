@@ -311,6 +311,7 @@ public final class Connections implements AutoCloseable {
      * Ends the current run. Its results are ignored from now on, and its requests to the API are aborted. Then releases all locks, in
      * parallel, or one after the other if the executor refuses work. A lock that is being taken is released as soon as it is there.
      */
+    @SuppressWarnings("NonAtomicVolatileUpdate") // readers ask only whether it has changed
     void release() {
         released++;
         tasks.begin();

@@ -72,7 +72,7 @@ final class Recovery {
         }
         if (hopeless || losses.merge(host, 1, Integer::sum) > RECONNECTS) {
             idle.accept(host);
-            gone(host, batch, String.valueOf(trouble.getMessage()));
+            gone(batch, String.valueOf(trouble.getMessage()));
             return;
         }
         // The lock comes first: what was under way has ended, or does nothing more, before its effect is read.
@@ -123,12 +123,12 @@ final class Recovery {
             idle.accept(host);
             var silence = facts.silence(host);
             if (silence != null) {
-                gone(host, batch, silence);
+                gone(batch, silence);
             }
         });
     }
 
-    private void gone(Host host, StepBatch batch, String said) {
+    private void gone(StepBatch batch, String said) {
         failure.of(
                 batch.owners.get(batch.current()),
                 batch.ops.get(batch.current()).describe(),

@@ -170,7 +170,9 @@ public final class LeafCheck {
 
     /** Whether the leaf ends with its CA. A new leaf would end at the same time, so only a new CA helps. */
     private static boolean endsWith(X509Certificate leaf, List<X509Certificate> signers) {
-        return signers.stream().noneMatch(ca -> leaf.getNotAfter().before(ca.getNotAfter()));
+        return signers.stream()
+                .noneMatch(ca ->
+                        leaf.getNotAfter().toInstant().isBefore(ca.getNotAfter().toInstant()));
     }
 
     private static String inWords(Duration left) {

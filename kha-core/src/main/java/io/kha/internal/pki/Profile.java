@@ -12,6 +12,7 @@ public enum Profile {
     /** For servers that are clients too, such as etcd members, whose gateway calls its own server. */
     PEER(KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth);
 
+    @SuppressWarnings("ImmutableEnumChecker") // made by List.of
     private final List<KeyPurposeId> purposes;
 
     Profile(KeyPurposeId... purposes) {

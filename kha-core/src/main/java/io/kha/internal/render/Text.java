@@ -25,6 +25,7 @@ public enum Text {
     TIMELINE("timeline.html"),
     NOTHING_APPLIED("nothing.html");
 
+    @SuppressWarnings("ImmutableEnumChecker") // it is only read
     private final Template template;
 
     Text(String name) {

@@ -125,7 +125,7 @@ final class Exchange implements AutoCloseable {
                 next(100);
             }
         } catch (TransportException e) {
-            Thread.yield(); // the end
+            // the end
         }
     }
 
@@ -138,7 +138,7 @@ final class Exchange implements AutoCloseable {
                 Thread.currentThread().interrupt();
                 break;
             } catch (ExecutionException | TimeoutException | CancellationException e) {
-                Thread.yield(); // what it has said so far has to do
+                // what it has said so far has to do
             }
         }
         String said = complaints.text();
@@ -205,7 +205,7 @@ final class Exchange implements AutoCloseable {
                 complaints.add(buffer, 0, n);
             }
         } catch (IOException e) {
-            Thread.yield(); // the end of output tells what matters
+            // the end of output tells what matters
         }
     }
 

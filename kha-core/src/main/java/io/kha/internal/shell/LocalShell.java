@@ -163,6 +163,7 @@ public final class LocalShell implements ShellHost {
         }
 
         @Override
+        @SuppressWarnings("FutureReturnValueIgnored") // the thread reports what the work throws
         public void close() {
             open.remove(this);
             process.toHandle().destroy();

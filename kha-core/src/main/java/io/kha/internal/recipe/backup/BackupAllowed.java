@@ -41,7 +41,11 @@ public final class BackupAllowed {
         refuse(EtcdUndivided.refusal(fleet).stream().map(BackupAllowed::error).toList());
     }
 
-    /** @param sources the members whose data may be taken. Who names one may also save one of two etcds */
+    /**
+     * Refuses a backup that must not be taken.
+     *
+     * @param sources the members whose data may be taken. Who names one may also save one of two etcds
+     */
     public static void require(Fleet fleet, List<Host> sources) {
         var cluster = fleet.cluster();
         refuse(Where.mastersAndEtcd(cluster).stream()

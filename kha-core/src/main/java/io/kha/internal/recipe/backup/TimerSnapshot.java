@@ -32,7 +32,7 @@ public record TimerSnapshot(SnapshotName name, Host member) {
         return reads;
     }
 
-    /** @param about the snapshot's {@code backup.json} */
+    /** What a backup of this snapshot holds, given the snapshot's {@code backup.json}. */
     public BackupContents contents(JsonNode about, Fleet fleet) {
         var seen = fleet.seen(member);
         if (BackupContents.masters(fleet).isEmpty()) {

@@ -19,6 +19,7 @@ import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -44,7 +45,7 @@ public final class HostPackages extends NamedStep {
         super("host/packages", "the distribution's packages are installed");
     }
 
-    private static TreeSet<String> wanted(Host host, Cluster cluster) {
+    private static Set<String> wanted(Host host, Cluster cluster) {
         var names = new TreeSet<String>();
         if (cluster.masters().contains(host) || cluster.workers().contains(host)) {
             names.addAll(List.of("conntrack", "ethtool", "iptables", "socat"));

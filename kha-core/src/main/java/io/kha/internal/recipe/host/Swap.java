@@ -60,7 +60,6 @@ public final class Swap extends NamedStep {
             return Decision.satisfied();
         }
         var ops = new ArrayList<Op>();
-        var table = seen.get(Read.text(TABLE));
         var text = seen.text(TABLE);
         long listed = text.lines().filter(Swap::mounts).count();
         if (listed > 0) {

@@ -75,6 +75,7 @@ final class ReceiveBuffer extends BulkInput {
         return n;
     }
 
+    @SuppressWarnings("WaitNotInLoop") // the caller has the loop
     private void await(long nanos) throws IOException {
         if (nanos <= 0) {
             throw new SocketTimeoutException("Read timed out");
