@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Runs checks, explains the findings that expired certificates cause, and leaves out those that only say that nothing was built yet. */
+/** Runs checks, explains the findings that a lost quorum or expired certificates cause, and leaves out those that only say that nothing was built yet. */
 public final class Verification {
     private Verification() {}
 
@@ -30,6 +30,6 @@ public final class Verification {
         if (findings.stream().anyMatch(unbuilt)) {
             findings.removeIf(unbuilt.negate().and(ExpiredCertificates::isDependent));
         }
-        return new Report(report.checks(), ExpiredCertificates.explain(findings, cluster));
+        return new Report(report.checks(), LostQuorum.explain(ExpiredCertificates.explain(findings, cluster)));
     }
 }

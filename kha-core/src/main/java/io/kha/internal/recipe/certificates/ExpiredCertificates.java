@@ -66,6 +66,11 @@ public final class ExpiredCertificates {
         return all;
     }
 
+    /** Whether {@link #explain} has put a finding down to expired certificates. */
+    public static boolean explains(Finding finding) {
+        return finding.remedy().equals(CONSEQUENCE);
+    }
+
     /** Whether a finding comes from a check that needs a working control plane. */
     public static boolean isDependent(Finding finding) {
         return finding.host().equals(Fleet.API.name()) || DEPENDENT.stream().anyMatch(finding.check()::startsWith);

@@ -1,5 +1,8 @@
 package io.kha.internal.recipe.etcd;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+
 import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Finding.Severity;
@@ -21,7 +24,9 @@ import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -32,6 +37,8 @@ import java.util.TreeMap;
  */
 public final class EtcdCheck extends NamedCheck {
     private static final String ID = "etcd/health";
+
+    private static final String NONE_HEALTHY = "(etcd has no quorum: )?0 of \\d+ members are known to be healthy.*";
 
     /** The remedy for hosts on which there is no cluster yet. */
     public static final String UNBUILT = "apply a plan first";
@@ -66,6 +73,7 @@ public final class EtcdCheck extends NamedCheck {
         int healthy = 0;
         var strangers = new TreeMap<String, String>();
         var alarms = new EtcdAlarms();
+        var unhealthy = new LinkedHashMap<String, String>();
         for (var host : fleet.answering(fleet.cluster().etcdMembers())) {
             var seen = fleet.seen(host);
             var member = EtcdMember.of(host, fleet);
@@ -88,10 +96,7 @@ public final class EtcdCheck extends NamedCheck {
             var status = EtcdStatus.of(seen.get(member.statusRead()));
             alarms.add(member, status);
             if (!health.ok() && !EtcdHealth.corrupt(health)) {
-                findings.add(error(
-                        host.name(),
-                        "the member is not healthy: " + EtcdHealth.cause(health),
-                        "apply a plan to start the member, or read its log on the host"));
+                unhealthy.put(host.name(), EtcdHealth.cause(health));
                 continue;
             }
             healthy++;
@@ -103,6 +108,12 @@ public final class EtcdCheck extends NamedCheck {
             } else {
                 leaders.add(status.leader());
             }
+        }
+        if (healthy > 0 || dataless) { // otherwise the lost quorum tells of them
+            unhealthy.forEach((host, cause) -> findings.add(error(
+                    host,
+                    "the member is not healthy: " + cause,
+                    "apply a plan to start the member, or read its log on the host")));
         }
         if (leaders.size() > 1) {
             findings.add(error(
@@ -118,10 +129,32 @@ public final class EtcdCheck extends NamedCheck {
             var host = healthy > 0 && !silent.isEmpty() && healthy + silent.size() == members.size()
                     ? silent.get(0).name()
                     : "";
+            var lost = healthy == 0 && !unhealthy.isEmpty();
             margin(healthy, members.size() + strangers.size(), SurvivingMembers.remedy(fleet))
-                    .ifPresent(found -> findings.add(error(host, found.what(), found.remedy())));
+                    .map(found -> lost ? lost(found, unhealthy, silent) : error(host, found.what(), found.remedy()))
+                    .ifPresent(findings::add);
         }
         return findings;
+    }
+
+    /** Adds the state of each member to the finding that none is healthy. */
+    private Finding lost(Finding margin, Map<String, String> unhealthy, List<Host> silent) {
+        var what = new StringBuilder("etcd has no quorum: " + margin.what());
+        if (!silent.isEmpty()) {
+            what.append("; no answer from ").append(silent.stream().map(Host::name).collect(joining(", ")));
+        }
+        unhealthy.keySet().stream()
+                .collect(groupingBy(unhealthy::get, LinkedHashMap::new, joining(", ")))
+                .forEach((cause, hosts) -> what.append("; not healthy on " + hosts + " (" + cause + ")"));
+        var start = unhealthy.size() > silent.size()
+                ? "apply a plan to start stopped members, or read the members' logs on the hosts; "
+                : "";
+        return error("", what.toString(), start + margin.remedy());
+    }
+
+    /** Whether this is the finding that no member is known to take part in a quorum. */
+    public static boolean isWithoutQuorum(Finding finding) {
+        return finding.check().equals(ID) && finding.what().matches(NONE_HEALTHY);
     }
 
     private static boolean isBare(Fleet fleet) {
