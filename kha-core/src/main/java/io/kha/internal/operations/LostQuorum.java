@@ -18,7 +18,8 @@ final class LostQuorum {
     private static final Map<String, Pattern> FOLLOWING = Map.of(
             "api/endpoint", Pattern.compile("the API does not answer|the apiserver is not ready"),
             "binaries/units",
-                    Pattern.compile("(kube-(apiserver|controller-manager|scheduler)|flanneld) is (not healthy|activating)"),
+                    Pattern.compile(
+                            "(kube-(apiserver|controller-manager|scheduler)|flanneld) is (not healthy|activating)"),
             "etcd/snapshots", Pattern.compile(".* has no quorum"),
             "flanneld/subnets", Pattern.compile("no member of etcd lists"));
 

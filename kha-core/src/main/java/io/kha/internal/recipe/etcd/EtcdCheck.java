@@ -141,7 +141,8 @@ public final class EtcdCheck extends NamedCheck {
     private Finding lost(Finding margin, Map<String, String> unhealthy, List<Host> silent) {
         var what = new StringBuilder("etcd has no quorum: " + margin.what());
         if (!silent.isEmpty()) {
-            what.append("; no answer from ").append(silent.stream().map(Host::name).collect(joining(", ")));
+            what.append("; no answer from ")
+                    .append(silent.stream().map(Host::name).collect(joining(", ")));
         }
         unhealthy.keySet().stream()
                 .collect(groupingBy(unhealthy::get, LinkedHashMap::new, joining(", ")))
