@@ -3,14 +3,10 @@ package io.kha.internal.download;
 import io.kha.KhaException;
 import io.kha.internal.inventory.Tar;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Locale;
-import java.util.Optional;
 
 /**
  * A folder of downloaded files that threads and processes share. It holds nothing open between calls, so there is nothing to close. Every
@@ -29,13 +25,13 @@ import java.util.Optional;
  */
 @SuppressWarnings("try") // locks are held, not used
 public final class DownloadCache {
-    private final Path folder;
+    private final Store store;
     private final Watcher watcher;
     private final Transfers transfers;
 
     /** The folder is made when the first file is fetched. */
     public DownloadCache(Path folder, Network network, Watcher watcher) {
-        this.folder = folder.toAbsolutePath().normalize();
+        this.store = new Store(folder, watcher);
         this.watcher = watcher;
         this.transfers = new Transfers(network, watcher);
     }
@@ -43,42 +39,42 @@ public final class DownloadCache {
     /** Returns a file, which is downloaded unless the cache has it. */
     public Fetched fetch(Wanted wanted) throws InterruptedException {
         try {
-            var known = wanted.pinned().isPresent() ? wanted.pinned() : note(checksumNote(wanted));
-            if (known.isPresent() && isUntouched(file(wanted, known.get()))) {
+            var known = wanted.pinned().isPresent() ? wanted.pinned() : Store.note(checksumNote(wanted));
+            if (known.isPresent() && store.isUntouched(file(wanted, known.get()))) {
                 return new Fetched(file(wanted, known.get()), known.get(), wanted.checksums());
             }
             var sha256 = known.isPresent() && (wanted.pinned().isPresent() || Files.exists(file(wanted, known.get())))
                     ? known.get()
                     : listed(wanted);
             var file = file(wanted, sha256);
-            try (var lock = lock(sha256)) {
-                if (!isUntouched(file)) {
+            try (var lock = store.lock(sha256)) {
+                if (!store.isUntouched(file)) {
                     if (!Files.isRegularFile(file) || !Disk.sha256(file).equals(sha256)) {
                         Disk.delete(file);
                         download(wanted, sha256, file);
                     }
-                    write(stateNote(file), state(file), sha256);
+                    store.checked(file, sha256);
                 }
                 if (wanted.checksums().isPresent()) {
-                    write(checksumNote(wanted), sha256, sha256);
+                    store.write(checksumNote(wanted), sha256, sha256);
                 }
             }
             return new Fetched(file, sha256, wanted.checksums());
         } catch (IOException e) {
-            throw unusable(Addresses.shown(wanted.address()), e);
+            throw store.unusable(Addresses.shown(wanted.address()), e);
         }
     }
 
     /** Returns a folder with the content of a tar archive, as {@link Tar#unpack} leaves it. It is unpacked again only if it was changed. */
     public Path unpacked(Fetched archive) throws InterruptedException {
-        var into = folder.resolve("unpacked").resolve(archive.sha256());
+        var into = store.folder("unpacked").resolve(archive.sha256());
         try {
-            if (isUntouched(into)) {
+            if (store.isUntouched(into)) {
                 return into;
             }
-            try (var lock = lock(archive.sha256())) {
-                if (!isUntouched(into)) {
-                    var part = partial(archive.sha256() + ".unpacked");
+            try (var lock = store.lock(archive.sha256())) {
+                if (!store.isUntouched(into)) {
+                    var part = store.partial(archive.sha256() + ".unpacked");
                     try {
                         Disk.delete(part); // of a process that was killed
                         Tar.unpack(archive.file(), Files.createDirectory(part));
@@ -86,12 +82,12 @@ public final class DownloadCache {
                     } finally {
                         Disk.delete(part);
                     }
-                    write(stateNote(into), state(into), archive.sha256());
+                    store.checked(into, archive.sha256());
                 }
             }
             return into;
         } catch (IOException e) {
-            throw unusable("the content of " + archive.file().getFileName(), e);
+            throw store.unusable("the content of " + archive.file().getFileName(), e);
         }
     }
 
@@ -102,8 +98,8 @@ public final class DownloadCache {
     }
 
     private void download(Wanted wanted, String sha256, Path file) throws IOException, InterruptedException {
-        var part = partial(sha256);
-        var validator = partial(sha256 + ".version");
+        var part = store.partial(sha256);
+        var validator = store.partial(sha256 + ".version");
         var continuable = true;
         try {
             var pieced = transfers.complete(wanted, part, validator);
@@ -149,71 +145,10 @@ public final class DownloadCache {
 
     private Path file(Wanted wanted, String sha256) {
         var name = wanted.name().matches("\\w[\\w.+-]{0,200}") ? wanted.name() : "file";
-        return folder.resolve("files").resolve(sha256).resolve(name);
-    }
-
-    private Lock lock(String sha256) throws IOException, InterruptedException {
-        return Lock.take(folder.resolve("locks"), sha256, watcher);
-    }
-
-    /** A place for unfinished work, which only the holder of its digest's lock may use. */
-    private Path partial(String name) throws IOException {
-        return Files.createDirectories(folder.resolve("partial")).resolve(name);
-    }
-
-    /** Whether a file or folder is as it was when it was last checked. */
-    private boolean isUntouched(Path path) throws IOException {
-        try {
-            return note(stateNote(path)).equals(Optional.of(state(path)));
-        } catch (NoSuchFileException | UncheckedIOException e) {
-            return false; // another process is replacing it
-        }
-    }
-
-    /** A digest of names, sizes and times. */
-    private static String state(Path top) throws IOException {
-        var all = new StringBuilder();
-        for (var path : Disk.tree(top)) {
-            all.append(top.relativize(path)).append('\n');
-            if (Files.isRegularFile(path)) {
-                all.append(Files.size(path) + " " + Files.getLastModifiedTime(path) + "\n");
-            }
-        }
-        return Disk.sha256(all.toString());
-    }
-
-    private Path stateNote(Path path) {
-        return folder.resolve("checked")
-                .resolve(Disk.sha256(folder.relativize(path).toString()));
+        return store.folder("files").resolve(sha256).resolve(name);
     }
 
     private Path checksumNote(Wanted wanted) {
-        var key = wanted.checksums().map(URI::toString).orElseThrow() + " " + wanted.name();
-        return folder.resolve("checksums").resolve(Disk.sha256(key));
-    }
-
-    /** The digest in a note; empty if there is none, or if it is damaged. */
-    private static Optional<String> note(Path note) throws IOException {
-        return Files.isRegularFile(note)
-                ? Optional.of(Files.readString(note, StandardCharsets.ISO_8859_1))
-                        .filter(text -> text.matches("[0-9a-f]{64}"))
-                : Optional.empty();
-    }
-
-    private void write(Path note, String digest, String locked) throws IOException {
-        var part = partial(locked + ".note");
-        try {
-            Disk.publish(Files.writeString(part, digest), note);
-        } finally {
-            Files.deleteIfExists(part);
-        }
-    }
-
-    private KhaException unusable(String what, IOException e) throws InterruptedException {
-        Stop.check(watcher); // an interrupt closes files
-        return new KhaException(
-                "cannot store " + what + " in the cache " + folder + " (" + Disk.reason(e)
-                        + "): make sure that the folder has room and can be written, or use another one",
-                e);
+        return store.folder("checksums").resolve(Disk.sha256(wanted.checksums().orElseThrow() + " " + wanted.name()));
     }
 }

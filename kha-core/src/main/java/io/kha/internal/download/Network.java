@@ -29,6 +29,8 @@ public record Network(
         Duration stall,
         Duration pause) {
 
+    static final int ATTEMPTS = 4;
+
     /** Without a proxy and without logins. */
     public static Network direct() {
         return new Network(Optional.empty(), Map.of(), "", Duration.ofSeconds(30), Duration.ofSeconds(1));
@@ -55,6 +57,10 @@ public record Network(
     /** Sets the two times. */
     public Network waiting(Duration stall, Duration pause) {
         return new Network(proxy, logins, authorities, stall, pause);
+    }
+
+    Duration pauseAfter(int attempt) {
+        return pause.multipliedBy(1L << (attempt - 1));
     }
 
     Optional<RegistryLogin> loginFor(URI address) {

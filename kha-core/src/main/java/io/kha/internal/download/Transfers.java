@@ -21,7 +21,6 @@ final class Transfers {
     static final long LARGEST = 4L << 30;
 
     private static final Logger LOG = LoggerFactory.getLogger(Transfers.class);
-    private static final int ATTEMPTS = 4;
     private static final int BUFFER = 64 << 10;
     private static final long REPORT_NANOS = 200_000_000;
 
@@ -150,11 +149,11 @@ final class Transfers {
 
     private void awaitNext(URI address, int attempt, Failed e) throws InterruptedException {
         Stop.check(watcher);
-        if (!e.isPassing() || attempt == ATTEMPTS) {
+        if (!e.isPassing() || attempt == Network.ATTEMPTS) {
             throw new KhaException("cannot download " + Addresses.shown(address) + ": " + e.getMessage(), e);
         }
         LOG.debug("attempt {} at {}: {}", attempt, Addresses.shown(address), e.getMessage());
-        var pause = network.pause().multipliedBy(1L << (attempt - 1));
+        var pause = network.pauseAfter(attempt);
         Stop.pause(pause.compareTo(e.notBefore()) > 0 ? pause : e.notBefore(), watcher);
     }
 }

@@ -57,17 +57,20 @@ record ImageArchive(List<String> names, Map<String, String> machines) {
     static Optional<ImageArchive> of(Path path) {
         var entries = new HashMap<String, String>(); // with their machines, because the manifest may come last
         JsonNode manifest = null;
+        var index = new byte[0];
         try (var tar = new TarArchiveInputStream(Tar.open(path))) {
             for (var entry = Tar.next(tar); entry != null; entry = Tar.next(tar)) {
                 var content = entry.isFile() && entry.getSize() <= LARGEST ? tar.readNBytes(LARGEST) : new byte[0];
                 var name = plain(entry.getName());
                 if (name.equals("manifest.json") && content.length > 0 && (content[0] == '[' || content[0] == '{')) {
                     manifest = JSON.readTree(content);
+                } else if (name.equals("index.json")) {
+                    index = content;
                 } else {
                     entries.put(name, machine(content));
                 }
             }
-            return manifest == null ? Optional.empty() : Optional.of(of(path, manifest, entries));
+            return manifest == null ? Optional.empty() : Optional.of(of(path, manifest, index, entries));
         } catch (IOException e) {
             throw new KhaException(
                     path + " is not a Docker-style image archive: "
@@ -81,7 +84,7 @@ record ImageArchive(List<String> names, Map<String, String> machines) {
         return name.replaceFirst("^(\\.?/)++", "");
     }
 
-    private static ImageArchive of(Path path, JsonNode manifest, Map<String, String> entries) {
+    private static ImageArchive of(Path path, JsonNode manifest, byte[] index, Map<String, String> entries) throws IOException {
         var names = new ArrayList<String>();
         var machines = new TreeMap<String, String>();
         for (var image : manifest) {
@@ -92,8 +95,9 @@ record ImageArchive(List<String> names, Map<String, String> machines) {
                 }
             }
             var machine = entries.getOrDefault(plain(image.path("Config").asText()), "");
-            for (var tag : image.path("RepoTags")) {
-                var name = tag.asText();
+            var tags = new ArrayList<String>();
+            image.path("RepoTags").forEach(tag -> tags.add(tag.asText()));
+            for (var name : tags.isEmpty() && manifest.size() == 1 ? pinned(index) : tags) {
                 names.add(name);
                 machines.merge(name, machine, (one, other) -> one.equals(other) ? one : "");
             }
@@ -105,6 +109,13 @@ record ImageArchive(List<String> names, Map<String, String> machines) {
         }
         machines.values().removeIf(String::isEmpty);
         return new ImageArchive(List.copyOf(names), Map.copyOf(machines));
+    }
+
+    /** The names with a digest that containerd takes from an OCI layout. Docker's list has no place for them. */
+    private static List<String> pinned(byte[] index) throws IOException {
+        return JSON.readTree(index).findValuesAsText("io.containerd.image.name").stream()
+                .filter(name -> name.contains("@sha256:"))
+                .toList();
     }
 
     /** The machine of an image; empty if its configuration does not say, or if other machines can also run the image. */

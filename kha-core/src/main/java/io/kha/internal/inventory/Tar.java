@@ -7,13 +7,10 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.ArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads tar archives, with or without gzip and whatever their names are. */
@@ -56,44 +53,15 @@ public final class Tar {
         return (TarArchiveEntry) tar.getNextEntry();
     }
 
-    /** Unpacks the programs of an archive into an empty folder. */
+    /**
+     * Unpacks the programs of an archive into an empty folder, which the caller removes after a failure. Images ({@code *.tar}) are left out,
+     * and a link to a file becomes a hard link.
+     *
+     * @throws KhaException if the archive is damaged, has a path or a link that leads outside of it, or unpacks to more than 4 GiB or 20,000
+     *     entries
+     * @throws IOException if the archive cannot be opened, or the folder cannot be written
+     */
     public static void unpack(Path archive, Path into) throws IOException {
-        var links = new LinkedHashMap<Path, Path>();
-        try (var tar = new TarArchiveInputStream(Tar.open(archive))) {
-            for (var entry = Tar.next(tar); entry != null; entry = Tar.next(tar)) {
-                var name = entry.getName();
-                if (!entry.isFile() && !entry.isSymbolicLink() && !entry.isLink()
-                        || name.endsWith(".tar")
-                        || name.endsWith(".docker_tag")) {
-                    continue; // the archive's images are not programs
-                }
-                var target = inside(archive, into, into.resolve(name), name);
-                var folder = Objects.requireNonNull(target.getParent()); // it is inside `into`
-                Files.createDirectories(folder);
-                if (entry.isLink() || entry.isSymbolicLink()) {
-                    var from = entry.isLink() ? into : folder; // a hard link names a file of the archive
-                    links.put(target, from.resolve(entry.getLinkName()).normalize());
-                } else {
-                    Files.copy(tar, target);
-                }
-            }
-        }
-        for (var link : links.entrySet()) {
-            var file = link.getValue();
-            for (int i = 0; i < links.size() && links.containsKey(file); i++) {
-                file = links.get(file);
-            }
-            if (file.startsWith(into) && Files.isRegularFile(file)) { // others lead to folders, or out of the archive
-                Files.createLink(link.getKey(), file);
-            }
-        }
-    }
-
-    private static Path inside(Path archive, Path into, Path path, String name) {
-        var target = path.normalize();
-        if (!target.startsWith(into) || target.equals(into)) {
-            throw new KhaException(archive + " has an entry with a path outside of the archive: " + name);
-        }
-        return target;
+        new Unpacking(archive, into, 4L << 30, 20_000).run();
     }
 }

@@ -94,8 +94,8 @@ class GivenArchivesTest {
                 "./bridge",
                 "./portmap",
                 "loopback",
-                "./out",
-                "../../etc/passwd");
+                "./nowhere",
+                "missing");
         var programs = read(Programs.archive(server)).programs();
         assertEquals(List.of("kubeadm"), List.copyOf(programs.keySet()), "an archive that a browser has unpacked");
         var all = read(new Programs.Archive(server, java.util.Optional.of(cni))).programs();

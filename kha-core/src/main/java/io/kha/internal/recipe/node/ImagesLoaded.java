@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.node;
 
 import io.kha.Cluster;
+import io.kha.internal.model.Shown;
 import io.kha.internal.recipe.host.ImageNames;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.step.NamedStep;
@@ -10,6 +11,7 @@ import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
+import io.kha.transport.Engine;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -57,6 +59,13 @@ public final class ImagesLoaded extends NamedStep {
             var needed = archive.images().stream()
                     .filter(name -> ImageNames.isNeeded(name, seen.host(), cluster))
                     .anyMatch(name -> !present.contains(ImageNames.full(name)));
+            var pinned = archive.images().stream().filter(name -> name.contains("@")).findFirst();
+            if (needed && pinned.isPresent() && cluster.runtime().engine() == Engine.DOCKER) {
+                return Decision.refused(
+                        seen.host().name(),
+                        "Docker cannot load an image under a name with a digest: " + Shown.plain(pinned.get()),
+                        "name the image by its tag and create the archive again, or use containerd");
+            }
             if (needed) {
                 ops.add(new Op.LoadImages(cluster.runtime().engine(), archive.file(), archive.images()));
             }

@@ -1,0 +1,118 @@
+package io.kha.internal.download;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kha.internal.model.Shown;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** An index or the manifest of an image, in the form of the OCI image specification or of Docker's schema 2. */
+final class Manifest {
+    static final ObjectMapper JSON = new ObjectMapper();
+
+    /** What containerd's {@code platforms.Only} takes besides. Its import fails if the index names one and the archive lacks it. */
+    private static final Map<String, String> ALSO_RUNS = Map.of("amd64", "386", "arm64", "arm");
+
+    private final byte[] bytes;
+    private final JsonNode json;
+
+    Manifest(byte[] bytes) throws Failed {
+        this.bytes = bytes;
+        try {
+            json = JSON.readTree(bytes);
+        } catch (IOException e) {
+            throw Failed.lasting("its answer is not a manifest: check that the address is that of a registry");
+        }
+        if (json.path("schemaVersion").asInt() != 2) {
+            throw Failed.lasting("its manifest is not of schema 2, which runtimes need: use a newer image");
+        }
+    }
+
+    byte[] bytes() {
+        return bytes;
+    }
+
+    String digest() {
+        return "sha256:" + Disk.sha256(bytes);
+    }
+
+    boolean isIndex() {
+        return json.has("manifests");
+    }
+
+    /** The field is optional in OCI's documents. */
+    String mediaType() {
+        return json.path("mediaType")
+                .asText("application/vnd.oci.image." + (isIndex() ? "index" : "manifest") + ".v1+json");
+    }
+
+    /** The digests of an index's images that a Linux machine can run, the one that all such machines run first; empty if there is none. */
+    List<String> imagesFor(String architecture) throws Failed {
+        var own = entries(architecture);
+        if (!own.isEmpty() && ALSO_RUNS.containsKey(architecture)) {
+            own.addAll(entries(ALSO_RUNS.get(architecture)));
+        }
+        return digests(own);
+    }
+
+    private List<JsonNode> entries(String architecture) {
+        var found = new ArrayList<JsonNode>();
+        for (var entry : json.path("manifests")) {
+            if (entry.at("/platform/os").asText().equals("linux")
+                    && entry.at("/platform/architecture").asText().equals(architecture)) {
+                found.add(entry);
+            }
+        }
+        found.sort(Comparator.comparing(entry -> entry.at("/platform/variant").asText()));
+        return found;
+    }
+
+    /** Of an index, for messages. Attestations have the platform {@code unknown}. */
+    Set<String> platforms() {
+        var all = new TreeSet<String>();
+        json.path("manifests").forEach(entry -> all.add(platform(entry.path("platform"))));
+        all.remove("unknown/unknown");
+        return all;
+    }
+
+    static String platform(JsonNode node) {
+        return Shown.plain(
+                node.path("os").asText("unknown") + "/" + node.path("architecture").asText("unknown"));
+    }
+
+    String config() throws Failed {
+        return digests(List.of(json.path("config"))).get(0);
+    }
+
+    List<String> layers() throws Failed {
+        return digests(json.path("layers"));
+    }
+
+    /** The bytes of all layers. */
+    long size() {
+        var sum = 0L;
+        for (var layer : json.path("layers")) {
+            sum += layer.path("size").asLong();
+        }
+        return sum;
+    }
+
+    /** They become names of files and arguments of a program. */
+    private static List<String> digests(Iterable<JsonNode> descriptors) throws Failed {
+        var all = new ArrayList<String>();
+        for (var descriptor : descriptors) {
+            var digest = descriptor.path("digest").asText();
+            if (!digest.matches("sha256:[0-9a-f]{64}")) {
+                throw Failed.lasting("its manifest has " + Shown.quoted(digest)
+                        + " in the place of a SHA-256: check that this is the name of an image");
+            }
+            all.add(digest);
+        }
+        return all;
+    }
+}
