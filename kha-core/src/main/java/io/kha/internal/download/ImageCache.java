@@ -108,7 +108,8 @@ public final class ImageCache {
             throws IOException, InterruptedException {
         var top = server.manifest(name);
         if (name.digest().isPresent() && !name.digest().get().equals(top.digest())) {
-            throw Failed.lasting("it sends a manifest with the digest " + top.digest() + ": have the image pushed again");
+            throw Failed.lasting(
+                    "it sends a manifest with the digest " + top.digest() + ": have the image pushed again");
         }
         var images = new TreeMap<String, List<String>>();
         for (var architecture : architectures) {

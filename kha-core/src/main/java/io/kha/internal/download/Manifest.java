@@ -81,8 +81,8 @@ final class Manifest {
     }
 
     static String platform(JsonNode node) {
-        return Shown.plain(
-                node.path("os").asText("unknown") + "/" + node.path("architecture").asText("unknown"));
+        return Shown.plain(node.path("os").asText("unknown") + "/"
+                + node.path("architecture").asText("unknown"));
     }
 
     String config() throws Failed {

@@ -84,7 +84,8 @@ record ImageArchive(List<String> names, Map<String, String> machines) {
         return name.replaceFirst("^(\\.?/)++", "");
     }
 
-    private static ImageArchive of(Path path, JsonNode manifest, byte[] index, Map<String, String> entries) throws IOException {
+    private static ImageArchive of(Path path, JsonNode manifest, byte[] index, Map<String, String> entries)
+            throws IOException {
         var names = new ArrayList<String>();
         var machines = new TreeMap<String, String>();
         for (var image : manifest) {

@@ -145,7 +145,8 @@ final class Unpacking {
     }
 
     private KhaException refused(String what) {
-        return new KhaException(archive + " has " + what + "; kha does not unpack it: use an archive without this entry");
+        return new KhaException(
+                archive + " has " + what + "; kha does not unpack it: use an archive without this entry");
     }
 
     private KhaException tooLarge(String limit) {

@@ -59,7 +59,8 @@ public final class ImagesLoaded extends NamedStep {
             var needed = archive.images().stream()
                     .filter(name -> ImageNames.isNeeded(name, seen.host(), cluster))
                     .anyMatch(name -> !present.contains(ImageNames.full(name)));
-            var pinned = archive.images().stream().filter(name -> name.contains("@")).findFirst();
+            var pinned =
+                    archive.images().stream().filter(name -> name.contains("@")).findFirst();
             if (needed && pinned.isPresent() && cluster.runtime().engine() == Engine.DOCKER) {
                 return Decision.refused(
                         seen.host().name(),
