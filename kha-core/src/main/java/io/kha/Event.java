@@ -8,7 +8,7 @@ import java.time.Duration;
  */
 public interface Event {
 
-    /** The name of the host. */
+    /** The name of the host; empty for the progress of a download, whose step is {@code downloads}. */
     String host();
 
     /** The id of the step; empty if the event does not belong to a step. */

@@ -3,7 +3,6 @@ package io.kha;
 import io.kha.internal.drill.DrillRun;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.Job;
-import io.kha.internal.inventory.InventoryReader;
 import io.kha.internal.operations.AdoptionRun;
 import io.kha.internal.operations.BackupRun;
 import io.kha.internal.operations.ClusterJob;
@@ -11,6 +10,7 @@ import io.kha.internal.operations.Credentials;
 import io.kha.internal.operations.DiagnosisRun;
 import io.kha.internal.operations.DrillTarget;
 import io.kha.internal.operations.HostNames;
+import io.kha.internal.operations.Inventories;
 import io.kha.internal.operations.KeptSnapshots;
 import io.kha.internal.operations.TakeOver;
 import io.kha.internal.operations.Verification;
@@ -58,7 +58,7 @@ public final class Kha implements AutoCloseable {
     private final List<Check> checks = new ArrayList<>(StandardChecks.all());
     private final Consumer<RunEvent> listener;
     private final List<StatusPart> parts = new ArrayList<>(StandardChecks.statusParts());
-    private final InventoryReader inventories;
+    private final Inventories inventories;
     private final boolean incomplete;
     private final Calls calls = new Calls();
 
@@ -110,10 +110,13 @@ public final class Kha implements AutoCloseable {
         FileCache fileCache;
 
         @Nullable
+        Path downloadCache;
+
+        @Nullable
         Function<String, List<String>> resolver;
 
         int parallelism = 16;
-        private Consumer<RunEvent> listener = event -> {};
+        Consumer<RunEvent> listener = event -> {};
         private final List<Check> checks = new ArrayList<>();
 
         private Builder() {}
@@ -156,7 +159,7 @@ public final class Kha implements AutoCloseable {
         }
 
         /**
-         * Adds a listener for the events of every apply, and for the warnings of a backup. The thread that called {@code apply} calls it. A listener that is given to
+         * Adds a listener for the events of every apply, the progress of downloads, and the warnings of a backup. The thread that called {@code apply} calls it. A listener that is given to
          * {@code apply} is called after this one.
          */
         public Builder listener(Consumer<? super RunEvent> listener) {
@@ -167,6 +170,15 @@ public final class Kha implements AutoCloseable {
         /** Shares digests and unpacked programs with other instances. kha does not close the cache. By default, each has its own. */
         public Builder fileCache(FileCache cache) {
             this.fileCache = Objects.requireNonNull(cache, "cache");
+            return this;
+        }
+
+        /**
+         * Sets the folder that keeps {@linkplain Downloads downloaded} programs. Several processes can share it. By default, each {@code Kha}
+         * downloads into a temporary folder, which {@link Kha#close()} removes.
+         */
+        public Builder downloadCache(Path folder) {
+            this.downloadCache = Objects.requireNonNull(folder, "folder");
             return this;
         }
 
@@ -207,19 +219,24 @@ public final class Kha implements AutoCloseable {
 
     /**
      * Reads every host and returns the changes that an apply would make. Changes nothing. A host that does not answer is an error in the
-     * plan.
+     * plan. {@linkplain Downloads Downloads} the programs that the hosts need, unless the cache has them.
      *
      * @param absent the names of hosts that are allowed to be absent, now and when the plan is applied. A named worker that answers
      *     is left out too, with a warning, if the plan would otherwise be refused because of it, as for a full disk or a wrong clock. Masters
      *     and members of etcd that answer are never left out
      * @throws IllegalArgumentException if the cluster has no host of such a name
      * @throws InterruptedRunException if the calling thread is interrupted
-     * @throws KhaException if this {@code Kha} is closed
+     * @throws KhaException if a download fails, or this {@code Kha} is closed
      */
-    public synchronized Plan plan(Cluster cluster, String... absent) {
+    public Plan plan(Cluster cluster, String... absent) {
+        return plan(cluster, Progress.none(), absent);
+    }
+
+    /** The same, with a listener for the progress of downloads, such as {@link Progress#console()}. */
+    public synchronized Plan plan(Cluster cluster, Consumer<? super Event> listener, String... absent) {
         var resolved = resources.resolved(cluster);
         var names = HostNames.of(resolved, absent);
-        return planned(() -> resources.restores().ordinary(resolved, job(resolved, names)));
+        return planned(() -> inventories.plan(resolved, listener, files -> ordinary(resolved, files, names)));
     }
 
     /**
@@ -277,13 +294,7 @@ public final class Kha implements AutoCloseable {
         if (plan.isEmpty() && !plan.saved()) {
             return new Outcome.Applied(0, 0);
         }
-        Runnable idle = listener instanceof Screen screen ? screen::redraw : () -> {};
-        var events = this.listener.andThen(event -> listener.accept(event.event()));
-        Supplier<Outcome> run = () -> calls.run(() -> {
-            var job =
-                    ClusterJob.of(plan, recipe, () -> inventories.read(plan.cluster()), accepted, resources.restores());
-            return engine.apply(plan, job, events, idle, cancellation);
-        });
+        Supplier<Outcome> run = () -> calls.run(() -> resources.apply(plan, recipe, accepted, listener, cancellation));
         failures.remove(plan.cluster().name());
         var outcome = listener instanceof Screen screen ? screen.during(plan, run) : run.get();
         if (outcome instanceof Outcome.Failed failed) {
@@ -348,7 +359,7 @@ public final class Kha implements AutoCloseable {
                 checks,
                 parts,
                 () -> inventories.read(resolved),
-                () -> resources.restores().ordinary(resolved, job(resolved, Set.of())),
+                () -> ordinary(resolved, inventories.atHand(resolved), Set.of()),
                 Optional.ofNullable(failures.get(resolved.name())));
         return calls.run(() -> run.into(file));
     }
@@ -564,13 +575,17 @@ public final class Kha implements AutoCloseable {
      */
     public synchronized Plan rotate(Cluster cluster, Rotation stage, Rotation.Key... keys) {
         var resolved = resources.resolved(cluster);
-        return planned(() ->
-                engine.plan(resolved, ClusterJob.rotate(RotationRecipe.of(stage, keys), inventories.read(resolved))));
+        return planned(() -> engine.plan(
+                resolved, ClusterJob.rotate(RotationRecipe.of(stage, keys), inventories.fetched(resolved))));
     }
 
     /** The job that applies a definition. */
-    private Job job(Cluster cluster, Set<String> absent) {
-        return ClusterJob.apply(recipe, inventories.read(cluster), absent);
+    private Job job(Cluster cluster, Set<String> absent) throws InterruptedException {
+        return ClusterJob.apply(recipe, inventories.fetched(cluster), absent);
+    }
+
+    private Plan ordinary(Cluster cluster, Inventory files, Set<String> absent) throws InterruptedException {
+        return resources.restores().ordinary(cluster, ClusterJob.apply(recipe, files, absent));
     }
 
     private void requireApi() {

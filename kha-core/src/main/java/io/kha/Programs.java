@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * The source of kubeadm, kubelet, kubectl and the CNI plugins. Immutable. Values are checked when a {@link Cluster} is built.
+ * The source of kubeadm, kubelet, kubectl and the CNI plugins, for a cluster that does not {@linkplain Downloads download} them. Immutable. Values are checked when a {@link Cluster} is built.
  *
  * <p>For hosts of several architectures, write <code>{arch}</code> in a path where the releases have {@code amd64} or {@code arm64}. Each host
  * gets the files for its processor. The same holds for {@link Etcd#programs(Path)} and {@link Images#archives(Path...)}.
@@ -59,9 +59,11 @@ public sealed interface Programs permits Programs.Folder, Programs.Archive, AptP
     }
 
     /**
-     * Takes the programs from the Debian packages of pkgs.k8s.io, which has a repository for each minor version. The default. Requires the
+     * Takes the programs from the Debian packages of pkgs.k8s.io, which has a repository for each minor version. Requires the
      * repository's key, found at {@code <repository>/Release.key}: {@code Programs.apt(a -> a.key(Path.of("kubernetes.asc")))}. The key
      * expires and is extended from time to time, so download it again when apt refuses it.
+     *
+     * <p>Without any setting, this value is the default of a cluster, and means that kha downloads the programs.
      */
     static AptPrograms apt() {
         return AptPrograms.DEFAULT;

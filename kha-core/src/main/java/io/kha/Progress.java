@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Ready-made listeners for {@link Kha#apply(Plan, Consumer)} and {@link Kha.Builder#listener}. */
+/** Ready-made listeners for {@link Kha#apply(Plan, Consumer)}, {@link Kha#plan(Cluster, Consumer, String...)} and {@link Kha.Builder#listener}. */
 public final class Progress {
     private static final Logger LOG = LoggerFactory.getLogger(Progress.class);
 
@@ -34,7 +34,7 @@ public final class Progress {
 
     /**
      * Returns a listener that prints lines to a stream: every finished step, operations that take more than a second, uploads every 100
-     * MB, and failures. Control characters are escaped.
+     * MB, downloads, and failures. Control characters are escaped.
      */
     public static Consumer<Event> to(PrintStream out) {
         return new Lines(out);

@@ -3,13 +3,20 @@ package io.kha;
 import io.kha.internal.engine.Connections;
 import io.kha.internal.engine.DaemonThreads;
 import io.kha.internal.engine.Engine;
+import io.kha.internal.engine.Job;
 import io.kha.internal.engine.SystemSource;
 import io.kha.internal.inventory.InventoryReader;
+import io.kha.internal.operations.ClusterJob;
+import io.kha.internal.operations.Inventories;
 import io.kha.internal.operations.Restores;
+import io.kha.internal.progress.Screen;
 import io.kha.step.ClusterApi;
+import io.kha.step.Recipe;
 import io.kha.transport.Transport;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -18,14 +25,15 @@ final class Resources implements AutoCloseable {
     private final Transport transport;
     private final Engine engine;
     private final Restores restores;
-    private final InventoryReader inventories;
+    private final Consumer<RunEvent> listener;
+    private final Inventories inventories;
     private final @Nullable Function<String, List<String>> resolver;
     private final @Nullable ExecutorService own;
 
     Resources(Transport transport, Kha.Builder options, @Nullable ClusterApi api) {
         this.transport = transport;
+        this.listener = options.listener;
         this.resolver = options.resolver;
-        this.inventories = options.fileCache == null ? new InventoryReader() : options.fileCache.reader();
         var executor = options.executor;
         if (executor == null) {
             own = DaemonThreads.create(options.parallelism);
@@ -38,6 +46,8 @@ final class Resources implements AutoCloseable {
         var holder = "kha " + ProcessHandle.current().pid() + "-" + id;
         this.engine = new Engine(new Connections(transport, executor, options.parallelism, holder), source, api, id);
         this.restores = new Restores(engine);
+        var reader = options.fileCache == null ? new InventoryReader() : options.fileCache.reader();
+        this.inventories = new Inventories(reader, engine, transport, options.listener, options.downloadCache);
     }
 
     /** The cluster with the addresses that its hosts' DNS names have now. */
@@ -50,6 +60,24 @@ final class Resources implements AutoCloseable {
         return resolver != null ? Resolution.entry(entry, resolver) : entry;
     }
 
+    /** Gets the files that a plan needs, and applies it. */
+    Outcome apply(
+            Plan plan, Recipe recipe, Set<String> absent, Consumer<? super Event> progress, Cancellation cancellation)
+            throws InterruptedException {
+        Job job;
+        try {
+            job = ClusterJob.of(
+                    plan, recipe, () -> inventories.fetched(plan.cluster(), progress, cancellation), absent, restores);
+        } catch (KhaException e) {
+            if (cancellation.isCancelled()) { // during a download
+                return new Outcome.Cancelled(0, plan);
+            }
+            throw e;
+        }
+        Runnable idle = progress instanceof Screen screen ? screen::redraw : () -> {};
+        return engine.apply(plan, job, listener.andThen(event -> progress.accept(event.event())), idle, cancellation);
+    }
+
     Engine engine() {
         return engine;
     }
@@ -58,7 +86,7 @@ final class Resources implements AutoCloseable {
         return restores;
     }
 
-    InventoryReader inventories() {
+    Inventories inventories() {
         return inventories;
     }
 

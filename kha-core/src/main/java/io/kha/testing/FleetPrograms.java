@@ -11,6 +11,7 @@ final class FleetPrograms {
     final Map<String, Program> byName = new TreeMap<>();
     final Map<String, Daemon> daemons = new TreeMap<>();
     Predicate<String> registry = image -> true;
+    volatile boolean downloaded;
 
     Daemon daemon(String program) {
         return daemons.getOrDefault(name(program), (host, launch) -> Daemon.State.ACTIVE);

@@ -284,6 +284,16 @@ public final class SimulatedFleet implements Transport {
     }
 
     /** The fleet's clock. It stands still but for waits and {@link #advance}. */
+    /** Makes kha download a definition's programs for these hosts too, as a test of a mirror needs. By default they get stand-ins. */
+    public void realDownloads() {
+        programs.downloaded = true;
+    }
+
+    @Override
+    public boolean needsDownloads() {
+        return programs.downloaded;
+    }
+
     @Override
     public Clock clock() {
         return clock;

@@ -75,6 +75,14 @@ public interface Transport extends AutoCloseable {
         return Optional.empty();
     }
 
+    /**
+     * Whether the hosts need the real programs that a definition {@linkplain Cluster#downloads() downloads}. True by default. Simulated hosts
+     * get small stand-ins, and nothing is downloaded for them. A transport that wraps another one has to pass this on.
+     */
+    default boolean needsDownloads() {
+        return true;
+    }
+
     /** Frees the transport's own resources. Does not close its connections. Further calls have no effect. */
     @Override
     default void close() {}

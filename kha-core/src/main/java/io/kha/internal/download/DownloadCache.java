@@ -36,6 +36,16 @@ public final class DownloadCache {
         this.transfers = new Transfers(network, watcher);
     }
 
+    /** Whether the cache has a file, which it has not compared yet. */
+    public boolean has(Wanted wanted) {
+        try {
+            var known = wanted.pinned().isPresent() ? wanted.pinned() : note(checksumNote(wanted));
+            return known.isPresent() && Files.isRegularFile(file(wanted, known.get()));
+        } catch (IOException e) {
+            return false; // fetch says why
+        }
+    }
+
     /** Returns a file, which is downloaded unless the cache has it. */
     public Fetched fetch(Wanted wanted) throws InterruptedException {
         try {

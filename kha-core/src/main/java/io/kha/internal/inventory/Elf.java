@@ -4,10 +4,14 @@ import io.kha.KhaException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 
 /** Reads from a program's ELF header which machine the program is for. */
 public final class Elf {
+    private static final Map<Integer, String> MACHINES =
+            Map.of(62, "x86_64", 183, "aarch64", 40, "armv7l", 21, "ppc64le", 22, "s390x", 243, "riscv64");
+
     private final Path program;
     private final byte[] head;
 
@@ -34,16 +38,16 @@ public final class Elf {
             return Optional.empty();
         }
         var code = head[5] == 2 ? (head[18] & 0xff) << 8 | head[19] & 0xff : (head[19] & 0xff) << 8 | head[18] & 0xff;
-        return Optional.of(
-                switch (code) {
-                    case 62 -> "x86_64";
-                    case 183 -> "aarch64";
-                    case 40 -> "armv7l";
-                    case 21 -> "ppc64le";
-                    case 22 -> "s390x";
-                    case 243 -> "riscv64";
-                    default -> "machine " + code;
-                });
+        return Optional.of(MACHINES.getOrDefault(code, "machine " + code));
+    }
+
+    /** The number that a header has for a machine. */
+    static short code(String machine) {
+        return MACHINES.keySet().stream()
+                .filter(code -> machine.equals(MACHINES.get(code)))
+                .findFirst()
+                .orElseThrow()
+                .shortValue();
     }
 
     /** Whether Linux can start the file: an ELF file or a script. */

@@ -130,6 +130,15 @@ public final class InventoryReader implements AutoCloseable {
                     Charts.HELM,
                     cache.content(architecture.resolve(cluster.addons().helm().get())));
         }
+        return new Inventory(programs, machines(programs), List.of());
+    }
+
+    Content.Local content(Path file) throws IOException {
+        return cache.content(file);
+    }
+
+    /** The machines of programs, as an inventory has them. */
+    Map<String, String> machines(Map<String, Content.Local> programs) throws IOException {
         var machines = new TreeMap<String, String>();
         for (var program : programs.entrySet()) {
             var elf = Elf.of(program.getValue().path());
@@ -143,10 +152,10 @@ public final class InventoryReader implements AutoCloseable {
         if (etcd != null && etcdMachine != null) {
             cache.etcdRelease(etcd.path()).ifPresent(release -> machines.put("etcd " + release, etcdMachine));
         }
-        return new Inventory(programs, machines, List.of());
+        return machines;
     }
 
-    private static KhaException unreadable(Exception e) {
+    static KhaException unreadable(Exception e) {
         return new KhaException(
                 "cannot read a file that the hosts need: " + e + ": check that it exists and is readable", e);
     }
@@ -165,7 +174,7 @@ public final class InventoryReader implements AutoCloseable {
         }
     }
 
-    private void plugins(Map<String, Content.Local> programs, Path folder) throws IOException {
+    void plugins(Map<String, Content.Local> programs, Path folder) throws IOException {
         try (var files = Files.walk(folder)) {
             for (var file : files.filter(Files::isRegularFile).sorted().toList()) {
                 if (Elf.of(file).isProgram()) { // whether or not whoever packed it kept the execute bit

@@ -104,13 +104,14 @@ final class AddonCheck implements Check {
                     "kha installs no charts on Kubernetes before 1.20",
                     "use a later version, or give the output of `helm template` as manifests");
         }
-        if (needed && helm.isEmpty()) {
+        if (needed && helm.isEmpty() && draft.effectiveDownloads().isEmpty()) {
             findings.error(
                     "addons.helm",
                     "the cluster has a chart, but no Helm program is given",
                     "download Helm for the masters from https://helm.sh, and name its file: "
                             + findings.syntax(
-                                    "Addons.helm(Path.of(\"linux-amd64/helm\"))", "addons: {helm: linux-amd64/helm}"));
+                                    "Addons.helm(Path.of(\"linux-amd64/helm\"))", "addons: {helm: linux-amd64/helm}")
+                            + "; or let kha download it: " + findings.syntax(".downloads(d -> d)", "downloads: {}"));
         }
         helm.filter(path -> isArchive(path) || !Architecture.all(path).stream().allMatch(Files::isRegularFile))
                 .ifPresent(path -> findings.error(

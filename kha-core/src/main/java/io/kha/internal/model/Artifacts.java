@@ -11,7 +11,24 @@ import java.util.Optional;
 
 /** What kha downloads for a cluster, and for which of its hosts. */
 public final class Artifacts {
+    /** Those that the projects release for. */
+    public static final List<Architecture> ARCHITECTURES =
+            List.of(Architecture.AMD64, Architecture.ARM64, Architecture.PPC64LE, Architecture.S390X);
+
+    /** Begins the names of the runtime's programs in an inventory. */
+    public static final String RUNTIME = "runtime/";
+
     private Artifacts() {}
+
+    /** The key that an inventory has among its machines if an artifact is downloaded for the hosts that need it. */
+    public static String mark(Artifact artifact) {
+        return "@download " + artifact;
+    }
+
+    /** The same for a file whose programs the inventory has. The value is the file's digest. */
+    public static String mark(ReleaseFile file) {
+        return "@download " + file.id();
+    }
 
     /** Whether a definition names no source of Kubernetes. */
     static boolean isDefault(Programs programs) {
@@ -71,7 +88,7 @@ public final class Artifacts {
     /** The hosts that may get an artifact. */
     public static List<Host> hosts(Artifact artifact, Cluster cluster) {
         return switch (artifact) {
-            case ETCD -> cluster.etcdMembers();
+            case ETCD -> Lists.concat(cluster.etcdMembers(), cluster.masters()); // masters take the snapshots
             case HELM, KUBE_APISERVER, KUBE_CONTROLLER_MANAGER, KUBE_SCHEDULER -> cluster.masters();
             default -> Lists.concat(cluster.masters(), cluster.workers());
         };

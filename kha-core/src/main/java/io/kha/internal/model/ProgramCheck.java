@@ -41,11 +41,15 @@ final class ProgramCheck implements Check {
                         "give the path of kubernetes-server-linux-<arch>.tar.gz");
             }
             archive.cni().ifPresent(cni -> Paths.exists("programs.cni", cni, findings));
+        } else if (Artifacts.isDefault(programs)) {
+            if (draft.version().filter(v -> !v.atLeast(1, 24)).isPresent()) {
+                findings.error("programs", "kha downloads no Kubernetes before 1.24", otherSource(findings));
+            }
         } else if (programs instanceof AptPrograms && draft.binaries() != null) {
             findings.error(
                     "programs",
                     "a cluster from binaries needs kube-apiserver, which Kubernetes' own packages lack",
-                    "give the release's server archive: "
+                    "remove programs, and kha downloads them; or give the release's server archive: "
                             + findings.syntax(".programs(Programs.archive(..))", "programs: {archive: ...}")
                             + "; or a folder, or programs that are present");
         } else if (programs instanceof AptPrograms apt) {
@@ -74,16 +78,17 @@ final class ProgramCheck implements Check {
         }
     }
 
+    private static String otherSource(Findings findings) {
+        return "use "
+                + findings.syntax(
+                        "Programs.folder(..), archive(..), present() or apt(a -> a.uri(..))",
+                        "programs: present, or give a folder, an archive or the uri of another repository there");
+    }
+
     private static void apt(AptPrograms apt, Draft draft, Findings findings) {
         if (apt.uri().isEmpty()
                 && draft.version().filter(v -> !v.atLeast(1, 24)).isPresent()) {
-            findings.error(
-                    "programs",
-                    "pkgs.k8s.io has no packages of Kubernetes before 1.24",
-                    "use "
-                            + findings.syntax(
-                                    "Programs.folder(..), archive(..), present() or apt(a -> a.uri(..))",
-                                    "programs: present, or give a folder, an archive or the uri of another repository there"));
+            findings.error("programs", "pkgs.k8s.io has no packages of Kubernetes before 1.24", otherSource(findings));
         }
         apt.uri().ifPresent(uri -> uri(uri, findings));
         if (apt.isUnsigned() && (apt.uri().isEmpty() || apt.key().isPresent())) {

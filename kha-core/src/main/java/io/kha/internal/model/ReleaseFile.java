@@ -3,7 +3,10 @@ package io.kha.internal.model;
 import io.kha.Cluster;
 import io.kha.Downloads;
 import java.net.URI;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** An artifact in one version and for one architecture, as a definition downloads it. */
 public record ReleaseFile(Artifact artifact, String version, Architecture architecture, Downloads downloads) {
@@ -38,9 +41,20 @@ public record ReleaseFile(Artifact artifact, String version, Architecture archit
         return Optional.ofNullable(downloads.digests().get(id())).or(() -> PinnedDigests.of(id()));
     }
 
-    /** Whether it comes from a mirror, which gets the definition's login. */
-    public boolean isMirrored() {
-        return mirror().isPresent();
+    /** The paths of its programs in the archive, by their names in an inventory. The CNI plugins are whatever their archive has. */
+    public Map<String, String> programs() {
+        return switch (artifact) {
+            case CNI -> Map.of();
+            case ETCD -> programs("", name().replace(".tar.gz", "/"), "etcd", "etcdctl", "etcdutl");
+            case CONTAINERD -> programs(Artifacts.RUNTIME, "bin/", "containerd", "containerd-shim-runc-v2", "ctr");
+            case RUNC -> programs(Artifacts.RUNTIME, "", "runc");
+            case HELM -> Map.of(Charts.HELM, "linux-" + architecture + "/helm");
+            default -> programs("", "", artifact.toString());
+        };
+    }
+
+    private static Map<String, String> programs(String prefix, String folder, String... names) {
+        return Stream.of(names).collect(Collectors.toMap(prefix::concat, folder::concat));
     }
 
     private String site() {

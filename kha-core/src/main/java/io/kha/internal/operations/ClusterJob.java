@@ -9,6 +9,7 @@ import io.kha.Problem;
 import io.kha.internal.engine.Job;
 import io.kha.internal.logs.Suspects;
 import io.kha.internal.recipe.MissingFiles;
+import io.kha.internal.recipe.NeededFiles;
 import io.kha.internal.recipe.Outages;
 import io.kha.internal.recipe.PlanIdentity;
 import io.kha.internal.recipe.WaitedFor;
@@ -51,7 +52,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The jobs of the engine: to apply a definition, to reset, to rotate and to restore. */
@@ -109,6 +109,11 @@ public record ClusterJob(
         return has(recipe, "host/facts") ? Optional.of(new WorkerAdvice(call, alsoSilent)) : Optional.empty();
     }
 
+    /** Gets the definition's files. */
+    public interface Files {
+        Inventory get() throws InterruptedException;
+    }
+
     /**
      * The job that has made a plan. Saved plans do not name their job, so the ids of their steps tell.
      *
@@ -116,7 +121,8 @@ public record ClusterJob(
      * @param inventory is not asked for a reset, which must work without the definition's files
      * @param more the names of hosts that are allowed to be absent, in addition to those of the plan
      */
-    public static Job of(Plan plan, Recipe recipe, Supplier<Inventory> inventory, Set<String> more, Restores restores) {
+    public static Job of(Plan plan, Recipe recipe, Files inventory, Set<String> more, Restores restores)
+            throws InterruptedException {
         var absent = new HashSet<>(plan.absent());
         absent.addAll(more);
         if (ResetRecipe.isOfCluster(plan)) {
@@ -143,7 +149,7 @@ public record ClusterJob(
     @Override
     public List<Problem> review(
             Fleet fleet, List<PlannedStep> steps, Function<PlannedStep, List<Op>> ops, boolean refused) {
-        var problems = new ArrayList<Problem>();
+        var problems = new ArrayList<>(NeededFiles.problems(fleet, steps, ops));
         if (has(recipe, "pki/service-accounts")) { // that step reads the note
             problems.addAll(RotationNote.problems(fleet, steps));
         }

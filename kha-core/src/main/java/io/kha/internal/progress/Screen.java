@@ -176,6 +176,10 @@ public final class Screen implements Consumer<Event> {
         if (atExit == null) {
             return false;
         }
+        if (event instanceof Downloading) { // of no host
+            draw(Lines.line(elapsed(), event) + "\n");
+            return true;
+        }
         var row = row(event.host());
         if (event instanceof Event.Began b) {
             row.operation = b.step() + ": " + b.operation();

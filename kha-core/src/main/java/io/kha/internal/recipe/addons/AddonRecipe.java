@@ -4,6 +4,7 @@ import io.kha.Addon;
 import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.Manifests;
+import io.kha.internal.model.Artifacts;
 import io.kha.internal.model.Charts;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Order;
@@ -65,10 +66,7 @@ public final class AddonRecipe {
                                         new DataSpared()),
                                 Placement.on(masters, new ChartsRemoved()),
                                 Placement.on(
-                                        Where.when(
-                                                cluster ->
-                                                        cluster.addons().helm().isEmpty(),
-                                                masters),
+                                        Where.when(cluster -> !Artifacts.sendsHelm(cluster), masters),
                                         new HelmRemoved()),
                                 StepSeries.of(
                                         "addons/before-nodes",

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.addons;
 
+import io.kha.internal.model.Artifacts;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
@@ -20,7 +21,7 @@ final class DataSpared extends NamedStep implements MaintenanceStep {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return scope.cluster().addons().helm().isPresent() ? ChartReady.READS : List.of();
+        return Artifacts.sendsHelm(scope.cluster()) ? ChartReady.READS : List.of();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.addons;
 
 import io.kha.Chart;
+import io.kha.internal.model.Artifacts;
 import io.kha.internal.model.Charts;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.NeededOps;
@@ -33,14 +34,14 @@ final class HelmPlaced extends NamedStep implements MaintenanceStep {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var program = Read.file(Helm.PROGRAM);
-        return scope.cluster().addons().helm().isEmpty()
+        return !Artifacts.sendsHelm(scope.cluster())
                 ? List.of(program)
                 : Lists.concat(List.<Read<?>>of(program, Helm.RUN), Machine.reads(scope.inventory()));
     }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        var given = fleet.cluster().addons().helm().isPresent();
+        var given = Artifacts.sendsHelm(fleet.cluster());
         if (!given && !seen.file(Helm.PROGRAM).exists()) {
             return Decision.satisfied();
         }

@@ -1,10 +1,10 @@
 package io.kha.internal.recipe.components;
 
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.kha.AptPrograms;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Rotation;
+import io.kha.internal.model.Artifacts;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.HostScript;
@@ -217,9 +217,9 @@ public record StaticPods(Cluster cluster) implements Components {
         if (!Roles.isNode(seen)) {
             return List.of();
         }
-        return fleet.cluster().programs() instanceof AptPrograms apt
-                ? KubernetesPackages.kubelet(seen, fleet.cluster(), apt)
-                : KubernetesFiles.kubelet(seen, fleet);
+        return Artifacts.packages(fleet.cluster())
+                .map(apt -> KubernetesPackages.kubelet(seen, fleet.cluster(), apt))
+                .orElseGet(() -> KubernetesFiles.kubelet(seen, fleet));
     }
 
     /** Runs {@code kubeadm upgrade}: {@code apply} on the first master, and {@code node} on all other nodes. */

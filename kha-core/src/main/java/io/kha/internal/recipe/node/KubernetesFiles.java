@@ -2,6 +2,7 @@ package io.kha.internal.recipe.node;
 
 import io.kha.Cluster;
 import io.kha.Programs;
+import io.kha.internal.model.Artifacts;
 import io.kha.internal.model.Charts;
 import io.kha.internal.model.ProgramFolder;
 import io.kha.internal.model.Release;
@@ -50,7 +51,9 @@ public final class KubernetesFiles extends NamedStep {
     }
 
     private static boolean sent(Cluster cluster) {
-        return cluster.programs() instanceof Programs.Folder || cluster.programs() instanceof Programs.Archive;
+        return cluster.programs() instanceof Programs.Folder
+                || cluster.programs() instanceof Programs.Archive
+                || Artifacts.includeKubernetes(cluster);
     }
 
     /** The path of each program on the host; the etcd steps send etcd's programs. */
@@ -63,6 +66,7 @@ public final class KubernetesFiles extends NamedStep {
                     if (name.startsWith("cni/")) {
                         places.put(name, "/opt/cni/bin/" + name.substring(4));
                     } else if (!name.startsWith("etcd")
+                            && !name.startsWith(Artifacts.RUNTIME)
                             && !name.equals(Charts.HELM)
                             && !name.startsWith(Charts.ARCHIVE)) {
                         places.put(name, "/usr/bin/" + name);

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.node;
 
 import io.kha.AptPrograms;
 import io.kha.Cluster;
+import io.kha.internal.model.Artifacts;
 import io.kha.internal.recipe.base.AptSource;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.HostFiles;
@@ -39,7 +40,7 @@ public final class KubernetesPackages extends NamedStep {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        if (!(scope.cluster().programs() instanceof AptPrograms)) {
+        if (Artifacts.packages(scope.cluster()).isEmpty()) {
             return List.of();
         }
         var reads = new ArrayList<Read<?>>(
@@ -54,7 +55,8 @@ public final class KubernetesPackages extends NamedStep {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        if (!(fleet.cluster().programs() instanceof AptPrograms apt)) {
+        var apt = Artifacts.packages(fleet.cluster()).orElse(null);
+        if (apt == null) {
             return Decision.satisfied();
         }
         var rpm = Distribution.of(seen).isRedHat();

@@ -6,6 +6,7 @@ import io.kha.Finding;
 import io.kha.Host;
 import io.kha.Problem;
 import io.kha.internal.model.ArmouredKey;
+import io.kha.internal.model.Artifacts;
 import io.kha.internal.model.KeyExpiry;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.AptSource;
@@ -87,11 +88,9 @@ public final class SigningKeys extends NamedCheck {
     }
 
     private static Optional<Key> given(Cluster cluster) {
-        return cluster.programs() instanceof AptPrograms apt
-                ? apt.key()
-                        .flatMap(key -> Key.of(
-                                "programs.key", key, download(cluster, apt) + ", set it as programs.key, and apply"))
-                : Optional.empty();
+        return Artifacts.packages(cluster).flatMap(apt -> apt.key()
+                .flatMap(key ->
+                        Key.of("programs.key", key, download(cluster, apt) + ", set it as programs.key, and apply")));
     }
 
     /** Read once for all hosts. */
@@ -182,7 +181,7 @@ public final class SigningKeys extends NamedCheck {
     }
 
     private static boolean takesKubernetes(Host host, Cluster cluster) {
-        return cluster.programs() instanceof AptPrograms && Where.nodes(cluster).contains(host);
+        return Artifacts.packages(cluster).isPresent() && Where.nodes(cluster).contains(host);
     }
 
     /** The warnings of a plan. It renews kha's copies on the hosts, so these need none. */
@@ -215,7 +214,7 @@ public final class SigningKeys extends NamedCheck {
     public List<Host> hosts(Cluster cluster) {
         return RepositoriesPlaced.keyFiles(cluster).findAny().isPresent()
                 ? cluster.hosts()
-                : cluster.programs() instanceof AptPrograms ? Where.nodes(cluster) : List.of();
+                : Artifacts.packages(cluster).isPresent() ? Where.nodes(cluster) : List.of();
     }
 
     @Override

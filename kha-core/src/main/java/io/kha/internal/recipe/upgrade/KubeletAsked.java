@@ -1,8 +1,8 @@
 package io.kha.internal.recipe.upgrade;
 
-import io.kha.AptPrograms;
 import io.kha.Kubeadm;
 import io.kha.internal.adoption.NodeFiles;
+import io.kha.internal.model.Artifacts;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.HostScript;
@@ -93,7 +93,8 @@ public final class KubeletAsked extends NamedStep implements MaintenanceStep {
         var version = fleet.cluster().kubernetes();
         var ops = new ArrayList<Op>();
         var script = HostScript.of("check-kubelet", "v" + version);
-        if (fleet.cluster().programs() instanceof AptPrograms apt) {
+        var apt = Artifacts.packages(fleet.cluster()).orElse(null);
+        if (apt != null) {
             script = script.with(List.of(Distribution.of(seen).isRedHat() ? "dnf" : "apt", apt.version(version)));
         } else {
             var kubelet = Objects.requireNonNull(

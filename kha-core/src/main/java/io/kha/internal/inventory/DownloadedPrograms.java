@@ -1,0 +1,123 @@
+package io.kha.internal.inventory;
+
+import io.kha.Cluster;
+import io.kha.KhaException;
+import io.kha.internal.model.Architecture;
+import io.kha.internal.model.Artifact;
+import io.kha.internal.model.Artifacts;
+import io.kha.internal.model.ReleaseFile;
+import io.kha.step.Inventory;
+import io.kha.transport.Content;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Adds downloaded programs to the files that a definition names, so that steps find them as they find those of a folder. A program that was
+ * not downloaded has its name there and no content: the steps' reads depend on the names, and no plan that sends such a program is valid.
+ */
+public final class DownloadedPrograms {
+    private static final String NO_DIGEST = "0".repeat(64);
+
+    private final InventoryReader reader;
+    private final Cluster cluster;
+    private final Inventory local;
+    private final List<Artifact> artifacts;
+
+    public DownloadedPrograms(InventoryReader reader, Cluster cluster) {
+        this.reader = reader;
+        this.cluster = cluster;
+        this.local = reader.read(cluster);
+        this.artifacts = Artifacts.of(cluster).stream()
+                .filter(artifact ->
+                        artifact != Artifact.ETCD || !local.programs().containsKey("etcd"))
+                .toList();
+    }
+
+    /** What is downloaded for the hosts that need it. */
+    public List<Artifact> artifacts() {
+        return artifacts;
+    }
+
+    /** The inventory for calls that send no program. */
+    public Inventory named() {
+        var programs = new TreeMap<>(local.programs());
+        artifacts.forEach(artifact -> name(ReleaseFile.of(cluster, artifact, Architecture.AMD64), programs));
+        return new Inventory(programs, local.machines(), local.archives());
+    }
+
+    private static void name(ReleaseFile file, Map<String, Content.Local> programs) {
+        file.programs().keySet().forEach(name -> programs.put(name, new Content.Local(Path.of(name), 0, NO_DIGEST)));
+    }
+
+    /**
+     * The inventory with these files. It is mixed even for one architecture, so that a step reads and decides the same whatever else a cache
+     * has.
+     */
+    public Inventory with(Collection<ReleaseFile> files, ReleaseSource source) throws InterruptedException {
+        var machines = new TreeMap<>(local.machines());
+        artifacts.forEach(artifact -> machines.put(Artifacts.mark(artifact), ""));
+        var each = new EnumMap<Architecture, Inventory>(Architecture.class);
+        for (var architecture : Architecture.values()) {
+            if (files.stream().anyMatch(file -> file.architecture() == architecture)) {
+                each.put(architecture, of(architecture, files, source, machines));
+            }
+        }
+        var downloaded = MixedInventory.of(each);
+        var programs = new TreeMap<>(named().programs());
+        programs.putAll(downloaded.programs());
+        machines.putAll(downloaded.machines());
+        return new Inventory(programs, machines, local.archives());
+    }
+
+    private Inventory of(
+            Architecture architecture, Collection<ReleaseFile> files, ReleaseSource source, Map<String, String> marks)
+            throws InterruptedException {
+        var programs = new TreeMap<String, Content.Local>();
+        var lacking = new TreeMap<String, Content.Local>();
+        try {
+            for (var artifact : artifacts) {
+                var file = ReleaseFile.of(cluster, artifact, architecture);
+                if (files.contains(file)) {
+                    var got = source.get(file);
+                    add(file, got.path(), programs);
+                    marks.put(Artifacts.mark(file), got.sha256());
+                } else {
+                    name(file, lacking);
+                }
+            }
+            var machines = reader.machines(programs);
+            programs.putAll(lacking);
+            return new Inventory(programs, machines, List.of());
+        } catch (IOException e) {
+            throw InventoryReader.unreadable(e);
+        }
+    }
+
+    private void add(ReleaseFile file, Path path, Map<String, Content.Local> programs) throws IOException {
+        if (file.artifact() == Artifact.CNI) {
+            reader.plugins(programs, path);
+            if (!programs.containsKey("cni/loopback")) {
+                throw lacks(file, "loopback");
+            }
+        }
+        for (var program : file.programs().entrySet()) {
+            var found = file.artifact().isArchive() ? path.resolve(program.getValue()) : path;
+            if (Files.isRegularFile(found)) {
+                programs.put(program.getKey(), reader.content(found));
+            } else if (!program.getKey().equals("etcdutl")) { // which came with etcd 3.5
+                throw lacks(file, program.getValue());
+            }
+        }
+    }
+
+    private static KhaException lacks(ReleaseFile file, String program) {
+        return new KhaException("the archive " + file.id() + " has no program " + program
+                + ": check that the mirror has the original file, or set another version of " + file.artifact());
+    }
+}

@@ -1,0 +1,59 @@
+package io.kha.internal.inventory;
+
+import io.kha.Downloads;
+import io.kha.RegistryLogin;
+import io.kha.internal.download.DownloadCache;
+import io.kha.internal.download.Fetched;
+import io.kha.internal.download.Network;
+import io.kha.internal.download.Wanted;
+import io.kha.internal.download.Watcher;
+import io.kha.internal.model.ReleaseFile;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+
+/** Released files from the projects' sites or the definition's mirrors, by way of a cache. */
+public final class ReleaseSites implements ReleaseSource {
+    private final DownloadCache cache;
+
+    public ReleaseSites(Path cache, Downloads downloads, Watcher watcher) {
+        this.cache = new DownloadCache(cache, network(downloads), watcher);
+    }
+
+    /** The proxy, and the login for the mirrors. */
+    public static Network network(Downloads downloads) {
+        var network = downloads.proxy().map(Network.direct()::through).orElse(Network.direct());
+        if (downloads.user().isPresent()) {
+            var login = new RegistryLogin(
+                    downloads.user().get(), downloads.password().orElseThrow());
+            var mirrors = new ArrayList<>(downloads.sites().values());
+            downloads.mirror().ifPresent(mirrors::add);
+            for (var mirror : mirrors) {
+                network = network.login(URI.create(mirror), login);
+            }
+        }
+        return network;
+    }
+
+    private static Wanted wanted(ReleaseFile file) {
+        return file.digest()
+                .map(digest -> Wanted.pinned(file.address(), digest))
+                .orElseGet(() -> Wanted.listed(file.address(), file.checksums()));
+    }
+
+    @Override
+    public boolean has(ReleaseFile file) {
+        return cache.has(wanted(file));
+    }
+
+    /** Returns the file as it was released. */
+    public Fetched fetch(ReleaseFile file) throws InterruptedException {
+        return cache.fetch(wanted(file));
+    }
+
+    @Override
+    public Got get(ReleaseFile file) throws InterruptedException {
+        var fetched = fetch(file);
+        return new Got(file.artifact().isArchive() ? cache.unpacked(fetched) : fetched.file(), fetched.sha256());
+    }
+}

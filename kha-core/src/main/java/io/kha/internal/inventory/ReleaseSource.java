@@ -1,0 +1,21 @@
+package io.kha.internal.inventory;
+
+import io.kha.internal.model.ReleaseFile;
+import java.nio.file.Path;
+
+/** Where the released files of a definition come from. */
+public interface ReleaseSource {
+    /**
+     * A released file on this machine.
+     *
+     * @param path the program, or for an archive the folder with its content
+     * @param sha256 the digest of the file as it was released
+     */
+    record Got(Path path, String sha256) {}
+
+    /** Whether {@link #get} needs no network for a file. */
+    boolean has(ReleaseFile file);
+
+    /** Returns a file whose digest was compared. */
+    Got get(ReleaseFile file) throws InterruptedException;
+}

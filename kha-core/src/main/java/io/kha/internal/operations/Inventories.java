@@ -1,0 +1,159 @@
+package io.kha.internal.operations;
+
+import io.kha.Cancellation;
+import io.kha.Cluster;
+import io.kha.Event;
+import io.kha.KhaException;
+import io.kha.Plan;
+import io.kha.RunEvent;
+import io.kha.internal.download.Watcher;
+import io.kha.internal.engine.Engine;
+import io.kha.internal.inventory.DownloadedPrograms;
+import io.kha.internal.inventory.InventoryReader;
+import io.kha.internal.inventory.ReleaseSites;
+import io.kha.internal.inventory.ReleaseSource;
+import io.kha.internal.inventory.StandInReleases;
+import io.kha.internal.inventory.TemporaryFolder;
+import io.kha.internal.model.Artifacts;
+import io.kha.internal.model.ReleaseFile;
+import io.kha.internal.progress.DownloadEvents;
+import io.kha.internal.recipe.NeededFiles;
+import io.kha.step.Inventory;
+import io.kha.transport.Transport;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Gives each call the files of a definition. Only calls that may send programs download, and only what the hosts need. */
+public final class Inventories implements AutoCloseable {
+    private final InventoryReader reader;
+    private final Engine engine;
+    private final Transport transport;
+    private final Consumer<RunEvent> listener;
+    private final @Nullable Path cache;
+    private @Nullable TemporaryFolder temporary;
+
+    /** Makes a plan with some files. */
+    public interface Planning {
+        Plan plan(Inventory inventory) throws InterruptedException;
+    }
+
+    /** Without a folder for the cache, downloads are kept until {@link #close()}. */
+    public Inventories(
+            InventoryReader reader,
+            Engine engine,
+            Transport transport,
+            Consumer<RunEvent> listener,
+            @Nullable Path cache) {
+        this.reader = reader;
+        this.engine = engine;
+        this.transport = transport;
+        this.listener = listener;
+        this.cache = cache;
+    }
+
+    /** For a call that sends no program: of those that are downloaded, it gets only the names. */
+    public Inventory read(Cluster cluster) {
+        return new DownloadedPrograms(reader, cluster).named();
+    }
+
+    /** For a plan that is only looked at: what is on this machine. The plan has an error if that is not enough. */
+    public Inventory atHand(Cluster cluster) throws InterruptedException {
+        var programs = new DownloadedPrograms(reader, cluster);
+        if (programs.artifacts().isEmpty()) {
+            return programs.named();
+        }
+        var source = source(cluster, Watcher.NONE);
+        return programs.with(atHand(cluster, programs, source), source);
+    }
+
+    private static List<ReleaseFile> atHand(Cluster cluster, DownloadedPrograms programs, ReleaseSource source) {
+        return Artifacts.ARCHITECTURES.stream()
+                .flatMap(each -> programs.artifacts().stream().map(artifact -> ReleaseFile.of(cluster, artifact, each)))
+                .filter(source::has)
+                .toList();
+    }
+
+    /** Asks the hosts what they need, and downloads it. */
+    public Inventory fetched(Cluster cluster) throws InterruptedException {
+        return fetched(cluster, event -> {}, Cancellation.create());
+    }
+
+    /** The same, with a further listener. */
+    public Inventory fetched(Cluster cluster, Consumer<? super Event> progress, Cancellation cancellation)
+            throws InterruptedException {
+        var programs = new DownloadedPrograms(reader, cluster);
+        return programs.artifacts().isEmpty()
+                ? programs.named()
+                : fetched(cluster, programs, source(cluster, watcher(cluster, progress, cancellation)));
+    }
+
+    private Inventory fetched(Cluster cluster, DownloadedPrograms programs, ReleaseSource source)
+            throws InterruptedException {
+        var fleet = engine.read(cluster, cluster.hosts(), host -> NeededFiles.reads(host, cluster));
+        return programs.with(NeededFiles.of(fleet, programs.artifacts()), source);
+    }
+
+    /** Plans with the files that are on this machine, which spares the hosts a question. If these are not enough, downloads and plans again. */
+    public Plan plan(Cluster cluster, Consumer<? super Event> progress, Planning planning) throws InterruptedException {
+        var programs = new DownloadedPrograms(reader, cluster);
+        if (programs.artifacts().isEmpty()) {
+            return planning.plan(programs.named());
+        }
+        var source = source(cluster, watcher(cluster, progress, Cancellation.create()));
+        var files = atHand(cluster, programs, source);
+        if (programs.artifacts().stream()
+                .allMatch(each -> each.isRuntime() || files.stream().anyMatch(file -> file.artifact() == each))) {
+            var plan = planning.plan(programs.with(files, source));
+            if (plan.errors().stream().noneMatch(error -> error.where().equals(NeededFiles.LACKING))) {
+                return plan;
+            }
+        }
+        return planning.plan(fetched(cluster, programs, source));
+    }
+
+    private Watcher watcher(Cluster cluster, Consumer<? super Event> progress, Cancellation cancellation) {
+        return new DownloadEvents(
+                event -> {
+                    engine.tell(cluster, listener, event);
+                    progress.accept(event);
+                },
+                cancellation);
+    }
+
+    private ReleaseSource source(Cluster cluster, Watcher watcher) {
+        return transport.needsDownloads()
+                ? new ReleaseSites(cache(), cluster.downloads().orElseThrow(), watcher)
+                : new StandInReleases(temporary().resolve("stand-ins"));
+    }
+
+    /** The folder of the cache of downloads. */
+    public Path cache() {
+        return cache != null ? cache : temporary().resolve("downloads");
+    }
+
+    private Path temporary() {
+        try {
+            if (temporary == null) {
+                temporary = TemporaryFolder.make();
+            }
+            return temporary.folder();
+        } catch (IOException e) {
+            throw new KhaException("cannot make a temporary folder for downloads: " + e, e);
+        }
+    }
+
+    @Override
+    public void close() {
+        try (reader) {
+            if (temporary != null) {
+                temporary.close();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

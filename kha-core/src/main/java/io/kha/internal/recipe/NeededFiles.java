@@ -1,0 +1,134 @@
+package io.kha.internal.recipe;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.PlannedStep;
+import io.kha.Problem;
+import io.kha.internal.model.Architecture;
+import io.kha.internal.model.Artifact;
+import io.kha.internal.model.Artifacts;
+import io.kha.internal.model.ReleaseFile;
+import io.kha.internal.recipe.state.Machine;
+import io.kha.step.Fleet;
+import io.kha.step.Inventory;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The released files that the hosts need, by their processors and by the runtimes that they have. */
+public final class NeededFiles {
+    /** Where the error is of a plan that was made without a needed file. */
+    public static final String LACKING = "downloads";
+
+    private NeededFiles() {}
+
+    /** The reads for {@link #of}. The standard recipe makes them anyway. */
+    public static List<Read<?>> reads(Host host, Cluster cluster) {
+        return List.of(Machine.READ);
+    }
+
+    /** The files of these artifacts. A host that does not answer needs none. */
+    public static Set<ReleaseFile> of(Fleet fleet, List<Artifact> artifacts) {
+        var files = new LinkedHashSet<ReleaseFile>();
+        for (var artifact : artifacts) {
+            for (var host : fleet.answering(Artifacts.hosts(artifact, fleet.cluster()))) {
+                machine(fleet, host)
+                        .flatMap(NeededFiles::released)
+                        .filter(any -> !artifact.isRuntime())
+                        .ifPresent(its -> files.add(ReleaseFile.of(fleet.cluster(), artifact, its)));
+            }
+        }
+        return files;
+    }
+
+    private static Optional<String> machine(Fleet fleet, Host host) {
+        try {
+            return Optional.of(Machine.of(fleet.seen(host)));
+        } catch (UnknownRead e) {
+            return Optional.empty(); // a step that sends a program needs the same answer, and reports it
+        }
+    }
+
+    private static Optional<Architecture> released(String machine) {
+        return Artifacts.ARCHITECTURES.stream()
+                .filter(each -> each.machine().equals(machine))
+                .findFirst();
+    }
+
+    /** Refuses a plan that lacks a file, and warns of the files that it sends without a digest known beforehand. */
+    public static List<Problem> problems(Fleet fleet, List<PlannedStep> steps, Function<PlannedStep, List<Op>> ops) {
+        var marks = fleet.inventory().machines();
+        var artifacts = Stream.of(Artifact.values())
+                .filter(artifact -> marks.containsKey(Artifacts.mark(artifact)))
+                .toList();
+        if (artifacts.isEmpty()) {
+            return List.of();
+        }
+        var problems = unreleased(fleet, artifacts);
+        var needed = of(fleet, artifacts);
+        var lacking = needed.stream()
+                .filter(file -> !marks.containsKey(Artifacts.mark(file)))
+                .toList();
+        if (!lacking.isEmpty()) {
+            problems.add(Problem.error(LACKING, "kha has not downloaded " + listed(lacking), "plan again"));
+            return problems;
+        }
+        var sent = new HashSet<Content>();
+        steps.forEach(step -> ops.apply(step).forEach(op -> sent.add(op.content())));
+        var unpinned = needed.stream()
+                .filter(file -> file.digest().isEmpty() && isSent(file, fleet.inventory(), sent))
+                .toList();
+        if (!unpinned.isEmpty()) {
+            problems.add(unpinned(unpinned, marks));
+        }
+        return problems;
+    }
+
+    private static List<Problem> unreleased(Fleet fleet, List<Artifact> artifacts) {
+        var hosts = new LinkedHashSet<Host>();
+        artifacts.stream()
+                .filter(artifact -> !artifact.isRuntime())
+                .forEach(artifact -> hosts.addAll(Artifacts.hosts(artifact, fleet.cluster())));
+        var problems = new ArrayList<Problem>();
+        fleet.answering(List.copyOf(hosts)).forEach(host -> machine(fleet, host)
+                .filter(machine -> released(machine).isEmpty())
+                .ifPresent(machine -> problems.add(Problem.error(
+                        host.name(),
+                        "the host is " + machine + ", but kha downloads programs only for " + Artifacts.ARCHITECTURES,
+                        "name programs that were built for " + machine + " in the definition"))));
+        return problems;
+    }
+
+    private static boolean isSent(ReleaseFile file, Inventory all, Set<Content> sent) {
+        return all.on(file.architecture().machine()).programs().entrySet().stream()
+                .filter(program -> file.programs().containsKey(program.getKey())
+                        || (file.artifact() == Artifact.CNI && program.getKey().startsWith("cni/")))
+                .anyMatch(program -> sent.contains(program.getValue()));
+    }
+
+    private static Problem unpinned(List<ReleaseFile> files, Map<String, String> marks) {
+        return Problem.warning(
+                "downloads.digests",
+                "kha knows no digest of " + listed(files)
+                        + ", and relies on the site's checksum files, which show damage but not forgery",
+                "check these digests, and add them to the definition: "
+                        + files.stream()
+                                .map(file -> file.id() + ": " + marks.get(Artifacts.mark(file)))
+                                .collect(Collectors.joining(", ")));
+    }
+
+    private static String listed(List<ReleaseFile> files) {
+        return files.stream().map(ReleaseFile::toString).collect(Collectors.joining(", "));
+    }
+}
