@@ -140,7 +140,6 @@ class DefinitionTest {
                         "name: one\nkubernetes: 1.30\n",
                         "line 1, column 1: masters is missing",
                         "line 1, column 1: network is missing: add it, for example network: {flannel: 10.244.0.0/16}",
-                        "line 1, column 1, programs.key: no key is given",
                         "line 2, column 1, kubernetes: \"1.30\" is not a version"));
     }
 

@@ -84,6 +84,9 @@ class InvalidClusterTest {
                         "runtime: Kubernetes 1.36.2 has no dockershim, and kha does not support cri-dockerd"),
                 say(
                         c -> c.kubernetes("1.23.17").programs(Programs.apt()),
+                        "programs: kha downloads no Kubernetes before 1.24"),
+                say(
+                        c -> c.kubernetes("1.23.17").programs(Programs.apt(a -> a.version("1.23.17"))),
                         "programs: pkgs.k8s.io has no packages of Kubernetes before 1.24"),
 
                 // Hosts.
@@ -259,9 +262,6 @@ class InvalidClusterTest {
 
                 // Programs, images, kubeadm, PKI.
                 say(
-                        c -> c.programs(Programs.apt()),
-                        "programs.key: no key is given to verify the packages of pkgs.k8s.io"),
-                say(
                         c -> c.programs(Programs.apt(a -> a.version("1.36.2-1.1"))),
                         "programs.key: no key is given to verify the packages of pkgs.k8s.io"),
                 say(c -> c.programs(Programs.folder(Path.of("no/such"))), "programs: \"no/such\" is not a folder"),
@@ -381,12 +381,8 @@ class InvalidClusterTest {
                 or run etcd on other hosts: .etcd(Etcd.external(a, b, c))
                   - endpoint: several masters need a common address: set an endpoint, for example \
                 .endpoint(Endpoint.vip("10.0.0.10")), or in a cloud Endpoint.nodeProxy()
-                  - network: no pod network is set: set a network, for example .network(Cni.flannel("10.244.0.0/16"))
-                  - programs.key: no key is given to verify the packages of pkgs.k8s.io: run `curl -fsSL \
-                -o kubernetes.asc https://pkgs.k8s.io/core:/stable:/v1.<minor>/deb/Release.key` and set \
-                .programs(Programs.apt(a -> a.key(Path.of("kubernetes.asc")))); or install Kubernetes from another \
-                source: Programs.folder(..), archive(..) or present()""", e.getMessage());
-        assertEquals(5, e.problems().size());
+                  - network: no pod network is set: set a network, for example .network(Cni.flannel("10.244.0.0/16"))""", e.getMessage());
+        assertEquals(4, e.problems().size());
     }
 
     @Test
