@@ -9,6 +9,3 @@ endpoint:
   vip: 192.168.60.80
 network:
   flannel: 10.244.0.0/16
-programs:
-  apt:
-    uri: https://packages.example.org/k8s # for pkgs.k8s.io, write key: {file: kubernetes.asc} instead

@@ -39,6 +39,7 @@ abstract class ChangingCommand extends ClusterCommand {
         approval.require(terminal(), cluster.name(), plan.isDestructive());
         return Interruption.cancels(terminal().err(), cancellation -> {
             var progress = json || !System.out.equals(people()) ? Progress.to(people()) : Progress.console();
+            applying = true;
             var outcome = kha.apply(plan, progress, cancellation);
             result(outcome, () -> document(fields(outcome)));
             return outcome instanceof Outcome.Applied ? Main.DONE : Main.FAILED;

@@ -22,6 +22,9 @@ abstract class ClusterCommand extends Subcommand {
     @Mixin
     private Login login = new Login();
 
+    @Mixin
+    private Cache cache = new Cache();
+
     @Option(
             names = "--simulated",
             description = "Use hosts in memory, which last as long as this command. No real host is contacted.")
@@ -29,6 +32,9 @@ abstract class ClusterCommand extends Subcommand {
 
     @Option(names = "--json", description = "Print the result as JSON, and all else to standard error.")
     boolean json;
+
+    /** Whether an apply has begun, which shows its downloads itself. */
+    boolean applying;
 
     abstract int run(Kha kha, Cluster cluster) throws IOException;
 
@@ -66,12 +72,20 @@ abstract class ClusterCommand extends Subcommand {
         var hosts = simulated
                 ? SimulatedFleet.of(cluster)
                 : terminal().hosts().apply(login, terminal().environment());
-        try (var kha = Kha.over(hosts, options -> options.listener(this::heard))) {
+        try (var kha = Kha.over(hosts, options -> options.listener(this::heard)
+                .listener(this::showDownload)
+                .downloadCache(cache.folder(terminal().environment())))) {
             if (simulated && needsCluster()) {
                 terminal().err().println("Building " + cluster.name() + " on simulated hosts first.");
                 kha.apply(kha.plan(cluster)).orThrow();
             }
             return run(kha, cluster);
+        }
+    }
+
+    private void showDownload(RunEvent event) {
+        if (!applying && event.event().step().equals("downloads")) {
+            terminal().err().println(event.event());
         }
     }
 

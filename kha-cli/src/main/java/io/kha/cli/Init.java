@@ -41,8 +41,7 @@ final class Init extends Subcommand {
                 .println("Wrote " + file
                         + (inventory == null
                                 ? ". Put your hosts and networks into it, then run kha plan."
-                                : ". Check its name, version, network and programs, then run kha plan --inventory "
-                                        + inventory));
+                                : ". Check its name, version and network, then run kha plan --inventory " + inventory));
         return Main.DONE;
     }
 

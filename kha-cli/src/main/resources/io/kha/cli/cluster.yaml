@@ -19,9 +19,8 @@ network: {flannel: 10.244.0.0/16}
 # kubeadm runs etcd on the masters.
 etcd: {stacked: true}
 
-# The source of Kubernetes' packages: write the address of your mirror here.
-# For pkgs.k8s.io, write "key: {file: kubernetes.asc}" instead, after
-#   curl -fsSLo kubernetes.asc https://pkgs.k8s.io/core:/stable:/v1.37/deb/Release.key
-programs:
-  apt:
-    uri: https://packages.example.org/k8s
+# This machine downloads Kubernetes and the other programs from their projects'
+# sites, and sends them to the hosts. To use a mirror or a proxy:
+# downloads:
+#   mirror: https://files.example.org
+#   proxy: http://proxy.example.org:3128

@@ -47,6 +47,11 @@ record Logged(Transport transport) implements Transport {
     }
 
     @Override
+    public boolean needsDownloads() {
+        return transport.needsDownloads();
+    }
+
+    @Override
     public Clock clock() {
         return transport.clock();
     }

@@ -143,7 +143,7 @@ class DownloadsTest {
         try (var kha = kha("empty")) {
             assertEquals(List.of(), kha.verify(cluster).findings());
             assertEquals(List.of(), site.asked);
-            kha.apply(kha.rotate(cluster, Rotation.values()[0], Rotation.Key.values()))
+            kha.apply(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.values()))
                     .orThrow();
             assertTrue(kha.plan(cluster).isUpToDate());
         }

@@ -23,7 +23,7 @@ final class ReleaseSite implements AutoCloseable {
     /** The header Authorization of each request. */
     final List<String> logins = new CopyOnWriteArrayList<>();
 
-    /** Another site that is built with another text has other files under the same names. */
+    /** With another text, Kubernetes' programs and their checksums change. */
     volatile String build = "";
 
     private final PlainServer server = new PlainServer(this::answer);
@@ -70,7 +70,8 @@ final class ReleaseSite implements AutoCloseable {
         var architecture = found("a(md|rm)64", path);
         var name = path.substring(path.lastIndexOf('/') + 1);
         var etcd = name.startsWith("etcd");
-        var program = ("\177ELF\2\1" + "\0".repeat(12) + (char) (architecture.equals("arm64") ? 183 : 62) + "\0" + build
+        var program = ("\177ELF\2\1" + "\0".repeat(12) + (char) (architecture.equals("arm64") ? 183 : 62) + "\0"
+                        + (path.startsWith("dl.k8s.io") ? build : "")
                         + (etcd ? "\ndep\tgo.etcd.io/etcd/api/v3\tv" + version + "\n" : "") + " " + version + "/"
                         + architecture + "\n")
                 .getBytes(ISO_8859_1);

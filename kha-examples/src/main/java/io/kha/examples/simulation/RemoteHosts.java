@@ -86,6 +86,11 @@ final class RemoteHosts implements Transport {
     }
 
     @Override
+    public boolean needsDownloads() {
+        return false;
+    }
+
+    @Override
     public Optional<KeyPair> simulatedKey() {
         var key = (Messages.Key) ask(Verb.KEY);
         try {
