@@ -39,7 +39,7 @@ public final class DownloadCache {
     /** Whether the cache has a file, which it has not compared yet. */
     public boolean has(Wanted wanted) {
         try {
-            var known = wanted.pinned().isPresent() ? wanted.pinned() : note(checksumNote(wanted));
+            var known = wanted.pinned().isPresent() ? wanted.pinned() : Store.note(checksumNote(wanted));
             return known.isPresent() && Files.isRegularFile(file(wanted, known.get()));
         } catch (IOException e) {
             return false; // fetch says why
