@@ -51,7 +51,7 @@ final class Defaults {
             return Program.ok("");
         });
         fleet.program("apt-cache", Defaults::aptCache);
-        fleet.programWhenInstalled("containerd", Defaults::containerd);
+        Containerd.register(fleet);
     }
 
     /** Every issuer of tokens answers. */
@@ -170,19 +170,6 @@ final class Defaults {
                 .map(version -> name + ":\n  Installed: " + (installed.installed() ? installed.version() : "(none)")
                         + "\n  Candidate: " + version + "\n")
                 .orElse(""));
-    }
-
-    private static CommandAnswer containerd(SimulatedHost host, List<String> argv, byte[] input) {
-        if (!argv.subList(1, argv.size()).equals(List.of("config", "dump"))) {
-            return unknown(argv);
-        }
-        var told = host.text("/etc/containerd/config.toml")
-                .lines()
-                .filter(line -> line.matches("\\s*(disabled_plugins|bin_dirs?|sandbox(_image)?)\\s*=.*"))
-                .map(line -> line + "\n")
-                .collect(Collectors.joining());
-        return Program.ok("version = 2\n" + told + "      SystemdCgroup = "
-                + Kubelet.containerdDriver(host).equals("systemd") + "\n");
     }
 
     /** Fails loudly. */

@@ -45,6 +45,9 @@ final class HostParts {
     /** The cgroup driver of a Docker that is not told which: cgroupfs where the kernel has cgroups of version 1. */
     String dockerDriver = "systemd";
 
+    /** The version that containerd was last started with. */
+    String containerd = Containerd.USUAL;
+
     String machine = "x86_64";
 
     Duration skew = Duration.ZERO;

@@ -94,7 +94,8 @@ final class Kubelet implements Daemon {
                         .find()
                 && !host.file(KubeletUnit.SWAP_OFF).isFile(); // which turns swap off before each start
         var driver = DRIVER.matcher(config);
-        boolean takesDriver = KubernetesPrograms.minor(KubernetesPrograms.version(host, "kubelet")) < 38
+        int minor = KubernetesPrograms.minor(KubernetesPrograms.version(host, "kubelet"));
+        boolean takesDriver = minor < 38
                 || config.contains("LegacyCgroupDriverFallback");
         boolean agrees = !driver.find()
                 || (takesDriver && runtime(host).filter(driver.group(1)::equals).isPresent());
@@ -106,6 +107,7 @@ final class Kubelet implements Daemon {
                         && !swap
                         && agrees
                         && runtime(host).isPresent()
+                        && (docker(host) || Containerd.serves(host, minor))
                 ? State.ACTIVE
                 : State.ACTIVATING;
     }
@@ -190,7 +192,7 @@ final class Kubelet implements Daemon {
 
     /** The container runtime and its version, as the kubelet reports them. */
     static String runtimeVersion(SimulatedHost host) {
-        return docker(host) ? "docker://20.10.24+dfsg1" : "containerd://2.1.9+unknown";
+        return docker(host) ? "docker://20.10.24+dfsg1" : "containerd://" + host.parts().containerd + "+unknown";
     }
 
     /** The cgroup driver of the runtime that the host's kubelet is told to use, or that runs; empty when it does not answer. */

@@ -157,6 +157,9 @@ final class SampleOperations {
             fleet.host(WORKER.name()).write("/etc/default/kubelet", "KUBELET_EXTRA_ARGS=--max-pods=50\n");
             add(kha.plan(packaged.with(c -> c.kubernetes("1.37.0").programs(Programs.folder(folder)))));
             add(kha.plan(packaged.with(c -> c.maintenance(m -> m.hostUpdate("first")))));
+            fleet.host(WORKER.name()).write("/usr/bin/containerd", "containerd 1.5.13");
+            add(kha.plan(packaged.with(c -> c.workers(WORKER, SPARE).downloads(d -> d))));
+            fleet.host(WORKER.name()).write("/usr/bin/containerd", "containerd 2.1.9");
             add(kha.plan(packaged.with(c -> c.endpoint(Endpoint.vip("10.0.0.9")))));
             add(kha.plan(packaged.with(c -> c.workers(SPARE).leaving(List.of(WORKER)))));
             add(kha.plan(packaged.with(c -> c.workers(SPARE))));

@@ -1,5 +1,7 @@
 package io.kha.internal.recipe;
 
+import io.kha.internal.util.Lists;
+import io.kha.internal.recipe.runtime.ContainerdNeed;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.PlannedStep;
@@ -35,21 +37,35 @@ public final class NeededFiles {
 
     /** The reads for {@link #of}. The standard recipe makes them anyway. */
     public static List<Read<?>> reads(Host host, Cluster cluster) {
-        return List.of(Machine.READ);
+        return ContainerdNeed.hosts(cluster).contains(host) ? Lists.with(ContainerdNeed.reads(), Machine.READ) : List.of(Machine.READ);
     }
 
     /** The files of these artifacts. A host that does not answer needs none. */
     public static Set<ReleaseFile> of(Fleet fleet, List<Artifact> artifacts) {
         var files = new LinkedHashSet<ReleaseFile>();
         for (var artifact : artifacts) {
-            for (var host : fleet.answering(Artifacts.hosts(artifact, fleet.cluster()))) {
+            for (var host : needing(artifact, fleet)) {
                 machine(fleet, host)
                         .flatMap(NeededFiles::released)
-                        .filter(any -> !artifact.isRuntime())
                         .ifPresent(its -> files.add(ReleaseFile.of(fleet.cluster(), artifact, its)));
             }
         }
         return files;
+    }
+
+    private static List<Host> needing(Artifact artifact, Fleet fleet) {
+        return fleet.answering(Artifacts.hosts(artifact, fleet.cluster())).stream()
+                .filter(host -> !artifact.isRuntime() || needsRuntime(artifact, fleet, host))
+                .toList();
+    }
+
+    private static boolean needsRuntime(Artifact artifact, Fleet fleet, Host host) {
+        try {
+            return ContainerdNeed.of(fleet.seen(host), fleet.cluster()).stream()
+                    .anyMatch(project -> project.artifact() == artifact);
+        } catch (UnknownRead e) {
+            return false; // the step that sends the runtime needs the same answers, and reports it
+        }
     }
 
     private static Optional<String> machine(Fleet fleet, Host host) {
@@ -97,11 +113,9 @@ public final class NeededFiles {
 
     private static List<Problem> unreleased(Fleet fleet, List<Artifact> artifacts) {
         var hosts = new LinkedHashSet<Host>();
-        artifacts.stream()
-                .filter(artifact -> !artifact.isRuntime())
-                .forEach(artifact -> hosts.addAll(Artifacts.hosts(artifact, fleet.cluster())));
+        artifacts.forEach(artifact -> hosts.addAll(needing(artifact, fleet)));
         var problems = new ArrayList<Problem>();
-        fleet.answering(List.copyOf(hosts)).forEach(host -> machine(fleet, host)
+        hosts.forEach(host -> machine(fleet, host)
                 .filter(machine -> released(machine).isEmpty())
                 .ifPresent(machine -> problems.add(Problem.error(
                         host.name(),

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import io.kha.internal.recipe.runtime.ContainerdCheck;
 import io.kha.internal.recipe.addons.ChartsCheck;
 import io.kha.internal.recipe.backup.TimerCheck;
 import io.kha.internal.recipe.backup.TimerPart;
@@ -52,7 +53,8 @@ public final class StandardChecks {
                 new ReadyApiserversCheck(),
                 new EndpointReached(),
                 new BridgeCheck(),
-                new KubeletCheck(),
+                new ContainerdCheck(),
+ new KubeletCheck(),
                 new UnitsCheck(),
                 new ControllerManagerCheck(),
                 new FlannelLeasesCheck(),

@@ -4,6 +4,9 @@ import static io.kha.internal.recipe.base.Order.inTurn;
 import static io.kha.internal.recipe.base.Order.oneAtATime;
 import static io.kha.step.Placement.on;
 
+import io.kha.internal.recipe.upgrade.ContainerdReplaced;
+import io.kha.internal.recipe.runtime.ContainerdNeed;
+import io.kha.internal.recipe.runtime.ContainerdPlaced;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Balancer;
@@ -190,10 +193,11 @@ public final class StandardRecipe {
     private static final Function<Cluster, List<Host>> FLANNELD_NODES = UnitProgram.FLANNELD::hosts;
 
     private static final DrainingStep RUNTIME = new MovedToContainerd();
+    private static final DrainingStep CONTAINERD = new ContainerdReplaced();
     private static final DrainingStep KUBELET = new KubeletUpgraded();
     private static final DrainingStep DOCKER_PROXY = new DockerProxyChanged();
     private static final DrainingStep HOST_UPDATE = new RollingHostUpdate();
-    private static final List<DrainingStep> DRAINS = List.of(RUNTIME, KUBELET, DOCKER_PROXY, HOST_UPDATE);
+    private static final List<DrainingStep> DRAINS = List.of(RUNTIME, CONTAINERD, KUBELET, DOCKER_PROXY, HOST_UPDATE);
 
     // spotless:off
     /** After these steps etcd is healthy and accepts writes. */
@@ -203,7 +207,7 @@ public final class StandardRecipe {
     /** After these steps the control plane is as defined, and hosts can join it. */
     private static final String[] CONTROL_PLANE = and(SETTINGS, "kubeadm/init", "kubeadm/etcd-servers", "kubeadm/etcd-servers-stored", "upgrade/control-plane");
     /** After these steps the nodes that were there are as defined. */
-    private static final String[] NODES_CHANGED = {"upgrade/kubelet", "binaries/node-set", "runtime/docker-proxy", "upgrade/host"};
+    private static final String[] NODES_CHANGED = {"upgrade/containerd", "upgrade/kubelet", "binaries/node-set", "runtime/docker-proxy", "upgrade/host"};
 
     private StandardRecipe() {}
 
@@ -261,6 +265,7 @@ public final class StandardRecipe {
                 on(NODES, new NetworkManager()),
                 on(Where::runtimes, new ImageMirrors()),
                 on(DockerIpc::nodes, new DockerIpc()),
+                on(ContainerdNeed::hosts, new ContainerdPlaced()),
                 on(Where::runtimes, new RuntimeReady()),
                 oneAtATime(MirrorsUsed::hosts, new MirrorsUsed()),
                 on(Where::runtimes, new RuntimeAccessSet(false)),
@@ -356,6 +361,7 @@ public final class StandardRecipe {
                 oneAtATime(SettingNotes.on(NODES), new KubeletSet()),
                 oneAtATime(ServingCertificate::nodes, new ServingCertificateRead()),
                 on(DrainingStep::hosts, RUNTIME).rolling(paced),
+                on(DrainingStep::hosts, CONTAINERD).rolling(paced),
                 oneAtATime(Pending::upgradableMasters, new ControlPlaneUpgraded()),
                 oneAtATime(KubeadmRenewed::masters, new KubeadmRenewed()),
                 oneAtATime(EncryptionStage::masters, EncryptionStage.KEYS),

@@ -122,6 +122,8 @@ final class GivenCluster {
                     }
                     return all;
                 });
+            case "downloads" ->
+                strings(node).forEach((component, version) -> c.downloads(d -> d.version(component, version)));
             case "repository" -> c.images(i -> i.repository(text));
             case "mirrors" ->
                 strings(node).forEach((registry, mirrors) -> c.images(i -> i.mirror(registry, mirrors.split(" "))));

@@ -33,6 +33,9 @@ public final class Notes {
     /** Exists while containerd still has to read its configuration. */
     public static final String CONTAINERD_UNREAD = "/var/lib/kha/containerd-unread";
 
+    /** The versions and digests of containerd's programs and of runc, where kha has sent them. */
+    public static final String CONTAINERD = "/var/lib/kha/containerd";
+
     /** The digest of the configuration that NetworkManager has read. */
     public static final String NETWORK_MANAGER = "/var/lib/kha/network-manager";
 

@@ -118,8 +118,9 @@ public final class ImageMirrors extends NamedStep {
     private static Decision containerd(Seen seen, Cluster cluster) {
         var text = seen.text(CONFIGURATION);
         var effective = seen.get(RuntimeCheck.CONTAINERD).out();
-        if (effective.isEmpty() && Distribution.of(seen).isDebianUpTo(11)
-                || effective.contains("io.containerd.grpc.v1.cri") && !effective.contains("config_path")) {
+        var old = (effective.isEmpty() && Distribution.of(seen).isDebianUpTo(11))
+                || (effective.contains("io.containerd.grpc.v1.cri") && !effective.contains("config_path"));
+        if (old && !ContainerdNeed.isFromKha(seen, cluster)) {
             return Decision.refused(
                     seen.host().name(),
                     (effective.isEmpty() ? "the distribution's containerd" : "containerd")

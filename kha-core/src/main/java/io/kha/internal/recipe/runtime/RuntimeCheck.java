@@ -89,6 +89,17 @@ public final class RuntimeCheck {
      * only v1 from 1.26 on, and only v1alpha2 up to 1.22.
      */
     public static Optional<Decision> version(Seen seen, Cluster cluster) {
+        return ContainerdNeed.isFromKha(seen, cluster)
+                ? ContainerdNeed.refusal(seen, cluster)
+                : tooOld(seen, cluster).or(() -> tooNew(seen, cluster));
+    }
+
+    /** Whether the containerd that the host has, or else that of its distribution, is too old for the kubelet. */
+    public static boolean isTooOld(Seen seen, Cluster cluster) {
+        return tooOld(seen, cluster).isPresent();
+    }
+
+    private static Optional<Decision> tooOld(Seen seen, Cluster cluster) {
         var kubernetes = cluster.kubernetes();
         var dump = seen.get(CONTAINERD).out();
         var which = dump.isEmpty() ? "the distribution's containerd" : "containerd";
@@ -110,6 +121,10 @@ public final class RuntimeCheck {
                             + " needs",
                     "install containerd 2.0 or later on the host, and plan again"));
         }
+        return Optional.empty();
+    }
+
+    private static Optional<Decision> tooNew(Seen seen, Cluster cluster) {
         if (!Release.of(cluster).worksWithContainerd2() && isVersion2(seen)) {
             return Optional.of(Decision.refused(
                     seen.host().name(),

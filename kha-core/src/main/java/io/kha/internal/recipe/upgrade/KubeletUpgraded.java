@@ -1,5 +1,7 @@
 package io.kha.internal.recipe.upgrade;
 
+import io.kha.internal.util.Lists;
+import io.kha.internal.recipe.runtime.ContainerdPlaced;
 import io.kha.internal.recipe.components.Components;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -7,7 +9,7 @@ import io.kha.transport.Op;
 import java.util.List;
 import java.util.Optional;
 
-/** Gives drained nodes the kubelet of the definition's version. All other programs are there already. */
+/** Gives drained nodes the kubelet of the definition's version, and in the same drain a newer containerd of kha's. All other programs are there already. */
 public final class KubeletUpgraded extends DrainingStep {
     public KubeletUpgraded() {
         super("upgrade/kubelet", "the kubelet has the definition's version", "kubelet");
@@ -21,6 +23,9 @@ public final class KubeletUpgraded extends DrainingStep {
 
     @Override
     List<Op> work(Seen seen, Fleet fleet) {
-        return Components.of(fleet.cluster()).upgradeNode(seen, fleet);
+        var runtime = ContainerdPlaced.reasonToDrain(seen, fleet).isPresent()
+                ? ContainerdPlaced.ops(seen, fleet)
+                : List.<Op>of();
+        return Lists.concat(runtime, Components.of(fleet.cluster()).upgradeNode(seen, fleet));
     }
 }

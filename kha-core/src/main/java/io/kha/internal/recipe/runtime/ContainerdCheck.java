@@ -1,0 +1,57 @@
+package io.kha.internal.recipe.runtime;
+
+import io.kha.Cluster;
+import io.kha.Finding;
+import io.kha.Host;
+import io.kha.internal.recipe.base.NamedCheck;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reports nodes whose containerd or runc from kha is incomplete, older than the definition's, or not in use. */
+public final class ContainerdCheck extends NamedCheck {
+    public ContainerdCheck() {
+        super("runtime/programs");
+    }
+
+    @Override
+    public Collection<Host> hosts(Cluster cluster) {
+        return ContainerdNeed.hosts(cluster);
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return ContainerdPlaced.hostReads();
+    }
+
+    @Override
+    public List<Finding> findings(Fleet fleet) {
+        var cluster = fleet.cluster();
+        return fleet.answering(ContainerdNeed.hosts(cluster)).stream()
+                .map(fleet::seen)
+                .filter(seen -> seen.get(Roles.KUBELET).exists() && ContainerdNeed.isFromKha(seen, cluster))
+                .flatMap(seen -> finding(seen, cluster).stream())
+                .toList();
+    }
+
+    private Optional<Finding> finding(Seen seen, Cluster cluster) {
+        var name = seen.host().name();
+        var refusal = ContainerdNeed.refusal(seen, cluster).map(Decision.Refused.class::cast);
+        var remedy = refusal.map(Decision.Refused::remedy).orElse("apply a plan, which sends the programs");
+        var sent = SentPrograms.of(seen);
+        return Stream.of(RuntimeProject.values())
+                .flatMap(project -> sent.missing(project, seen).stream())
+                .findFirst()
+                .map(path -> error(name, path + " is missing, so the node may not start or stop pods", remedy))
+                .or(() -> refusal.map(Decision.Refused::what)
+                        .or(() -> ContainerdPlaced.reason(seen, cluster))
+                        .map(what -> warning(name, what, remedy)));
+    }
+}

@@ -1,0 +1,209 @@
+package io.kha.internal.recipe.runtime;
+
+import io.kha.internal.recipe.base.OsRelease;
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.Version;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.render.ContainerdConfig;
+import io.kha.internal.render.KubeadmDocuments;
+import io.kha.step.Decision;
+import io.kha.step.Seen;
+import io.kha.transport.CommandAnswer;
+import io.kha.transport.Engine;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Which hosts get containerd and runc from the projects' releases: those without containerd, those whose containerd is too old for the
+ * kubelet, and those that have an older one from kha. The answers do not depend on the inventory, so they can decide what is downloaded.
+ */
+public final class ContainerdNeed {
+    static final String SERVICE = "containerd.service";
+
+    /** systemd prefers this unit to a package's, and an administrator can still mask or replace it. */
+    static final String UNIT = "/usr/local/lib/systemd/system/" + SERVICE;
+
+    private static final String ADMINISTRATORS_UNIT = "/etc/systemd/system/" + SERVICE;
+    private static final List<String> DOCKER = List.of("docker.socket", "docker.service");
+
+    /** Settings for what containerd 2.0 has removed, by its RELEASES.md. */
+    private static final Pattern ONLY_VERSION_1 = Pattern.compile(
+            "(?m)^[ \\t]*(runtime_type\\s*=\\s*[\"']io\\.containerd\\.(?:runc\\.v1|runtime\\.v1\\.linux)[\"']"
+                    + "|snapshotter\\s*=\\s*[\"']aufs[\"']|systemd_cgroup\\s*=\\s*true)");
+
+    private ContainerdNeed() {}
+
+    /** The hosts that may need the files; none unless the definition downloads. */
+    public static List<Host> hosts(Cluster cluster) {
+        return applies(cluster) ? Where.nodes(cluster) : List.of();
+    }
+
+    private static boolean applies(Cluster cluster) {
+        return cluster.runtime().engine() == Engine.CONTAINERD && cluster.downloads().isPresent();
+    }
+
+    /** The reads for all other methods. */
+    public static List<Read<?>> reads() {
+        var reads = new ArrayList<Read<?>>(OsRelease.READS);
+        reads.addAll(List.of(
+                SentPrograms.NOTE,
+                new Read.Unit(SERVICE),
+                Read.text(UNIT),
+                Read.file(ADMINISTRATORS_UNIT),
+                Read.text(ContainerdConfig.PATH),
+                RuntimeCheck.CONTAINERD));
+        DOCKER.forEach(unit -> reads.add(new Read.Unit(unit)));
+        for (var project : RuntimeProject.values()) {
+            reads.add(project.question());
+            project.paths().forEach(path -> reads.add(Read.file(path)));
+        }
+        return reads;
+    }
+
+    /** The projects whose files a host needs; empty for a host that keeps what it has, or is refused. */
+    public static List<RuntimeProject> of(Seen seen, Cluster cluster) {
+        return isFromKha(seen, cluster) && refusal(seen, cluster).isEmpty() ? due(seen, cluster) : List.of();
+    }
+
+    /** Whether the host has its containerd from kha, or is to get it. */
+    static boolean isFromKha(Seen seen, Cluster cluster) {
+        return applies(cluster)
+                && (cluster.masters().contains(seen.host()) || cluster.workers().contains(seen.host()))
+                && (wasSent(seen) || isAbsent(seen) || (seen.get(RuntimeCheck.CONTAINERD).ok() && RuntimeCheck.isTooOld(seen, cluster)));
+    }
+
+    private static boolean wasSent(Seen seen) {
+        return seen.get(SentPrograms.NOTE).exists();
+    }
+
+    private static boolean isAbsent(Seen seen) {
+        var unit = seen.unit(SERVICE);
+        return !unit.exists() || (!unit.isActive() && !hasProgram(seen));
+    }
+
+    private static boolean hasProgram(Seen seen) {
+        return seen.get(RuntimeCheck.CONTAINERD).exit() != CommandAnswer.NO_PROGRAM;
+    }
+
+    /** A program is never replaced by an older one. */
+    private static List<RuntimeProject> due(Seen seen, Cluster cluster) {
+        var sent = SentPrograms.of(seen);
+        return Stream.of(RuntimeProject.values())
+                .filter(project -> {
+                    int order = sent.version(project, seen)
+                            .map(has -> has.compareTo(project.wanted(cluster)))
+                            .orElse(-1);
+                    return order < 0
+                            || (order == 0 && !sent.differing(project, seen).isEmpty());
+                })
+                .toList();
+    }
+
+    /** Why a host that {@link #isFromKha} cannot have the definition's containerd. */
+    static Optional<Decision> refusal(Seen seen, Cluster cluster) {
+        return (wasSent(seen) ? incomplete(seen, cluster) : ofDocker(seen, cluster).or(() -> ofOthers(seen, cluster)))
+                .or(() -> downloadTooOld(seen, cluster))
+                .or(() -> removedSetting(seen, cluster));
+    }
+
+    private static String lack(Seen seen, Cluster cluster) {
+        return isAbsent(seen)
+                ? "the host has no working " + SERVICE
+                : "containerd is too old for Kubernetes " + cluster.kubernetes();
+    }
+
+    private static Optional<Decision> ofDocker(Seen seen, Cluster cluster) {
+        return DOCKER.stream()
+                .map(seen::unit)
+                .filter(unit -> unit.isActive() || unit.enabled().equals("enabled"))
+                .findFirst()
+                .map(unit -> refused(
+                        seen,
+                        lack(seen, cluster) + ", and Docker on this host would use the containerd that kha sends",
+                        "install containerd " + oldest(cluster) + " or later from where the host has Docker; or, if"
+                                + " nothing needs Docker, run `systemctl disable --now docker.socket docker.service`"));
+    }
+
+    /** What no package has brought is in the way of kha's files, or would hide them. */
+    private static Optional<Decision> ofOthers(Seen seen, Cluster cluster) {
+        if (!seen.unit(SERVICE).exists() && hasProgram(seen)) {
+            return Optional.of(refused(
+                    seen,
+                    "the host has the program containerd, but no unit " + SERVICE,
+                    "add the unit; or remove the program, and kha installs containerd"));
+        }
+        var found = Stream.concat(
+                        Stream.of(Read.file(ADMINISTRATORS_UNIT), Read.text(UNIT))
+                                .filter(unit -> seen.get(unit).isFile()) // a link masks the unit
+                                .map(Read.File::path),
+                        RuntimeProject.CONTAINERD.paths().stream().filter(path -> seen.file(path).exists()))
+                .toList();
+        return found.isEmpty()
+                ? Optional.empty()
+                : Optional.of(refused(
+                        seen,
+                        lack(seen, cluster) + ", and kha does not replace files that others have installed: "
+                                + String.join(", ", found),
+                        "install containerd " + oldest(cluster) + " or later in the same way; or remove these files,"
+                                + " and kha installs containerd"));
+    }
+
+    private static Optional<Decision> incomplete(Seen seen, Cluster cluster) {
+        var sent = SentPrograms.of(seen);
+        var due = due(seen, cluster);
+        return Stream.of(RuntimeProject.values())
+                .filter(project ->
+                        !due.contains(project) && !sent.missing(project, seen).isEmpty())
+                .findFirst()
+                .map(project -> {
+                    var has = sent.version(project, seen).orElseThrow();
+                    return refused(
+                            seen,
+                            sent.missing(project, seen).get(0) + " is missing, and the definition's " + project + " "
+                                    + project.wanted(cluster) + " is older than the host's " + has,
+                            "set the version of " + project + " in the definition's downloads to " + has + " or later");
+                });
+    }
+
+    /** The oldest containerd that {@link RuntimeCheck} accepts. */
+    private static String oldest(Cluster cluster) {
+        return KubeadmDocuments.runtimeTellsDriver(cluster) ? "2.0" : "1.6";
+    }
+
+    private static Optional<Decision> downloadTooOld(Seen seen, Cluster cluster) {
+        var oldest = Version.parse(oldest(cluster) + ".0");
+        var wanted = RuntimeProject.CONTAINERD.wanted(cluster);
+        var has = SentPrograms.of(seen).version(RuntimeProject.CONTAINERD, seen);
+        return Stream.concat(Stream.of(wanted), has.stream()).allMatch(version -> version.compareTo(oldest) < 0)
+                ? Optional.of(refused(
+                        seen,
+                        "the definition downloads containerd " + wanted + ", but Kubernetes " + cluster.kubernetes()
+                                + " needs " + oldest(cluster) + " or later",
+                        "remove containerd's version from the definition's downloads, or set a later one"))
+                : Optional.empty();
+    }
+
+    private static Optional<Decision> removedSetting(Seen seen, Cluster cluster) {
+        var wanted = RuntimeProject.CONTAINERD.wanted(cluster);
+        return ONLY_VERSION_1
+                .matcher(seen.text(ContainerdConfig.PATH))
+                .results()
+                .filter(any -> wanted.major() >= 2 && due(seen, cluster).contains(RuntimeProject.CONTAINERD))
+                .findFirst()
+                .map(found -> refused(
+                        seen,
+                        ContainerdConfig.PATH + " has " + found.group(1) + ", which containerd " + wanted
+                                + " does not support",
+                        "change the file to the runtime io.containerd.runc.v2, its option SystemdCgroup and the"
+                                + " snapshotter overlayfs, then plan again"));
+    }
+
+    private static Decision refused(Seen seen, String what, String remedy) {
+        return Decision.refused(seen.host().name(), what, remedy);
+    }
+}

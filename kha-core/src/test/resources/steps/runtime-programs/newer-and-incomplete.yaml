@@ -1,0 +1,11 @@
+cluster: {kubernetes: 1.36.2, downloads: {containerd: 2.1.4, runc: 1.3.2}}
+inventory: {programs: [runtime/containerd, runtime/ctr, runtime/containerd-shim-runc-v2, runtime/runc]}
+done:
+  - on: m1
+    cluster: {kubernetes: 1.36.2, downloads: {containerd: 2.2.0, runc: 1.3.2}}
+    inventory: {programs: [runtime/containerd other, runtime/ctr other, runtime/containerd-shim-runc-v2 other, runtime/runc]}
+but:
+  m1:
+    files: {/usr/local/bin/ctr: absent}
+expect:
+  refused: {where: m1, what: "/usr/local/bin/ctr is missing, and the definition's containerd 2.1.4 is older", remedy: "2.2.0 or later"}

@@ -1,0 +1,130 @@
+package io.kha.k8s;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Binaries;
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.Endpoint;
+import io.kha.HttpProxy;
+import io.kha.Plan;
+import io.kha.Secret;
+import io.kha.testing.SimulatedFleet;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** containerd and runc from the projects' releases, on simulated hosts. */
+class SentContainerdTest extends WithSnapshots {
+    private static final String PROGRAM = "/usr/local/bin/containerd";
+    private static final String UNIT = "containerd.service";
+    private static final int DEBIAN = 0;
+    private static final int ROCKY = 1;
+    private static final int PACKAGED = 2;
+
+    private Cluster sixLines(String version, int workers) {
+        return Cluster.of("prod", c -> c.kubernetes(version)
+                .masters(hosts.get(DEBIAN))
+                .workers(hosts.subList(1, 1 + workers))
+                .endpoint(Endpoint.vip("10.0.0.80"))
+                .network(Cni.flannel("10.244.0.0/16")));
+    }
+
+    private void startOnThreeKindsOfHosts() {
+        start(SimulatedFleet.of(hosts));
+        host(DEBIAN).write("/etc/os-release", "ID=debian\nVERSION_ID=\"11\"\n");
+        host(ROCKY).write("/etc/os-release", "ID=\"rocky\"\nID_LIKE=\"rhel centos fedora\"\nVERSION_ID=\"9.6\"\n");
+        host(ROCKY).machine("aarch64");
+        fleet.repository("containerd", "1.7.24-1", List.of("/usr/bin/containerd"), UNIT, "/usr/bin/containerd");
+        host(PACKAGED).install("containerd", "*");
+    }
+
+    private List<Integer> hostsOf(Plan plan, String step) {
+        return plan.steps().stream()
+                .filter(each -> each.id().equals(step))
+                .map(each -> hosts.indexOf(cluster.host(each.host())))
+                .toList();
+    }
+
+    private String runs(int index) {
+        var node = fleet.ask("GET", "/api/v1/nodes/" + hosts.get(index).name(), "", "")
+                .body();
+        assertFalse(node.contains("\"unschedulable\":true"), node);
+        return host(index).running().get(UNIT).argv().get(0) + " "
+                + node.replaceAll("(?s).*containerd://([\\d.]+).*", "$1");
+    }
+
+    private Plan stumbleTo(Cluster wanted) {
+        cluster = wanted;
+        var plan = kha.plan(cluster);
+        Converged.stumbling(kha, fleet, plan, () -> {});
+        Converged.check(kha, cluster);
+        return plan;
+    }
+
+    private Cluster with(String containerd) {
+        return cluster.with(c -> c.downloads(d -> d.version("containerd", containerd)));
+    }
+
+    @Test
+    void fromTheBringUpThroughAnUpgradeToTheReset() {
+        startOnThreeKindsOfHosts();
+        cluster = sixLines("1.37.1", 2).with(c -> c.system(s -> s.proxy(HttpProxy.at("http://proxy.example.org:3128")))
+                .images(i -> i.mirror("docker.io", "https://mirror.example.org")
+                        .login("registry.example.org", "kha", Secret.of("the-password"))));
+
+        var built = stumbleTo(with("2.2.1"));
+        assertEquals(List.of(DEBIAN, ROCKY), hostsOf(built, "runtime/programs"));
+        assertEquals(PROGRAM + " 2.2.1", runs(ROCKY));
+        assertEquals("/usr/bin/containerd 1.7.24", runs(PACKAGED));
+        assertFalse(host(DEBIAN).installed("containerd").installed());
+        assertEquals(List.of(), host(ROCKY).below("/etc/yum.repos.d"));
+        var configuration = host(DEBIAN).text("/etc/containerd/config.toml");
+        List.of("SystemdCgroup = true", "/etc/containerd/certs.d", "registry.example.org")
+                .forEach(words -> says(words, configuration));
+        says("proxy.example.org", host(DEBIAN).running().get(UNIT).environment());
+        fleet.forget();
+        assertTrue(kha.plan(cluster).isUpToDate());
+        assertEquals(1, fleet.executions().get(hosts.get(DEBIAN).name()));
+
+        // Only the package is too old for the new kubeadm; the others change in the kubelet's drain.
+        var upgrade = stumbleTo(with("2.3.1").with(c -> c.kubernetes("1.38.0")));
+        assertEquals(List.of(), hostsOf(upgrade, "runtime/programs"));
+        assertEquals(List.of(PACKAGED), hostsOf(upgrade, "upgrade/containerd"));
+        List.of(DEBIAN, ROCKY, PACKAGED).forEach(index -> assertEquals(PROGRAM + " 2.3.1", runs(index)));
+        assertEquals(configuration, host(DEBIAN).text("/etc/containerd/config.toml"));
+        Converged.check(kha, with("2.2.1"));
+
+        host(ROCKY).delete(PROGRAM + "-shim-runc-v2");
+        says("containerd-shim-runc-v2 is missing, so the node", kha.verify(cluster).findings());
+        assertEquals(List.of(ROCKY), hostsOf(Converged.to(kha, cluster), "upgrade/containerd"));
+
+        apply(kha.resetCluster(cluster));
+        assertTrue(host(DEBIAN).unit(UNIT).isActive());
+        var again = kha.plan(cluster);
+        assertEquals(List.of(), again.errors());
+        assertEquals(List.of(), hostsOf(again, "runtime/programs"));
+    }
+
+    @Test
+    void aClusterFromBinariesGetsANewerVersionNodeByNode() {
+        startOnThreeKindsOfHosts();
+        cluster = sixLines("1.36.2", 1).with(c -> c.binaries(Binaries.units()));
+        Converged.to(kha, with("2.2.1"));
+
+        says("the host has containerd 2.2.1, not 2.3.1", kha.verify(with("2.3.1")).findings());
+        cluster = with("2.3.1");
+        assertEquals(List.of(DEBIAN, ROCKY), hostsOf(Converged.to(kha, cluster), "upgrade/containerd"));
+        assertEquals(PROGRAM + " 2.3.1", runs(ROCKY));
+
+        // The only master has no API for a drain.
+        host(DEBIAN).delete(PROGRAM);
+        fleet.crash(host(DEBIAN));
+        fleet.boot(host(DEBIAN));
+        var repair = kha.plan(cluster);
+        assertEquals(List.of(DEBIAN), hostsOf(repair, "runtime/programs"));
+        apply(repair);
+        assertEquals(PROGRAM + " 2.3.1", runs(DEBIAN));
+    }
+}
