@@ -20,12 +20,13 @@ final class Containerd implements Daemon {
         fleet.programWhenInstalled("containerd", Containerd::run);
         fleet.programWhenInstalled(
                 "runc",
-                (host, argv, input) ->
-                        Program.ok("runc version " + version("runc", host.parts().program("runc"), "1.1.15") + "\n"));
+                (host, argv, input) -> Program.ok(
+                        "runc version " + version("runc", host.parts().program("runc"), "1.1.15") + "\n"));
     }
 
     private static String version(String program, String file, String usual) {
-        var found = Pattern.compile("(?m)(?:" + program + " |^v(?=[\\d.]+$))(\\d{1,4}\\.\\d{1,4}\\.\\d{1,4})").matcher(file);
+        var found = Pattern.compile("(?m)(?:" + program + " |^v(?=[\\d.]+$))(\\d{1,4}\\.\\d{1,4}\\.\\d{1,4})")
+                .matcher(file);
         return found.find() ? found.group(1) : usual;
     }
 
@@ -45,7 +46,8 @@ final class Containerd implements Daemon {
         return (kubelet < 26 || version.atLeast(1, 6))
                 && (kubelet < 38 || version.atLeast(2, 0))
                 && !(version.atLeast(2, 0) && host.text(CONFIGURATION).contains("\"io.containerd.runc.v1\""))
-                && (!host.hasProgram(RELEASED) || (host.hasProgram("containerd-shim-runc-v2") && host.hasProgram("runc")));
+                && (!host.hasProgram(RELEASED)
+                        || (host.hasProgram("containerd-shim-runc-v2") && host.hasProgram("runc")));
     }
 
     private static CommandAnswer run(SimulatedHost host, List<String> argv, byte[] input) {

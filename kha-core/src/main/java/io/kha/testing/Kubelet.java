@@ -95,8 +95,7 @@ final class Kubelet implements Daemon {
                 && !host.file(KubeletUnit.SWAP_OFF).isFile(); // which turns swap off before each start
         var driver = DRIVER.matcher(config);
         int minor = KubernetesPrograms.minor(KubernetesPrograms.version(host, "kubelet"));
-        boolean takesDriver = minor < 38
-                || config.contains("LegacyCgroupDriverFallback");
+        boolean takesDriver = minor < 38 || config.contains("LegacyCgroupDriverFallback");
         boolean agrees = !driver.find()
                 || (takesDriver && runtime(host).filter(driver.group(1)::equals).isPresent());
         var folder = host.parts().kubeletOptions.dropIns();

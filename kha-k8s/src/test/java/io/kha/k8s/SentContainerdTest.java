@@ -97,7 +97,9 @@ class SentContainerdTest extends WithSnapshots {
         Converged.check(kha, with("2.2.1"));
 
         host(ROCKY).delete(PROGRAM + "-shim-runc-v2");
-        says("containerd-shim-runc-v2 is missing, so the node", kha.verify(cluster).findings());
+        says(
+                "containerd-shim-runc-v2 is missing, so the node",
+                kha.verify(cluster).findings());
         assertEquals(List.of(ROCKY), hostsOf(Converged.to(kha, cluster), "upgrade/containerd"));
 
         apply(kha.resetCluster(cluster));
@@ -113,7 +115,9 @@ class SentContainerdTest extends WithSnapshots {
         cluster = sixLines("1.36.2", 1).with(c -> c.binaries(Binaries.units()));
         Converged.to(kha, with("2.2.1"));
 
-        says("the host has containerd 2.2.1, not 2.3.1", kha.verify(with("2.3.1")).findings());
+        says(
+                "the host has containerd 2.2.1, not 2.3.1",
+                kha.verify(with("2.3.1")).findings());
         cluster = with("2.3.1");
         assertEquals(List.of(DEBIAN, ROCKY), hostsOf(Converged.to(kha, cluster), "upgrade/containerd"));
         assertEquals(PROGRAM + " 2.3.1", runs(ROCKY));

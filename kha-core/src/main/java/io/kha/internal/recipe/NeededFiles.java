@@ -1,7 +1,5 @@
 package io.kha.internal.recipe;
 
-import io.kha.internal.util.Lists;
-import io.kha.internal.recipe.runtime.ContainerdNeed;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.PlannedStep;
@@ -10,7 +8,9 @@ import io.kha.internal.model.Architecture;
 import io.kha.internal.model.Artifact;
 import io.kha.internal.model.Artifacts;
 import io.kha.internal.model.ReleaseFile;
+import io.kha.internal.recipe.runtime.ContainerdNeed;
 import io.kha.internal.recipe.state.Machine;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.UnknownRead;
@@ -37,7 +37,9 @@ public final class NeededFiles {
 
     /** The reads for {@link #of}. The standard recipe makes them anyway. */
     public static List<Read<?>> reads(Host host, Cluster cluster) {
-        return ContainerdNeed.hosts(cluster).contains(host) ? Lists.with(ContainerdNeed.reads(), Machine.READ) : List.of(Machine.READ);
+        return ContainerdNeed.hosts(cluster).contains(host)
+                ? Lists.with(ContainerdNeed.reads(), Machine.READ)
+                : List.of(Machine.READ);
     }
 
     /** The files of these artifacts. A host that does not answer needs none. */

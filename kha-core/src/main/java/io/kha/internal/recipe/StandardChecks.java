@@ -1,6 +1,5 @@
 package io.kha.internal.recipe;
 
-import io.kha.internal.recipe.runtime.ContainerdCheck;
 import io.kha.internal.recipe.addons.ChartsCheck;
 import io.kha.internal.recipe.backup.TimerCheck;
 import io.kha.internal.recipe.backup.TimerPart;
@@ -28,6 +27,7 @@ import io.kha.internal.recipe.node.KubeletCheck;
 import io.kha.internal.recipe.node.SigningKeys;
 import io.kha.internal.recipe.restore.RestoreFinished;
 import io.kha.internal.recipe.rotation.RotationCheck;
+import io.kha.internal.recipe.runtime.ContainerdCheck;
 import io.kha.internal.recipe.settings.DefinedFilesCheck;
 import io.kha.internal.recipe.settings.IssuersCheck;
 import io.kha.step.Check;
@@ -54,7 +54,7 @@ public final class StandardChecks {
                 new EndpointReached(),
                 new BridgeCheck(),
                 new ContainerdCheck(),
- new KubeletCheck(),
+                new KubeletCheck(),
                 new UnitsCheck(),
                 new ControllerManagerCheck(),
                 new FlannelLeasesCheck(),

@@ -1,9 +1,9 @@
 package io.kha.internal.recipe.runtime;
 
-import io.kha.internal.recipe.base.OsRelease;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Version;
+import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.KubeadmDocuments;
@@ -44,7 +44,8 @@ public final class ContainerdNeed {
     }
 
     private static boolean applies(Cluster cluster) {
-        return cluster.runtime().engine() == Engine.CONTAINERD && cluster.downloads().isPresent();
+        return cluster.runtime().engine() == Engine.CONTAINERD
+                && cluster.downloads().isPresent();
     }
 
     /** The reads for all other methods. */
@@ -74,7 +75,9 @@ public final class ContainerdNeed {
     static boolean isFromKha(Seen seen, Cluster cluster) {
         return applies(cluster)
                 && (cluster.masters().contains(seen.host()) || cluster.workers().contains(seen.host()))
-                && (wasSent(seen) || isAbsent(seen) || (seen.get(RuntimeCheck.CONTAINERD).ok() && RuntimeCheck.isTooOld(seen, cluster)));
+                && (wasSent(seen)
+                        || isAbsent(seen)
+                        || (seen.get(RuntimeCheck.CONTAINERD).ok() && RuntimeCheck.isTooOld(seen, cluster)));
     }
 
     private static boolean wasSent(Seen seen) {
@@ -106,7 +109,9 @@ public final class ContainerdNeed {
 
     /** Why a host that {@link #isFromKha} cannot have the definition's containerd. */
     static Optional<Decision> refusal(Seen seen, Cluster cluster) {
-        return (wasSent(seen) ? incomplete(seen, cluster) : ofDocker(seen, cluster).or(() -> ofOthers(seen, cluster)))
+        return (wasSent(seen)
+                        ? incomplete(seen, cluster)
+                        : ofDocker(seen, cluster).or(() -> ofOthers(seen, cluster)))
                 .or(() -> downloadTooOld(seen, cluster))
                 .or(() -> removedSetting(seen, cluster));
     }
@@ -141,7 +146,8 @@ public final class ContainerdNeed {
                         Stream.of(Read.file(ADMINISTRATORS_UNIT), Read.text(UNIT))
                                 .filter(unit -> seen.get(unit).isFile()) // a link masks the unit
                                 .map(Read.File::path),
-                        RuntimeProject.CONTAINERD.paths().stream().filter(path -> seen.file(path).exists()))
+                        RuntimeProject.CONTAINERD.paths().stream()
+                                .filter(path -> seen.file(path).exists()))
                 .toList();
         return found.isEmpty()
                 ? Optional.empty()

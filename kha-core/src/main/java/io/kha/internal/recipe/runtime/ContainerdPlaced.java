@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.runtime;
 
-import java.util.Objects;
 import io.kha.Cluster;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.NeededOps;
@@ -16,13 +15,12 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -84,8 +82,7 @@ public final class ContainerdPlaced extends NamedStep {
 
     /** Why a node has to be drained for {@link #ops}; empty if it does not. */
     public static Optional<String> reasonToDrain(Seen seen, Fleet fleet) {
-        return reason(seen, fleet.cluster())
-                .filter(any -> needsDrain(seen));
+        return reason(seen, fleet.cluster()).filter(any -> needsDrain(seen));
     }
 
     /** What differs from the definition; empty if nothing does, or if the host is refused. */

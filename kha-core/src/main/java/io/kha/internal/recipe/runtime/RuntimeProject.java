@@ -1,14 +1,14 @@
 package io.kha.internal.recipe.runtime;
 
-import io.kha.internal.model.Artifacts;
-import io.kha.internal.recipe.base.CommandOutput;
-import io.kha.transport.CommandAnswer;
-import io.kha.internal.model.Architecture;
-import io.kha.internal.model.ReleaseFile;
-import io.kha.internal.model.Artifact;
 import io.kha.Cluster;
 import io.kha.Version;
+import io.kha.internal.model.Architecture;
+import io.kha.internal.model.Artifact;
+import io.kha.internal.model.Artifacts;
+import io.kha.internal.model.ReleaseFile;
+import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.step.Seen;
+import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.Locale;
@@ -48,7 +48,8 @@ public enum RuntimeProject {
 
     /** The version that the definition downloads, which is the same for all architectures. */
     Version wanted(Cluster cluster) {
-        return Version.parse(ReleaseFile.of(cluster, artifact(), Architecture.AMD64).version());
+        return Version.parse(
+                ReleaseFile.of(cluster, artifact(), Architecture.AMD64).version());
     }
 
     Read.Command question() {

@@ -18,7 +18,8 @@ import java.util.stream.Collectors;
 record SentPrograms(Map<String, Sent> byPath) {
     static final Read.File NOTE = Read.text(Notes.CONTAINERD);
 
-    private static final Pattern LINE = Pattern.compile("(?m)^(\\S+) (" + RuntimeProject.VERSION + ") (\\p{XDigit}{64})$");
+    private static final Pattern LINE =
+            Pattern.compile("(?m)^(\\S+) (" + RuntimeProject.VERSION + ") (\\p{XDigit}{64})$");
 
     record Sent(Version version, String sha256) {}
 

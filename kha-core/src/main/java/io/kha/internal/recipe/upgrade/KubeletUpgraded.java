@@ -1,8 +1,8 @@
 package io.kha.internal.recipe.upgrade;
 
-import io.kha.internal.util.Lists;
-import io.kha.internal.recipe.runtime.ContainerdPlaced;
 import io.kha.internal.recipe.components.Components;
+import io.kha.internal.recipe.runtime.ContainerdPlaced;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Op;

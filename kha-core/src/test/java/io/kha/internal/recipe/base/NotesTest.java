@@ -30,7 +30,13 @@ class NotesTest {
             left.removeIf(note -> note.matches(pattern.replace("*", "[^/]*") + "(/.*)?"));
         }
         assertEquals(
-                Set.of(Notes.CLUSTER, Notes.IDENTITY, Notes.RESET_BEGUN, Notes.CONTAINERD, Notes.CONTAINERD_UNREAD, Notes.DOCKER_IPC),
+                Set.of(
+                        Notes.CLUSTER,
+                        Notes.IDENTITY,
+                        Notes.RESET_BEGUN,
+                        Notes.CONTAINERD,
+                        Notes.CONTAINERD_UNREAD,
+                        Notes.DOCKER_IPC),
                 left,
                 "add a new note to Notes.OF_THE_CLUSTER, unless it must outlast a reset");
     }
