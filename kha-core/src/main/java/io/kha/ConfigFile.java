@@ -4,17 +4,28 @@ import io.kha.internal.model.Given;
 import io.kha.internal.model.GivenFile;
 import io.kha.internal.model.GivenText;
 import io.kha.transport.Content;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.HexFormat;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
 
 /**
  * The content and mode of a file that a definition gives to {@linkplain Kubeadm#file the control plane} or to {@linkplain
  * OperatingSystem#file hosts}. The file belongs to root. Immutable. Values are checked when a {@link Cluster} is built.
  */
 public final class ConfigFile {
+    /** Part of the names of folders on masters, so another number would restart their programs. */
+    private static final int ROUNDS = 600_000;
+
     private final Content content;
     private final String mode;
     private final String trouble;
+    private final Map<String, String> fingerprints = new ConcurrentHashMap<>();
 
     private ConfigFile(Content content, String mode, String trouble) {
         this.content = content;
@@ -60,6 +71,27 @@ public final class ConfigFile {
     /** Why the file could not be read; empty if it could, and always empty in a {@link Cluster}. */
     public String trouble() {
         return trouble;
+    }
+
+    /**
+     * Returns a digest of the content for names that others see. That of a text is its SHA-256. That of a secret comes from PBKDF2 with the
+     * salt, so that each guess of the secret takes as long as the first call, some tenths of a second.
+     */
+    public String fingerprint(String salt) {
+        return content instanceof Content.Hidden ? fingerprints.computeIfAbsent(salt, this::derived) : content.sha256();
+    }
+
+    private String derived(String salt) {
+        var input = new PBEKeySpec(
+                content.sha256().toCharArray(), ("kha " + salt).getBytes(StandardCharsets.UTF_8), ROUNDS, 256);
+        try {
+            return HexFormat.of()
+                    .formatHex(SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
+                            .generateSecret(input)
+                            .getEncoded());
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this JDK has no PBKDF2", e);
+        }
     }
 
     @Override

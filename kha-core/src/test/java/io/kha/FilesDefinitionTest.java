@@ -3,6 +3,7 @@ package io.kha;
 import static io.kha.Kubeadm.Component.APISERVER;
 import static io.kha.Kubeadm.Component.KUBELET;
 import static io.kha.Kubeadm.Component.SCHEDULER;
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -18,6 +19,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -147,6 +150,52 @@ class FilesDefinitionTest {
                 ControlPlaneFiles.all(cluster("1.34.3", c -> c.kubeadm(k -> k.authenticationConfig(AUTHENTICATION))));
         var text = ((Content.Text) files.values().iterator().next().content()).text();
         assertTrue(text.startsWith("apiVersion:") && text.contains("prefix: \"\""), text);
+    }
+
+    @Test
+    void anAuditPolicyInBracesIsSentAsYamlOrAsTheJsonThatItIs() {
+        UnaryOperator<String> sent = policy -> {
+            var files = ControlPlaneFiles.all(cluster("1.34.3", c -> c.kubeadm(k -> k.auditPolicy(policy))));
+            return ((Content.Text) files.values().iterator().next().content()).text();
+        };
+        var flow = " {apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: None}]}\n";
+        var json = flow.replaceAll("[\\w./]+", "\"$0\"").strip();
+        assertTrue(sent.apply(flow).startsWith("apiVersion:"), sent.apply(flow));
+        assertEquals(sent.apply(flow), sent.apply(json + " # a comment"));
+        assertEquals(json, sent.apply(json).strip());
+    }
+
+    @Test
+    void noFileThatKhaWritesIsTakenForHosts() throws IOException {
+        var paths = Files.readAllLines(Path.of("../docs/files.md")).stream()
+                .filter(line -> line.startsWith("| `"))
+                .flatMap(line -> Pattern.compile("`(/[^`]+)`").matcher(line.split("\\|", -1)[1]).results())
+                .map(path -> path.group(1).replace("*", "docker.io").replaceFirst("/$", "/a"));
+        var more = Stream.of(
+                "/etc/kubernetes/proxy.conf",
+                "/home/ops/.kube/config",
+                "/etc/apt/sources.list.d/own.list",
+                "/var/log/kubernetes/audit/audit.log");
+        UnaryOperator<Cluster.Builder> given = c -> c.images(i -> i.mirror("docker.io", "https://mirror.example.org"))
+                .system(s -> s.repository("own.list", "deb https://packages.example.org/ stable main"));
+        Function<String, Consumer<Cluster.Builder>> with =
+                path -> c -> given.apply(c).system(s -> s.file(path, ConfigFile.text("a")));
+        assertAll(Stream.concat(paths, more)
+                .map(path -> () -> assertTrue(
+                        assertThrows(InvalidClusterException.class, () -> cluster("1.34.3", with.apply(path)), path)
+                                .getMessage()
+                                .contains("writes to " + path),
+                        path)));
+        Stream.of("/etc/containerd/certs.d/quay.io/hosts.toml", "/etc/apt/sources.list.d/other.list", "/etc/kubernetes/cloud.conf")
+                .forEach(path -> cluster("1.34.3", with.apply(path)));
+    }
+
+    @Test
+    void theFolderOfASecretIsNamedByASlowDigest() {
+        var cluster =
+                cluster("1.34.3", c -> c.kubeadm(k -> k.file(APISERVER, "a", ConfigFile.secret(Secret.of("hidden")))));
+        var folder = ControlPlaneFiles.folder(cluster, APISERVER).orElseThrow();
+        assertEquals("/etc/kubernetes/files/apiserver-a577ddcf3df7", folder); // computed with Python's hashlib.pbkdf2_hmac
     }
 
     @Test

@@ -5,6 +5,7 @@ import static io.kha.Kubeadm.Component.KUBELET;
 import static io.kha.Kubeadm.Component.SCHEDULER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Backup;
@@ -18,6 +19,7 @@ import io.kha.Finding;
 import io.kha.Host;
 import io.kha.Hosts;
 import io.kha.Kha;
+import io.kha.KhaException;
 import io.kha.Kubeadm;
 import io.kha.Oidc;
 import io.kha.Plan;
@@ -27,9 +29,11 @@ import io.kha.Secret;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
+import io.kha.transport.Content;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -184,9 +188,34 @@ class DefinedFilesTest {
     @Test
     void aPlanDoesNotShowTheSecretThatATextReplaces() {
         running(FULL);
-        for (var file : List.of(ConfigFile.secret(Secret.of("hidden-3")), ConfigFile.text("plain\n"))) {
-            assertEquals(List.of(), restarted(FULL.with(c -> c.system(s -> s.file("/etc/own/login", file)))));
+        Function<ConfigFile, Cluster> with = file -> FULL.with(c -> c.system(s -> s.file("/etc/own/login", file)));
+        for (var mode : List.of("0600", "0644")) {
+            for (var file : List.of(
+                    ConfigFile.secret(Secret.of("[login]\nhidden-3\n")).mode(mode), ConfigFile.text("[login]\nplain\n"))) {
+                assertEquals(List.of(), restarted(with.apply(file)));
+            }
         }
+        var diff = kha.plan(with.apply(ConfigFile.text("[login]\nother\n"))).diff();
+        assertTrue(diff.contains("-plain"), diff);
+    }
+
+    @Test
+    void aSavedPlanHasNoDigestToTrySecretsWith_butAllowsNoOtherSecret() {
+        var master = running(FULL);
+        var changed = with(k -> tokens(k, "hidden-2"));
+        Function<String, Cluster> with = secret ->
+                changed.with(c -> c.system(s -> s.file("/etc/own/login", ConfigFile.secret(Secret.of(secret)))));
+        var saved = kha.plan(with.apply("hidden-3")).toJson();
+        for (var secret : List.of("hidden-2,ci,1", "hidden-3")) {
+            assertFalse(saved.contains(Content.of(secret).sha256().substring(0, 12)), secret);
+        }
+
+        assertThrows(
+                KhaException.class,
+                () -> kha.apply(Plan.read(with.apply("hidden-4"), saved)).orThrow());
+        assertFalse(master.file("/etc/own/login").exists());
+        kha.apply(Plan.read(with.apply("hidden-3"), saved)).orThrow();
+        assertEquals("hidden-3", master.text("/etc/own/login"));
     }
 
     @Test

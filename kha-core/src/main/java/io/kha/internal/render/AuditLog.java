@@ -1,5 +1,8 @@
 package io.kha.internal.render;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Cluster;
 import io.kha.Kubeadm;
 import io.kha.transport.Content;
@@ -9,14 +12,29 @@ import java.util.Optional;
 /** The apiservers' audit policy and log. */
 public final class AuditLog {
     static final String POLICIES = PkiFiles.FOLDER + "audit-policy-";
+    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     private static final String PATH = "audit-log-path";
     private static final String LOG = "/var/log/kubernetes/audit/audit.log";
 
     private AuditLog() {}
 
+    /** The policy as masters get it. JSON stays as it is, because another text would restart the apiservers that have it. */
+    public static String policy(Cluster cluster) {
+        var text = cluster.kubeadm().auditPolicy();
+        return text.stripLeading().startsWith("{") && isJson(text) ? text : ControlPlaneFiles.withoutBraces(text);
+    }
+
+    private static boolean isJson(String text) {
+        try {
+            return JSON.readTree(text).isObject();
+        } catch (JsonProcessingException e) {
+            return false;
+        }
+    }
+
     /** Each policy has a file of its own, so an apiserver that restarts before its turn still finds the policy that it had. */
     public static Optional<String> policyPath(Cluster cluster) {
-        return Optional.of(cluster.kubeadm().auditPolicy())
+        return Optional.of(policy(cluster))
                 .filter(policy -> !policy.isEmpty())
                 .map(policy -> POLICIES + Content.of(policy).sha256().substring(0, 8) + ".yaml");
     }

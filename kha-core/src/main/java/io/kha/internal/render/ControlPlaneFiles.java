@@ -43,7 +43,7 @@ public final class ControlPlaneFiles {
         var all = new TreeMap<>(Patches.files(cluster));
         AuditLog.policyPath(cluster)
                 .ifPresent(
-                        path -> all.put(path, ConfigFile.text(cluster.kubeadm().auditPolicy())));
+                        path -> all.put(path, ConfigFile.text(AuditLog.policy(cluster))));
         for (var program : PROGRAMS) {
             folder(cluster, program).ifPresent(folder -> named(cluster, program)
                     .forEach((name, file) -> all.put(folder + "/" + name, resolved(file, cluster, program))));
@@ -67,10 +67,13 @@ public final class ControlPlaneFiles {
             texts.put("config", scheduler(cluster));
         }
         texts.values().removeIf(String::isEmpty);
-        // Kubernetes takes a text for JSON if it begins with a brace, as YAML may too.
-        texts.replaceAll(
-                (flag, text) -> text.stripLeading().startsWith("{") ? Yaml.write(Yaml.tree(document(text))) : text);
+        texts.replaceAll((flag, text) -> withoutBraces(text));
         return texts;
+    }
+
+    /** Kubernetes takes a text for JSON if it begins with a brace, as YAML may too. */
+    static String withoutBraces(String text) {
+        return text.stripLeading().startsWith("{") ? Yaml.write(Yaml.tree(document(text))) : text;
     }
 
     private static ObjectNode document(String text) {
@@ -130,14 +133,14 @@ public final class ControlPlaneFiles {
     public static Optional<String> folder(Cluster cluster, Component program) {
         return Optional.of(named(cluster, program))
                 .filter(files -> !files.isEmpty())
-                .map(files -> seenAt(program) + "-" + digest(files));
+                .map(files -> seenAt(program) + "-" + digest(files, cluster));
     }
 
-    static String digest(Map<String, ConfigFile> files) {
+    static String digest(Map<String, ConfigFile> files, Cluster cluster) {
         var lines = new StringBuilder();
         new TreeMap<>(files)
                 .forEach((name, file) -> lines.append(
-                        name + " " + file.mode() + " " + file.content().sha256() + "\n"));
+                        name + " " + file.mode() + " " + file.fingerprint(cluster.name()) + "\n"));
         return Content.of(lines.toString()).sha256().substring(0, 12);
     }
 

@@ -34,7 +34,7 @@ public final class Patches {
 
     private static String digest(Cluster cluster, String target) {
         var patches = of(cluster, target);
-        return patches.isEmpty() ? "" : ControlPlaneFiles.digest(patches);
+        return patches.isEmpty() ? "" : ControlPlaneFiles.digest(patches, cluster);
     }
 
     /** Whether a manifest was written with other patches than the definition's. One that is missing was not. */
@@ -63,7 +63,7 @@ public final class Patches {
     public static Optional<String> folder(Cluster cluster) {
         return Optional.of(named(cluster))
                 .filter(files -> !files.isEmpty())
-                .map(files -> ControlPlaneFiles.FOLDER + "patches-" + ControlPlaneFiles.digest(files));
+                .map(files -> ControlPlaneFiles.FOLDER + "patches-" + ControlPlaneFiles.digest(files, cluster));
     }
 
     /** The cluster for kubeadm's phases of add-ons. Given a folder of patches, they print no valid YAML. */

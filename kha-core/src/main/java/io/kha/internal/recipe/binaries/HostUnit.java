@@ -116,8 +116,7 @@ public record HostUnit(UnitProgram program, Host host, Cluster cluster, Inventor
                 .flatMap(component -> HostFileReaders.paths(cluster, host, component).stream())
                 .forEach(file ->
                         uses.add(Objects.requireNonNull(cluster.system().files().get(file))
-                                .content()
-                                .sha256()));
+                                .fingerprint(cluster.name())));
         var found = NodeFlags.Found.NOTHING;
         if (program == UnitProgram.KUBELET) {
             found = new NodeFlags.Found(

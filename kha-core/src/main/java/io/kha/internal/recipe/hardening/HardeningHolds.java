@@ -82,7 +82,7 @@ public final class HardeningHolds extends NamedCheck {
         }
         AuditLog.policyPath(cluster)
                 .filter(path -> Roles.isMaster(seen)
-                        && !seen.text(path).equals(cluster.kubeadm().auditPolicy()))
+                        && !seen.text(path).equals(AuditLog.policy(cluster)))
                 .ifPresent(path -> wrong.add("the audit policy " + path + " is missing or was changed"));
         return wrong;
     }

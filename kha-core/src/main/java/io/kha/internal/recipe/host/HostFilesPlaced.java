@@ -66,7 +66,7 @@ public final class HostFilesPlaced extends NamedStep {
         }
         return Decision.of(
                 "a file is missing or differs",
-                Lists.concat(restarts(changed, seen, fleet.cluster()), DefinedFiles.placed(seen, files)));
+                Lists.concat(restarts(changed, seen, fleet.cluster()), DefinedFiles.placed(seen, fleet, files)));
     }
 
     /** Leaves the restarts to the steps that change settings. A unit from binaries needs no marker: it has the digests of its files. */

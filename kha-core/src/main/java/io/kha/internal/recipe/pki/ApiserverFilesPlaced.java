@@ -29,7 +29,7 @@ public final class ApiserverFilesPlaced extends NamedStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        var ops = new ArrayList<Op>(DefinedFiles.placed(seen, ControlPlaneFiles.all(cluster)));
+        var ops = new ArrayList<Op>(DefinedFiles.placed(seen, fleet, ControlPlaneFiles.all(cluster)));
         if (cluster.kubeadm().encryptionKeys().isEmpty()) {
             if (seen.get(EncryptionFile.READ).exists()) {
                 return Decision.refused(

@@ -7,6 +7,7 @@ import io.kha.internal.recipe.backup.BackupContents;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.pki.EncryptionFile;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.DefinedFiles;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EncryptionConfig;
@@ -87,8 +88,11 @@ record RestoredKeys(Restore restore) implements Step {
         files(restore, cluster).forEach((path, key) -> {
             var secret = path.endsWith(PkiFiles.KEY) || !BackupContents.PATHS.contains(path);
             if (!seen.file(path).exists()) {
+                var content = secret ? Content.of(key) : Content.of(key.revealText());
                 ops.add(NeededOps.written(
-                        path, secret ? "0600" : "0644", secret ? Content.of(key) : Content.of(key.revealText())));
+                        path,
+                        secret ? "0600" : "0644",
+                        path.startsWith(ControlPlaneFiles.FOLDER) ? DefinedFiles.withoutDigest(content, fleet) : content));
             }
         });
         // An apiserver that cannot read the restored Secrets does not become ready.

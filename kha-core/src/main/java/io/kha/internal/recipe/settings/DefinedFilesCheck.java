@@ -61,7 +61,7 @@ public final class DefinedFilesCheck extends NamedCheck {
         for (var host : fleet.answering(List.copyOf(hosts(cluster)))) {
             var seen = fleet.seen(host);
             DefinedFiles.of(host, cluster).forEach((path, file) -> {
-                if (!DefinedFiles.written(seen, path, file).isEmpty()) {
+                if (!DefinedFiles.has(seen, path, file)) {
                     var how = seen.get(DefinedFiles.read(path, file)).exists()
                             ? " has another content, mode or owner than defined"
                             : " is missing";

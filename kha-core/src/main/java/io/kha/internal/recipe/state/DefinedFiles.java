@@ -9,7 +9,11 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.util.Lists;
+import io.kha.internal.recipe.base.PasswordFiles;
+import io.kha.step.Cells;
+import io.kha.step.Fleet;
 import io.kha.step.Seen;
+import org.jspecify.annotations.Nullable;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -28,6 +32,9 @@ public final class DefinedFiles {
 
     private static final String FOLDER = ControlPlaneFiles.FOLDER + "[a-z-]+-[0-9a-f]{12}";
 
+    private static final String SECRET = "secret ";
+    private static final Cells.Cell<String> WITHHELD = new Cells.Cell<>("withheld", "a secret", making -> "");
+
     private DefinedFiles() {}
 
     /** All files of a host, by their paths. */
@@ -42,6 +49,9 @@ public final class DefinedFiles {
     public static List<Read<?>> reads(Map<String, ConfigFile> files) {
         var reads = new ArrayList<Read<?>>(files.isEmpty() ? List.of() : List.of(NOTE));
         files.forEach((path, file) -> reads.add(read(path, file)));
+        if (files.values().stream().anyMatch(DefinedFiles::isSecret)) {
+            reads.add(PasswordFiles.MACHINE);
+        }
         return reads;
     }
 
@@ -65,31 +75,75 @@ public final class DefinedFiles {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static Op note(Set<String> entries) {
+    /** The note's lines about secrets, by their paths. */
+    private static Map<String, String> secrets(Seen seen) {
+        var secrets = new TreeMap<String, String>();
+        seen.text(NOTE.path())
+                .lines()
+                .filter(line -> line.startsWith(SECRET))
+                .forEach(line -> secrets.put(line.substring(line.lastIndexOf(' ') + 1), line));
+        return secrets;
+    }
+
+    /** Whether kha has written a secret to this path. */
+    public static boolean isSecret(Seen seen, String path) {
+        return secrets(seen).containsKey(path);
+    }
+
+    private static boolean isSecret(@Nullable ConfigFile file) {
+        return file != null && file.content() instanceof Content.Hidden;
+    }
+
+    private static Op note(Set<String> entries, Map<String, String> secrets) {
         return entries.isEmpty()
                 ? new Op.Remove(NOTE.path())
-                : NeededOps.written(NOTE.path(), "0600", Content.of(String.join("\n", entries) + "\n"));
+                : NeededOps.written(
+                        NOTE.path(),
+                        "0600",
+                        Content.of(String.join("\n", Lists.concat(entries, secrets.values())) + "\n"));
     }
 
-    /** Writes a file unless the host has it with this content and mode. */
-    public static List<Op> written(Seen seen, String path, ConfigFile file) {
-        var ops = NeededOps.file(seen, path, file.mode(), file.content());
-        // The earlier content may have been a secret, which the difference in a plan would show.
-        return ops.isEmpty() || !seen.get(read(path, file)).mode().endsWith("0")
-                ? ops
-                : List.of(NeededOps.written(
-                        path, file.mode(), Content.of(Secret.of(file.content().inline()))));
+    /** Whether the host has a file with this content and mode. */
+    public static boolean has(Seen seen, String path, ConfigFile file) {
+        return NeededOps.file(seen, path, file.mode(), file.content()).isEmpty();
     }
 
-    /** Notes and writes files. */
-    public static List<Op> placed(Seen seen, Map<String, ConfigFile> files) {
+    /** A secret of the user as the content of an operation. A saved plan has no digest of it, with which it could be guessed. */
+    public static Content withoutDigest(Content secret, Fleet fleet) {
+        return fleet.cells().content(WITHHELD, none -> secret);
+    }
+
+    private static Content content(String path, ConfigFile file, Seen seen, Fleet fleet) {
+        if (isSecret(file)) {
+            return withoutDigest(file.content(), fleet);
+        }
+        // The difference in a plan would show an earlier secret.
+        return isSecret(seen, path) || seen.get(read(path, file)).mode().endsWith("0")
+                ? Content.of(Secret.of(file.content().inline()))
+                : file.content();
+    }
+
+    /** Notes and writes files. The note has a salted digest of each secret, which binds a saved plan to it. */
+    public static List<Op> placed(Seen seen, Fleet fleet, Map<String, ConfigFile> files) {
+        var due = new TreeMap<>(files);
+        due.entrySet().removeIf(file -> has(seen, file.getKey(), file.getValue()));
         var ops = new ArrayList<Op>();
         var entries = entries(files);
-        if (!entries.isEmpty() && !noted(seen).containsAll(entries)) {
+        if (!entries.isEmpty()) {
+            boolean unnoted = !noted(seen).containsAll(entries);
             entries.addAll(noted(seen));
-            ops.add(note(entries));
+            var secrets = secrets(seen);
+            (unnoted ? files : due).forEach((path, file) -> {
+                if (isSecret(file)) {
+                    var salted = Content.of(PasswordFiles.salt(seen) + file.content().sha256());
+                    secrets.put(path, SECRET + salted.sha256() + " " + path);
+                }
+            });
+            if (unnoted || !secrets.equals(secrets(seen))) {
+                ops.add(note(entries, secrets));
+            }
         }
-        files.forEach((path, file) -> ops.addAll(written(seen, path, file)));
+        due.forEach((path, file) -> ops.add(NeededOps.written(path, file.mode(), content(path, file, seen, fleet))));
         return ops;
     }
 
@@ -99,11 +153,13 @@ public final class DefinedFiles {
         var staying = entries(kept);
         staying.retainAll(dropped);
         dropped.removeAll(staying);
+        var secrets = secrets(seen);
+        boolean fewer = secrets.keySet().removeIf(path -> !isSecret(kept.get(path)));
         var ops = dropped.stream()
                 .map(path -> path.matches(FOLDER)
                         ? NeededOps.command(List.of("rm", "-rf", path), Duration.ofMinutes(1), Map.of())
                         : new Op.Remove(path))
                 .toList();
-        return ops.isEmpty() ? List.of() : Lists.with(ops, note(staying));
+        return ops.isEmpty() && !fewer ? List.of() : Lists.with(ops, note(staying, secrets));
     }
 }
