@@ -169,7 +169,9 @@ class FilesDefinitionTest {
     void noFileThatKhaWritesIsTakenForHosts() throws IOException {
         var paths = Files.readAllLines(Path.of("../docs/files.md")).stream()
                 .filter(line -> line.startsWith("| `"))
-                .flatMap(line -> Pattern.compile("`(/[^`]+)`").matcher(line.split("\\|", -1)[1]).results())
+                .flatMap(line -> Pattern.compile("`(/[^`]+)`")
+                        .matcher(line.split("\\|", -1)[1])
+                        .results())
                 .map(path -> path.group(1).replace("*", "docker.io").replaceFirst("/$", "/a"));
         var more = Stream.of(
                 "/etc/kubernetes/proxy.conf",
@@ -186,7 +188,10 @@ class FilesDefinitionTest {
                                 .getMessage()
                                 .contains("writes to " + path),
                         path)));
-        Stream.of("/etc/containerd/certs.d/quay.io/hosts.toml", "/etc/apt/sources.list.d/other.list", "/etc/kubernetes/cloud.conf")
+        Stream.of(
+                        "/etc/containerd/certs.d/quay.io/hosts.toml",
+                        "/etc/apt/sources.list.d/other.list",
+                        "/etc/kubernetes/cloud.conf")
                 .forEach(path -> cluster("1.34.3", with.apply(path)));
     }
 
@@ -195,7 +200,8 @@ class FilesDefinitionTest {
         var cluster =
                 cluster("1.34.3", c -> c.kubeadm(k -> k.file(APISERVER, "a", ConfigFile.secret(Secret.of("hidden")))));
         var folder = ControlPlaneFiles.folder(cluster, APISERVER).orElseThrow();
-        assertEquals("/etc/kubernetes/files/apiserver-a577ddcf3df7", folder); // computed with Python's hashlib.pbkdf2_hmac
+        assertEquals(
+                "/etc/kubernetes/files/apiserver-a577ddcf3df7", folder); // computed with Python's hashlib.pbkdf2_hmac
     }
 
     @Test

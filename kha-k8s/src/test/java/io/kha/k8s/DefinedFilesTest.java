@@ -191,7 +191,8 @@ class DefinedFilesTest {
         Function<ConfigFile, Cluster> with = file -> FULL.with(c -> c.system(s -> s.file("/etc/own/login", file)));
         for (var mode : List.of("0600", "0644")) {
             for (var file : List.of(
-                    ConfigFile.secret(Secret.of("[login]\nhidden-3\n")).mode(mode), ConfigFile.text("[login]\nplain\n"))) {
+                    ConfigFile.secret(Secret.of("[login]\nhidden-3\n")).mode(mode),
+                    ConfigFile.text("[login]\nplain\n"))) {
                 assertEquals(List.of(), restarted(with.apply(file)));
             }
         }
@@ -210,9 +211,8 @@ class DefinedFilesTest {
             assertFalse(saved.contains(Content.of(secret).sha256().substring(0, 12)), secret);
         }
 
-        assertThrows(
-                KhaException.class,
-                () -> kha.apply(Plan.read(with.apply("hidden-4"), saved)).orThrow());
+        assertThrows(KhaException.class, () -> kha.apply(Plan.read(with.apply("hidden-4"), saved))
+                .orThrow());
         assertFalse(master.file("/etc/own/login").exists());
         kha.apply(Plan.read(with.apply("hidden-3"), saved)).orThrow();
         assertEquals("hidden-3", master.text("/etc/own/login"));

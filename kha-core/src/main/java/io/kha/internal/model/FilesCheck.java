@@ -17,15 +17,16 @@ final class FilesCheck implements Check {
     private static final Pattern PATH = Pattern.compile("(/(?!\\.\\.?(/|$))[A-Za-z0-9_.@:+-]{1,128}){2,30}");
     private static final Pattern KEY = Pattern.compile("PRIVATE KEY-----|\\bclient-key-data\\b");
     /** What kha, kubeadm or the kernel keeps, and what is gone after a reboot. */
-    private static final Pattern TAKEN = Pattern.compile("/(proc|sys|dev|run|tmp|var/run)/.*|.*/([0-9]+-|zz-)?kha([/.-].*)?"
-            + "|/etc/kubernetes(/(manifests|pki|files|tmp)(/.*)?|/(admin|super-admin|kubelet|controller-manager|scheduler|proxy)\\.conf)?"
-            + "|/etc/kubernetes/(config|apiserver|controller-manager|scheduler|kubelet|proxy|proxy\\.yaml)"
-            + "|/usr/bin/(kubeadm|kubectl|kubelet(\\.next)?)|/usr/local/bin/etcd(ctl|utl|\\.new)?|/opt/(kubernetes|cni)/bin(/.*)?"
-            + "|/(root|home/[^/]+)/\\.kube(/config)?|/var/log/kubernetes(/audit(/.*)?)?"
-            + "|/var/lib/kubelet(/(pki(/.*)?|config\\.(yaml|json)|kubeadm-flags\\.env))?|.*/10-kubeadm\\.conf"
-            + "|/etc/systemd/system/(kubelet|flanneld|kube-(apiserver|controller-manager|scheduler|proxy))\\.service"
-            + "|/etc/(hosts|fstab|containerd/config\\.toml|docker/daemon\\.json)"
-            + "|/etc/(selinux/config|cloud/templates/hosts\\.debian\\.tmpl|sysconfig/flanneld|etcd/etcd\\.conf)");
+    private static final Pattern TAKEN = Pattern.compile(
+            "/(proc|sys|dev|run|tmp|var/run)/.*|.*/([0-9]+-|zz-)?kha([/.-].*)?"
+                    + "|/etc/kubernetes(/(manifests|pki|files|tmp)(/.*)?|/(admin|super-admin|kubelet|controller-manager|scheduler|proxy)\\.conf)?"
+                    + "|/etc/kubernetes/(config|apiserver|controller-manager|scheduler|kubelet|proxy|proxy\\.yaml)"
+                    + "|/usr/bin/(kubeadm|kubectl|kubelet(\\.next)?)|/usr/local/bin/etcd(ctl|utl|\\.new)?|/opt/(kubernetes|cni)/bin(/.*)?"
+                    + "|/(root|home/[^/]+)/\\.kube(/config)?|/var/log/kubernetes(/audit(/.*)?)?"
+                    + "|/var/lib/kubelet(/(pki(/.*)?|config\\.(yaml|json)|kubeadm-flags\\.env))?|.*/10-kubeadm\\.conf"
+                    + "|/etc/systemd/system/(kubelet|flanneld|kube-(apiserver|controller-manager|scheduler|proxy))\\.service"
+                    + "|/etc/(hosts|fstab|containerd/config\\.toml|docker/daemon\\.json)"
+                    + "|/etc/(selinux/config|cloud/templates/hosts\\.debian\\.tmpl|sysconfig/flanneld|etcd/etcd\\.conf)");
 
     @Override
     public void check(Draft draft, Findings findings) {
@@ -46,8 +47,10 @@ final class FilesCheck implements Check {
                         "kha writes to " + path + " for the registry's mirrors",
                         "remove the file, or name the mirrors in it and remove them from images.mirrors");
             } else if (draft.system().repositories().keySet().stream()
-                    .anyMatch(name -> path.matches("/etc/(apt/sources\\.list|yum\\.repos)\\.d/" + Pattern.quote(name)))) {
-                findings.error(where, "kha writes to " + path + " for the repository of that name", "remove one of the two");
+                    .anyMatch(
+                            name -> path.matches("/etc/(apt/sources\\.list|yum\\.repos)\\.d/" + Pattern.quote(name)))) {
+                findings.error(
+                        where, "kha writes to " + path + " for the repository of that name", "remove one of the two");
             } else if (TAKEN.matcher(path).matches()
                     || path.startsWith(draft.etcd().dataDir() + "/")
                     || path.startsWith(draft.kubeadm().certificatesDir().orElse("-") + "/")) {

@@ -41,9 +41,7 @@ public final class ControlPlaneFiles {
     /** All files of a master, by their paths there. */
     public static Map<String, ConfigFile> all(Cluster cluster) {
         var all = new TreeMap<>(Patches.files(cluster));
-        AuditLog.policyPath(cluster)
-                .ifPresent(
-                        path -> all.put(path, ConfigFile.text(AuditLog.policy(cluster))));
+        AuditLog.policyPath(cluster).ifPresent(path -> all.put(path, ConfigFile.text(AuditLog.policy(cluster))));
         for (var program : PROGRAMS) {
             folder(cluster, program).ifPresent(folder -> named(cluster, program)
                     .forEach((name, file) -> all.put(folder + "/" + name, resolved(file, cluster, program))));
@@ -139,8 +137,8 @@ public final class ControlPlaneFiles {
     static String digest(Map<String, ConfigFile> files, Cluster cluster) {
         var lines = new StringBuilder();
         new TreeMap<>(files)
-                .forEach((name, file) -> lines.append(
-                        name + " " + file.mode() + " " + file.fingerprint(cluster.name()) + "\n"));
+                .forEach((name, file) ->
+                        lines.append(name + " " + file.mode() + " " + file.fingerprint(cluster.name()) + "\n"));
         return Content.of(lines.toString()).sha256().substring(0, 12);
     }
 

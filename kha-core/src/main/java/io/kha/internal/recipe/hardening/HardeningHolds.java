@@ -81,8 +81,7 @@ public final class HardeningHolds extends NamedCheck {
             wrong.add("etcd runs as root, not as the user " + EtcdUser.NAME);
         }
         AuditLog.policyPath(cluster)
-                .filter(path -> Roles.isMaster(seen)
-                        && !seen.text(path).equals(AuditLog.policy(cluster)))
+                .filter(path -> Roles.isMaster(seen) && !seen.text(path).equals(AuditLog.policy(cluster)))
                 .ifPresent(path -> wrong.add("the audit policy " + path + " is missing or was changed"));
         return wrong;
     }

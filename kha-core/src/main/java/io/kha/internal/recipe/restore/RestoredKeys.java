@@ -92,7 +92,9 @@ record RestoredKeys(Restore restore) implements Step {
                 ops.add(NeededOps.written(
                         path,
                         secret ? "0600" : "0644",
-                        path.startsWith(ControlPlaneFiles.FOLDER) ? DefinedFiles.withoutDigest(content, fleet) : content));
+                        path.startsWith(ControlPlaneFiles.FOLDER)
+                                ? DefinedFiles.withoutDigest(content, fleet)
+                                : content));
             }
         });
         // An apiserver that cannot read the restored Secrets does not become ready.

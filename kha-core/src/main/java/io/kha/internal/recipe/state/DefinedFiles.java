@@ -6,14 +6,13 @@ import io.kha.Host;
 import io.kha.Secret;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.base.PasswordFiles;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.util.Lists;
-import io.kha.internal.recipe.base.PasswordFiles;
 import io.kha.step.Cells;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
-import org.jspecify.annotations.Nullable;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -25,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The files that a definition gives a host. The host notes them before they are written, so that a later definition can drop them. */
 public final class DefinedFiles {
@@ -135,7 +135,8 @@ public final class DefinedFiles {
             var secrets = secrets(seen);
             (unnoted ? files : due).forEach((path, file) -> {
                 if (isSecret(file)) {
-                    var salted = Content.of(PasswordFiles.salt(seen) + file.content().sha256());
+                    var salted =
+                            Content.of(PasswordFiles.salt(seen) + file.content().sha256());
                     secrets.put(path, SECRET + salted.sha256() + " " + path);
                 }
             });
