@@ -1,0 +1,168 @@
+package io.kha.internal.download;
+
+import static io.kha.internal.download.Downloading.QUICK;
+import static io.kha.internal.download.Downloading.refused;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.*;
+
+import io.kha.HttpProxy;
+import io.kha.RegistryLogin;
+import io.kha.Secret;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Redirects (RFC 9110, 15.4), proxies (9.3.6 and 11.7), logins (RFC 7617) and rate limits (RFC 6585, 4). */
+@Timeout(120)
+class GetTest {
+    /** The example of RFC 7617, 2.1. */
+    private static final RegistryLogin LOGIN = new RegistryLogin("test", Secret.of("123£"));
+
+    private static final String BASIC = "Basic dGVzdDoxMjPCow==";
+
+    private static String read(Network network, URI address) throws InterruptedException {
+        return new String(new Transfers(network, Watcher.NONE).read(address, 1 << 20), UTF_8);
+    }
+
+    private static HttpProxy proxy(Site site) {
+        return HttpProxy.at(site.at("").toString()).user(LOGIN.user()).password(LOGIN.password());
+    }
+
+    @Test
+    void aLoginFollowsARedirectOnlyWithinItsServer() throws Exception {
+        try (var store = Site.https(r -> r.send(r.path().startsWith("/c") ? 200 : 403, "content"));
+                var mirror = Site.https(request -> {
+                    switch (request.path()) {
+                        case "/x/a" -> request.send(301, "", "Location: ../b");
+                        case "/b" -> request.send(302, "", "Location: " + store.at("/c?sig=a%2Fb"));
+                        default -> request.send(307, "", "Location: " + store.at("/d?sig=hidden"));
+                    }
+                })) {
+            var network = QUICK.login(mirror.at("/"), LOGIN);
+            assertEquals("content", read(network, mirror.at("/x/a")));
+            assertEquals(List.of(BASIC, BASIC), mirror.headers("authorization"));
+            assertEquals("/c?sig=a%2Fb", store.requests.get(0).path());
+            var message = refused(() -> read(network, mirror.at("/e")), "a login does not follow a redirect");
+            assertFalse(message.contains("hidden"), message);
+            assertEquals("content", read(network, store.at("/c")));
+            assertEquals(List.of("", "", ""), store.headers("authorization"));
+        }
+    }
+
+    @Test
+    void badRedirectsAreNotFollowed() throws Exception {
+        try (var plain = Site.http(request -> request.send(200, "content"));
+                var site = Site.https(request -> request.send(302, "", "Location: " + plain.at("/a")));
+                var odd = Site.http(request ->
+                        request.send(302, "", "Location: " + request.path().replace("/to/", "")))) {
+            refused(() -> read(QUICK, site.at("/a")), "redirects from https to http://");
+            assertEquals(List.of(), plain.requests);
+            refused(() -> read(QUICK, odd.at("/loop")), "more than 10 times");
+            for (var target : List.of("", "file:/a", "http://a:b@127.0.0.1:" + plain.port())) {
+                refused(() -> read(QUICK, odd.at("/to/" + target)), "not to a valid http or https address");
+            }
+        }
+    }
+
+    @Test
+    void httpsGoesThroughAProxyWithAPassword_whichTheServerNeverSees() throws Exception {
+        try (var site = Site.https(request -> request.send(200, "content"))) {
+            Site.Handler handler = request -> {
+                if (request.header("proxy-authorization").equals(BASIC)) {
+                    request.tunnel(site.port());
+                } else {
+                    request.send(407, "", "Proxy-Authenticate: Basic realm=\"p\"");
+                }
+            };
+            var address = URI.create("https://site.test/a");
+            for (var proxy : List.of(Site.http(handler), Site.https(handler))) {
+                try (proxy) {
+                    var network = QUICK.through(proxy(proxy)).login(address, LOGIN);
+                    assertEquals("content", read(network, address));
+                    assertEquals("CONNECT site.test:443 HTTP/1.1", proxy.requests.get(0).line());
+                    assertEquals(List.of(""), proxy.headers("authorization"));
+                    var wrong = QUICK.through(proxy(proxy).password(Secret.of("wrong")));
+                    refused(() -> read(wrong, address), "the proxy refuses the login");
+                    refused(() -> read(network, URI.create("https://other.test/a")), "other.test:443 is not trusted");
+                }
+            }
+            assertEquals(List.of("", ""), site.headers("proxy-authorization"));
+            assertEquals(List.of(BASIC, BASIC), site.headers("authorization"));
+        }
+    }
+
+    @Test
+    void httpGoesThroughAProxyWithItsWholeAddress() throws Exception {
+        try (var proxy = Site.http(request -> request.send(200, "content"))) {
+            assertEquals("content", read(QUICK.through(proxy(proxy)), URI.create("http://site.test:81/a?b")));
+            assertEquals("GET http://site.test:81/a?b HTTP/1.1", proxy.requests.get(0).line());
+            assertEquals(List.of("site.test:81"), proxy.headers("host"));
+            assertEquals(List.of(BASIC), proxy.headers("proxy-authorization"));
+        }
+    }
+
+    /** As golang.org/x/net/http/httpproxy describes NO_PROXY. */
+    @Test
+    void noProxyHasNamesDomainsAndNetworks() {
+        var network = QUICK.through(
+                HttpProxy.at("http://proxy.test").noProxy("A.test", ".b.test", "10.1.0.0/16", "fd00::/8", "10.2.0.1"));
+        for (var host : List.of("a.test", "x.a.test", "x.b.test", "10.1.2.3", "[fd00::1]", "10.2.0.1")) {
+            assertTrue(network.proxyFor(URI.create("https://" + host)).isEmpty(), host);
+        }
+        for (var host : List.of("xa.test", "b.test", "10.2.0.2", "[fe00::1]")) {
+            assertTrue(network.proxyFor(URI.create("https://" + host)).isPresent(), host);
+        }
+    }
+
+    @Test
+    void aServerWhoseAuthorityIsUnknownIsAskedNothing() throws Exception {
+        try (var site = Site.https(request -> request.send(200, "content"))) {
+            refused(() -> read(Network.direct(), site.at("/a")), "is not trusted");
+            assertEquals(List.of(), site.requests);
+        }
+    }
+
+    @Test
+    void onlyWhatMayPassIsTriedAgain() throws Exception {
+        try (var site = Site.http(request -> {
+            switch (request.path()) {
+                case "/busy" -> request.send(503, "");
+                case "/limit" -> request.send(429, "", "Retry-After: 3600");
+                case "/ssh" -> request.write("SSH-2.0-OpenSSH\r\n");
+                default -> request.send(401, "");
+            }
+        })) {
+            refused(() -> read(QUICK, site.at("/limit")), "limits the rate", "try again in 3600 s");
+            refused(() -> read(QUICK, site.at("/ssh")), "is not HTTP");
+            refused(() -> read(QUICK, site.at("/a")), "whether it needs a login");
+            refused(() -> read(QUICK.login(site.at(""), LOGIN), site.at("/a")), "check the user and the password");
+            site.requests.removeIf(request -> request.number() < 4);
+            refused(() -> read(QUICK, site.at("/busy")), "the status 503");
+            assertEquals(
+                    Collections.nCopies(4, "/busy"),
+                    site.requests.stream().map(Site.Request::path).toList());
+        }
+    }
+
+    @Test
+    void aServerOrProxyThatIsNotThereIsNamed() throws Exception {
+        try (var unused = new Socket()) {
+            unused.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            var name = "127.0.0.1:" + unused.getLocalPort();
+            refused(() -> read(QUICK, URI.create("http://" + name + "/a")), name + " cannot be reached");
+            var network = QUICK.through(HttpProxy.at("http://" + name));
+            refused(() -> read(network, URI.create("https://site.test/a")), "the proxy " + name + " cannot be reached");
+        }
+    }
+
+    @Test
+    void aPasswordInAnAddressIsRefusedAndNotShown() {
+        var message = refused(() -> Wanted.pinned(URI.create("https://me:hidden@site.test/a"), "0".repeat(64)));
+        assertFalse(message.contains("hidden"), message);
+    }
+}
