@@ -227,7 +227,7 @@ final class Get implements AutoCloseable {
                 root = root.getCause();
             }
             return Failed.lasting("the certificate of " + peer + " is not trusted (" + reason(root)
-                    + "): check the address, or add the certificate's authority to those that are trusted");
+                    + "): check the address, or add its authority to Java's trust store with `keytool -importcert -cacerts`");
         }
         return Failed.passing(peer + " cannot be reached ("
                 + (e instanceof UnknownHostException ? "its name is not found" : reason(e))
