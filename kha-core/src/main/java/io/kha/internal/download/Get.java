@@ -226,8 +226,9 @@ final class Get implements AutoCloseable {
             while (root.getCause() != null) {
                 root = root.getCause();
             }
-            return Failed.lasting("the certificate of " + peer + " is not trusted (" + reason(root)
-                    + "): check the address, or add its authority to Java's trust store with `keytool -importcert -cacerts`");
+            return Failed.lasting(
+                    "the certificate of " + peer + " is not trusted (" + reason(root)
+                            + "): check the address, or add its authority to Java's trust store with `keytool -importcert -cacerts`");
         }
         return Failed.passing(peer + " cannot be reached ("
                 + (e instanceof UnknownHostException ? "its name is not found" : reason(e))

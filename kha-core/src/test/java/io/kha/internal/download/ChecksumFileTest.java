@@ -79,7 +79,8 @@ class ChecksumFileTest {
                         + "\n".repeat(random.nextInt(2)));
             }
             var plain = String.join("\n", lines);
-            var text = (random.nextBoolean() ? plain : signed(plain)).replace("\n", random.nextBoolean() ? "\n" : "\r\n");
+            var text =
+                    (random.nextBoolean() ? plain : signed(plain)).replace("\n", random.nextBoolean() ? "\n" : "\r\n");
             for (var name : listed) {
                 assertEquals(Disk.sha256(name + seed), digest(text, name), text);
             }

@@ -162,7 +162,8 @@ class DownloadCacheTest {
             for (var part : List.of(FILE, bytes(500, 3), bytes(200_000, 3))) {
                 for (var version : List.of(TAG, "\"older\"", "a\r\nb")) {
                     Disk.delete(folder.resolve("files"));
-                    Files.write(Files.createDirectories(folder.resolve("partial")).resolve(SHA), part);
+                    Files.write(
+                            Files.createDirectories(folder.resolve("partial")).resolve(SHA), part);
                     Files.writeString(folder.resolve("partial/" + SHA + ".version"), version);
                     assertWhole(cache().fetch(pinned(site)));
                 }
@@ -231,7 +232,8 @@ class DownloadCacheTest {
                 request.sendRange(FILE, TAG);
             }
         })) {
-            var other = new ProcessBuilder(Downloading.command(folder, pinned(site).address(), SHA))
+            var other = new ProcessBuilder(
+                            Downloading.command(folder, pinned(site).address(), SHA))
                     .redirectErrorStream(true)
                     .start();
             try {

@@ -84,7 +84,9 @@ class GetTest {
                 try (proxy) {
                     var network = QUICK.through(proxy(proxy)).login(address, LOGIN);
                     assertEquals("content", read(network, address));
-                    assertEquals("CONNECT site.test:443 HTTP/1.1", proxy.requests.get(0).line());
+                    assertEquals(
+                            "CONNECT site.test:443 HTTP/1.1",
+                            proxy.requests.get(0).line());
                     assertEquals(List.of(""), proxy.headers("authorization"));
                     var wrong = QUICK.through(proxy(proxy).password(Secret.of("wrong")));
                     refused(() -> read(wrong, address), "the proxy refuses the login");
@@ -100,7 +102,9 @@ class GetTest {
     void httpGoesThroughAProxyWithItsWholeAddress() throws Exception {
         try (var proxy = Site.http(request -> request.send(200, "content"))) {
             assertEquals("content", read(QUICK.through(proxy(proxy)), URI.create("http://site.test:81/a?b")));
-            assertEquals("GET http://site.test:81/a?b HTTP/1.1", proxy.requests.get(0).line());
+            assertEquals(
+                    "GET http://site.test:81/a?b HTTP/1.1",
+                    proxy.requests.get(0).line());
             assertEquals(List.of("site.test:81"), proxy.headers("host"));
             assertEquals(List.of(BASIC), proxy.headers("proxy-authorization"));
         }

@@ -84,14 +84,16 @@ class ImageCacheTest {
         var name = registry.name() + "/team/app:1";
         var pulled = cache(network).pull(name, BOTH);
         for (var each : BOTH) {
-            assertEquals(new Pulled(pulled.get(each).file(), name, index.images().get(each)), pulled.get(each));
+            assertEquals(
+                    new Pulled(pulled.get(each).file(), name, index.images().get(each)), pulled.get(each));
         }
         assertRead(pulled.get("amd64"), "x86_64");
         assertRead(pulled.get("arm64"), "aarch64");
         var time = Files.getLastModifiedTime(pulled.get("amd64").file());
         assertEquals(
                 time,
-                Files.getLastModifiedTime(cache(network).pull(name, AMD64).get("amd64").file()));
+                Files.getLastModifiedTime(
+                        cache(network).pull(name, AMD64).get("amd64").file()));
         var moved = registry.image("team/app", "1", false, "amd64");
         assertEquals(moved, cache(network).pull(name, AMD64).get("amd64").digest());
         assertEquals(List.of(), kept(folder.resolve("partial")));
@@ -123,7 +125,9 @@ class ImageCacheTest {
         for (var form : List.of("docker", "oci")) {
             var index = registry.index(form, "1", form.equals("docker"), "386", "arm", "amd64", "arm64", "s390x");
             for (var version : List.of(":1", ":1@" + index.digest())) {
-                all.add(cache(network).pull(registry.name() + "/" + form + version, List.of(own)).get(own));
+                all.add(cache(network)
+                        .pull(registry.name() + "/" + form + version, List.of(own))
+                        .get(own));
                 assertEquals(
                         version.contains("@") ? index.digest() : index.images().get(own),
                         all.get(all.size() - 1).digest());
@@ -137,16 +141,21 @@ class ImageCacheTest {
                 disabled_plugins = ["io.containerd.grpc.v1.cri", "io.containerd.internal.v1.opt", "io.containerd.nri.v1.nri"]
                 grpc.address = "HERE/sock"
                 plugins."io.containerd.transfer.v1.local".unpack_config = [{platform = "linux/OWN", snapshotter = "native"}]
-                """.replace("HERE", folder.toString()).replace("OWN", own));
+                """.replace("HERE", folder.toString())
+                .replace("OWN", own));
         var containerd = Registry.start(folder.resolve("log"), "containerd", "--config", config.toString());
         try {
             Registry.await(containerd, folder.resolve("log"), "(successfully booted)");
             for (var pulled : all) {
                 ctr(pulled.file(), "import", "-");
             }
-            var listed = ctr(config, "ls").lines().map(line -> line.split(" +", -1)).map(row -> row[0] + " " + row[2]);
+            var listed =
+                    ctr(config, "ls").lines().map(line -> line.split(" +", -1)).map(row -> row[0] + " " + row[2]);
             assertEquals(
-                    all.stream().map(each -> each.name() + " " + each.digest()).sorted().toList(),
+                    all.stream()
+                            .map(each -> each.name() + " " + each.digest())
+                            .sorted()
+                            .toList(),
                     listed.skip(1).sorted().toList());
         } finally {
             containerd.destroyForcibly().waitFor();
@@ -187,7 +196,8 @@ class ImageCacheTest {
     void aMirrorAtItsRateLimitIsPassedOver_throughAProxy_andNoPasswordIsAnArgument() throws Exception {
         var digest = registry.image("app", "1", true, "amd64");
         var commands = new CopyOnWriteArrayList<String>();
-        var limit = "{\"errors\":[{\"code\":\"TOOMANYREQUESTS\",\"message\":\"You have reached your pull rate limit.\"}]}";
+        var limit =
+                "{\"errors\":[{\"code\":\"TOOMANYREQUESTS\",\"message\":\"You have reached your pull rate limit.\"}]}";
         try (var mirror = Site.http(request -> request.send(
                         request.path().equals("/v2/") ? 200 : 429,
                         limit,
@@ -196,7 +206,8 @@ class ImageCacheTest {
                 var proxy = Site.http(request -> {
                     ProcessHandle.current()
                             .children()
-                            .forEach(child -> commands.add(child.info().commandLine().orElse("")));
+                            .forEach(child ->
+                                    commands.add(child.info().commandLine().orElse("")));
                     if (request.header("proxy-authorization").equals("Basic " + Get.basic("u", Secret.of("a@:b /+")))) {
                         request.tunnel(registry.port);
                     } else {
@@ -208,8 +219,11 @@ class ImageCacheTest {
             var mirrors = Map.of("site.test", List.of(mirror.at("").toString()));
             var pulled = new ImageCache(folder, through, mirrors, Watcher.NONE).pull("site.test/app:1", AMD64);
             assertEquals(digest, pulled.get("amd64").digest());
-            assertEquals(List.of(""), mirror.headers("authorization").stream().distinct().toList());
-            var skopeo = commands.stream().filter(line -> line.contains("site.test")).toList();
+            assertEquals(
+                    List.of(""),
+                    mirror.headers("authorization").stream().distinct().toList());
+            var skopeo =
+                    commands.stream().filter(line -> line.contains("site.test")).toList();
             assertFalse(skopeo.isEmpty());
             assertFalse(skopeo.toString().matches(".*(ss word|:b /|%40).*"), skopeo::toString);
             var wrong = through.through(login.password(Secret.of("hidden")));

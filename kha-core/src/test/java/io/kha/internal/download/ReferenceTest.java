@@ -15,13 +15,20 @@ class ReferenceTest {
     @Test
     void namesAreCompleted() {
         Map.of(
-                        "nginx", "docker.io/library/nginx:latest",
-                        "docker.io/nginx:1.28", "docker.io/library/nginx:1.28",
-                        "index.docker.io/a/b:1", "docker.io/a/b:1",
-                        "flannel/flannel:v1", "docker.io/flannel/flannel:v1",
-                        "localhost/a__b", "localhost/a__b:latest",
-                        "[::1]:5000/a/b/c:1", "[::1]:5000/a/b/c:1",
-                        "quay.io/a:1" + DIGEST, "quay.io/a" + DIGEST)
+                        "nginx",
+                        "docker.io/library/nginx:latest",
+                        "docker.io/nginx:1.28",
+                        "docker.io/library/nginx:1.28",
+                        "index.docker.io/a/b:1",
+                        "docker.io/a/b:1",
+                        "flannel/flannel:v1",
+                        "docker.io/flannel/flannel:v1",
+                        "localhost/a__b",
+                        "localhost/a__b:latest",
+                        "[::1]:5000/a/b/c:1",
+                        "[::1]:5000/a/b/c:1",
+                        "quay.io/a:1" + DIGEST,
+                        "quay.io/a" + DIGEST)
                 .forEach((given, full) -> assertEquals(full, Reference.of(given).toString()));
         for (var bad : List.of("", "-a", "a/../b", "A", "a:", "a@sha256:1", "https://a.io/b", "a b", "u:p@a.io/b")) {
             Downloading.refused(() -> Reference.of(bad), "is not the name of an image");

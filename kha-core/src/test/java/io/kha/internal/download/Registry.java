@@ -84,7 +84,8 @@ final class Registry implements AutoCloseable {
     Index index(String repository, String tag, boolean docker, String... architectures) throws IOException {
         var images = new TreeMap<String, String>();
         var entries = new ArrayList<String>();
-        for (var each : Stream.concat(Stream.of(architectures), Stream.of("unknown")).toList()) {
+        for (var each :
+                Stream.concat(Stream.of(architectures), Stream.of("unknown")).toList()) {
             var image = image(repository, tag + "-" + each, docker, each);
             images.put(each, image);
             var platform = ",\"platform\":{\"os\":\"%s\",\"architecture\":\"%s\"}}"
@@ -110,8 +111,9 @@ final class Registry implements AutoCloseable {
                 docker ? "docker.image.rootfs.diff.tar.gzip" : "oci.image.layer.v1.tar+gzip",
                 blob(repository, "_layers", packed.toByteArray()));
         var content = "\"sha256:" + Disk.sha256(plain.toByteArray()) + "\"";
-        var config = "{\"os\":\"linux\",\"architecture\":\"%s\",\"config\":{},\"rootfs\":{\"type\":\"layers\",\"diff_ids\":%s}}"
-                .formatted(architecture, List.of(content, content));
+        var config =
+                "{\"os\":\"linux\",\"architecture\":\"%s\",\"config\":{},\"rootfs\":{\"type\":\"layers\",\"diff_ids\":%s}}"
+                        .formatted(architecture, List.of(content, content));
         var manifest = "{\"schemaVersion\":2,\n \"mediaType\":\"application/vnd.%s\",\"config\":%s,\"layers\":%s}\n"
                 .formatted(
                         manifestType(docker),
@@ -152,7 +154,9 @@ final class Registry implements AutoCloseable {
 
     private void link(String place, String digest) throws IOException {
         Files.writeString(
-                Files.createDirectories(storage.resolve("repositories/" + place)).resolve("link"), digest);
+                Files.createDirectories(storage.resolve("repositories/" + place))
+                        .resolve("link"),
+                digest);
     }
 
     @Override
