@@ -33,7 +33,7 @@ final class Adopt extends Subcommand {
         }
         try (var kha = Kha.over(terminal().hosts().apply(login, terminal().environment()))) {
             var cluster = kha.adopt(Host.of(master).port(port));
-            cluster.warnings().forEach(terminal().err()::println);
+            cluster.warnings().forEach(warning -> terminal().err().println(Remedies.inOptions(warning.toString())));
             Files.writeString(file, Definition.toYaml(cluster), StandardOpenOption.CREATE_NEW);
         }
         terminal().out().println("Wrote " + file + ". Read it, then run kha plan.");

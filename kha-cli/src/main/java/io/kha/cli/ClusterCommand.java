@@ -2,7 +2,6 @@ package io.kha.cli;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Cluster;
-import io.kha.Definition;
 import io.kha.Kha;
 import io.kha.RunEvent;
 import io.kha.testing.SimulatedFleet;
@@ -68,7 +67,7 @@ abstract class ClusterCommand extends Subcommand {
     @Override
     public final Integer call() throws IOException {
         checkOptions();
-        var cluster = Definition.read(file);
+        var cluster = definition();
         var hosts = simulated
                 ? SimulatedFleet.of(cluster)
                 : terminal().hosts().apply(login, terminal().environment());
@@ -79,7 +78,11 @@ abstract class ClusterCommand extends Subcommand {
                 terminal().err().println("Building " + cluster.name() + " on simulated hosts first.");
                 kha.apply(kha.plan(cluster)).orThrow();
             }
-            return run(kha, cluster);
+            int exit = run(kha, cluster);
+            if (simulated) {
+                terminal().err().println("The hosts were simulated, and are gone now. No real host was contacted.");
+            }
+            return exit;
         }
     }
 

@@ -1,6 +1,5 @@
 package io.kha.cli;
 
-import io.kha.Definition;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -14,7 +13,7 @@ final class HostKeys extends Subcommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        var unknown = login.ssh(terminal().environment()).unknownHostKeys(Definition.read(file));
+        var unknown = login.ssh(terminal().environment()).unknownHostKeys(definition());
         unknown.forEach((address, key) -> terminal().out().println(address + " " + key));
         terminal().err().println(unknown.isEmpty() ? "The keys of all hosts are known." : """
 

@@ -3,6 +3,7 @@ package io.kha.cli;
 import io.kha.Definition;
 import io.kha.Etcd;
 import io.kha.Inventory;
+import io.kha.KhaException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,6 +27,9 @@ final class Init extends Subcommand {
 
     @Override
     public Integer call() throws IOException {
+        if (Files.exists(file)) {
+            throw new KhaException(file + " exists, and kha does not overwrite it: name another file with --file");
+        }
         var text = resource("cluster.yaml");
         if (inventory != null) {
             var found = Inventory.read(inventory);
@@ -40,7 +44,7 @@ final class Init extends Subcommand {
                 .out()
                 .println("Wrote " + file
                         + (inventory == null
-                                ? ". Put your hosts and networks into it, then run kha plan."
+                                ? ". Put your hosts and networks into it, then run kha plan.\nTo try it as it is, run kha apply --simulated."
                                 : ". Check its name, version and network, then run kha plan --inventory " + inventory));
         return Main.DONE;
     }

@@ -24,6 +24,6 @@ final class Remedies {
             // A status wraps its lines.
             said = said.replaceAll(Pattern.quote(each.getKey()).replace(" ", "\\E\\s+\\Q"), each.getValue());
         }
-        return said;
+        return JavaCalls.replaced(said);
     }
 }

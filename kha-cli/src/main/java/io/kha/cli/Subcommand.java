@@ -1,5 +1,9 @@
 package io.kha.cli;
 
+import io.kha.Cluster;
+import io.kha.Definition;
+import io.kha.KhaException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -19,6 +23,14 @@ abstract class Subcommand implements Callable<Integer> {
     final Subcommand in(Terminal given) {
         terminal = given;
         return this;
+    }
+
+    final Cluster definition() {
+        if (Files.notExists(file)) {
+            throw new KhaException(
+                    "no such file: " + file + ". kha init writes a definition, and --file names one that you have.");
+        }
+        return Definition.read(file);
     }
 
     final Terminal terminal() {

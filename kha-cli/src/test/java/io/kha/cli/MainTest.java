@@ -125,7 +125,7 @@ class MainTest {
     @Test
     void mistakesEndWithOneAndAMessage() throws IOException {
         kha(1, "").says("Commands:", "Exit codes");
-        kha(1, "plan").says("no such file");
+        kha(1, "plan").says("no such file", "kha init");
         kha(0, "init");
         kha(1, "init").says("does not overwrite");
         kha(1, "aply").says("Did you mean", "apply");
