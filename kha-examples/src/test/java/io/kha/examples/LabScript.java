@@ -3,6 +3,7 @@ package io.kha.examples;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The script {@code lab}: power cuts, cables, and commands on the hosts as root. Tests run in the folder of this module. */
 final class LabScript {
@@ -37,6 +38,21 @@ final class LabScript {
     /** Gives all hosts coreutils and a sudo that are written in Rust. */
     void rust() {
         run("rust");
+    }
+
+    /** Takes the container runtime off all hosts. */
+    void strip() {
+        run("strip");
+    }
+
+    /** Puts releases on the site and into the registry, unless they are there. */
+    void fillSite(String... releases) {
+        run(Stream.concat(Stream.of("site", "fill"), Stream.of(releases)).toArray(String[]::new));
+    }
+
+    /** Switches the site and the registry {@code on} or {@code off}. */
+    String site(String state) {
+        return run("site", state);
     }
 
     /** A shell's command line on a host. */
