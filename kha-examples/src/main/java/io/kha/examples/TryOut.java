@@ -6,8 +6,6 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
 import io.kha.Kha;
-import io.kha.Programs;
-import io.kha.Progress;
 import io.kha.testing.SimulatedFleet;
 
 class TryOut {
@@ -17,12 +15,11 @@ class TryOut {
                 .masters("10.0.0.11", "10.0.0.12", "10.0.0.13")
                 .workers("10.0.0.21", "10.0.0.22")
                 .endpoint(Endpoint.vip("10.0.0.10"))
-                .network(Cni.flannel("10.244.0.0/16"))
-                .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+                .network(Cni.flannel("10.244.0.0/16")));
         try (var kha = Kha.over(SimulatedFleet.of(cluster))) {
             var plan = kha.plan(cluster);
-            System.out.print(plan.diff());
-            kha.apply(plan, Progress.console()).orThrow();
+            System.out.print(plan.summary());
+            kha.apply(plan).orThrow();
             System.out.println(kha.verify(cluster).orThrow());
         }
     }

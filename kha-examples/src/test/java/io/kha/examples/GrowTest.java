@@ -9,7 +9,6 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Kha;
 import io.kha.Outcome;
-import io.kha.Programs;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Op;
@@ -19,8 +18,7 @@ class GrowTest {
     private final Cluster small = Cluster.of("test", c -> c.kubernetes("1.36.2")
             .masters("10.0.0.11")
             .workers("10.0.0.21")
-            .network(Cni.flannel("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+            .network(Cni.flannel("10.244.0.0/16")));
     private final Cluster grown = small.with(c -> c.workers("10.0.0.21", "10.0.0.22"));
     private final SimulatedFleet fleet = SimulatedFleet.of(grown); // every host that will be needed
 

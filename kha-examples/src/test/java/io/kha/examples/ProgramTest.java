@@ -10,7 +10,6 @@ import io.kha.Cni;
 import io.kha.Endpoint;
 import io.kha.Kha;
 import io.kha.Outcome;
-import io.kha.Programs;
 import io.kha.k8s.ClusterClient;
 import io.kha.testing.Fault;
 import io.kha.testing.Killed;
@@ -29,8 +28,7 @@ class ProgramTest {
     private final Cluster cluster = Cluster.of("test", c -> c.kubernetes("1.36.2")
             .masters("10.0.0.11", "10.0.0.12", "10.0.0.13")
             .endpoint(Endpoint.vip("10.0.0.10"))
-            .network(Cni.flannel("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+            .network(Cni.flannel("10.244.0.0/16")));
     private final SimulatedFleet fleet = SimulatedFleet.of(cluster);
 
     @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cluster;
+import io.kha.Definition;
 import io.kha.Hosts;
 import io.kha.InvalidClusterException;
 import io.kha.Kha;
@@ -172,6 +173,22 @@ class ReadmeTest {
         var thrown = Assertions.assertThrows(InvalidClusterException.class, () -> PlanFromFile.plan(wrong));
         var shown = thrown.getMessage().replace(folder + "/", "").indent(4);
         assertTrue(page.contains(shown), shown);
+    }
+
+    @Test
+    void tutorial_hasValidDefinitions(@TempDir Path folder) throws IOException {
+        var versions = new ArrayList<String>();
+        for (var action : Tutorial.actions(Tutorial.page())) {
+            if (action instanceof Tutorial.Write write) {
+                var file = Files.writeString(folder.resolve(write.file()), write.text());
+                if (write.file().equals(Tutorial.DEFINITION)) {
+                    var cluster = Definition.read(file);
+                    assertEquals(List.of(), cluster.warnings());
+                    versions.add(cluster.kubernetes().toString());
+                }
+            }
+        }
+        assertEquals(List.of("1.35.8", "1.35.8", "1.36.4"), versions);
     }
 
     @Test
