@@ -157,7 +157,7 @@ lab_strip() {
             rm -rf /etc/containerd /run/containerd /var/lib/containerd/* /usr/lib/systemd/system/containerd.service; systemctl daemon-reload' </dev/null
         # shellcheck disable=SC2016  # for the node's shell
         sed 's|^real=.*|real=$(PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin; command -v runc)|' "$lab_home/files/runc" |
-            node_ssh "$node" 'install -D /dev/stdin /usr/lib/kha-lab/bin/runc &&
+            node_ssh "$node" 'mkdir -p /usr/lib/kha-lab/bin && cat >/usr/lib/kha-lab/bin/runc && chmod +x /usr/lib/kha-lab/bin/runc &&
                 systemctl set-environment PATH=/usr/lib/kha-lab/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
     done
 }
