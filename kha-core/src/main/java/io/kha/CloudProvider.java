@@ -2,6 +2,7 @@ package io.kha;
 
 import io.kha.internal.model.Given;
 import io.kha.internal.model.GivenManifest;
+import io.kha.internal.model.LateManifest;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -9,17 +10,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * A cloud whose controller, the cloud-controller-manager, initializes the nodes. Until it has, a node takes no ordinary pods. Immutable:
  * every setter returns a new value. Values are checked when a {@link Cluster} is built.
  */
 public final class CloudProvider {
-    private final Optional<GivenManifest> controller;
+    private final Optional<LateManifest> controller;
     private final Optional<Chart> chart;
     private final Map<String, String> providerIds;
 
-    private CloudProvider(Optional<GivenManifest> controller, Optional<Chart> chart, Map<String, String> providerIds) {
+    private CloudProvider(Optional<LateManifest> controller, Optional<Chart> chart, Map<String, String> providerIds) {
         this.chart = chart;
         this.controller = controller;
         this.providerIds = providerIds;
@@ -38,17 +40,23 @@ public final class CloudProvider {
      * building the cluster fails with the reason.
      */
     public CloudProvider controller(Path manifest) {
-        return new CloudProvider(Optional.of(GivenManifest.read(manifest)), Optional.empty(), providerIds);
+        return new CloudProvider(
+                Optional.of(LateManifest.of(GivenManifest.read(manifest))), Optional.empty(), providerIds);
     }
 
-    /** The same with a manifest that is downloaded now, to this machine, from an http or https URL. */
+    /** The same with a manifest from an http or https URL, which this machine downloads once, when a cluster with it is built. */
     public CloudProvider controller(URI manifest) {
-        return new CloudProvider(Optional.of(GivenManifest.download(manifest)), Optional.empty(), providerIds);
+        return new CloudProvider(Optional.of(LateManifest.at(manifest)), Optional.empty(), providerIds);
     }
 
     /** The same with the text of a manifest. */
     public CloudProvider controller(String manifest) {
-        return new CloudProvider(Optional.of(GivenManifest.of(manifest)), Optional.empty(), providerIds);
+        return new CloudProvider(
+                Optional.of(LateManifest.of(GivenManifest.of(manifest))), Optional.empty(), providerIds);
+    }
+
+    CloudProvider withManifest(UnaryOperator<LateManifest> change) {
+        return new CloudProvider(controller.map(change), chart, providerIds);
     }
 
     /** The same with a chart in place of a manifest. The cluster needs {@link Addons#helm(Path)}. */
@@ -70,7 +78,7 @@ public final class CloudProvider {
 
     /** The text of the controller's manifest; empty if the controller is a chart, or if the caller installs it. */
     public Optional<String> controller() {
-        return controller.map(GivenManifest::text);
+        return controller.map(LateManifest::text);
     }
 
     /** The controller's chart; empty if there is none. */
@@ -80,12 +88,12 @@ public final class CloudProvider {
 
     /** The file or the URL that the controller's manifest was read from; empty if there is none. */
     public String controllerSource() {
-        return controller.map(GivenManifest::source).orElse("");
+        return controller.map(LateManifest::source).orElse("");
     }
 
     /** Why the controller's manifest could not be read; empty if it could, and always empty in a {@link Cluster}. */
     public String trouble() {
-        return controller.map(GivenManifest::trouble).orElse("");
+        return controller.map(LateManifest::trouble).orElse("");
     }
 
     /** The provider ids by the names of their hosts. The default is none. */

@@ -504,6 +504,7 @@ public final class Cluster {
 
         /** Returns the settings so far, which may be invalid. */
         Draft draft() {
+            BundledManifests.put(values);
             return values.draft();
         }
     }

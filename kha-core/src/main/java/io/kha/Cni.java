@@ -3,12 +3,14 @@ package io.kha;
 import io.kha.internal.model.Given;
 import io.kha.internal.model.GivenManifest;
 import io.kha.internal.model.Ip;
+import io.kha.internal.model.LateManifest;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.UnaryOperator;
 
 /** The pods' network. Immutable: every setter returns a new value. Values are checked when a {@link Cluster} is built. */
 public final class Cni {
@@ -28,7 +30,7 @@ public final class Cni {
     private final Optional<String> image;
     private final Optional<String> pluginImage;
     private final String backend;
-    private final Optional<GivenManifest> manifest;
+    private final Optional<LateManifest> manifest;
     private final Optional<Chart> chart;
 
     private Cni(
@@ -38,7 +40,7 @@ public final class Cni {
             Optional<String> image,
             Optional<String> pluginImage,
             String backend,
-            Optional<GivenManifest> manifest,
+            Optional<LateManifest> manifest,
             Optional<Chart> chart) {
         this.kind = kind;
         this.podSubnet = podSubnet.strip();
@@ -63,11 +65,11 @@ public final class Cni {
                 Optional.empty());
     }
 
-    private static Cni of(String podSubnet, GivenManifest manifest) {
+    private static Cni of(String podSubnet, LateManifest manifest) {
         return of(podSubnet, Optional.of(manifest), Optional.empty());
     }
 
-    private static Cni of(String podSubnet, Optional<GivenManifest> manifest, Optional<Chart> chart) {
+    private static Cni of(String podSubnet, Optional<LateManifest> manifest, Optional<Chart> chart) {
         var none = of(Kind.NONE, podSubnet);
         return new Cni(
                 none.kind,
@@ -119,22 +121,22 @@ public final class Cni {
      * @param manifest a file in YAML
      */
     public static Cni manifest(String podSubnet, Path manifest) {
-        return of(podSubnet, GivenManifest.read(manifest));
+        return of(podSubnet, LateManifest.of(GivenManifest.read(manifest)));
     }
 
     /**
-     * The same with a manifest that is downloaded now, to this machine. What a plan shows is applied, whatever the URL has later; a later
+     * The same with a manifest that this machine downloads once, when a cluster with it is built. What a plan shows is applied, whatever the URL has later; a later
      * plan shows the difference. Name a version in the URL.
      *
      * @param manifest an http or https URL
      */
     public static Cni manifest(String podSubnet, URI manifest) {
-        return of(podSubnet, GivenManifest.download(manifest));
+        return of(podSubnet, LateManifest.at(manifest));
     }
 
     /** The same with the text of a manifest. */
     public static Cni manifest(String podSubnet, String manifest) {
-        return of(podSubnet, GivenManifest.of(manifest));
+        return of(podSubnet, LateManifest.of(GivenManifest.of(manifest)));
     }
 
     /**
@@ -145,6 +147,10 @@ public final class Cni {
      */
     public static Cni chart(String podSubnet, Chart chart) {
         return of(podSubnet, Optional.empty(), Optional.of(Objects.requireNonNull(chart, "chart")));
+    }
+
+    Cni withManifest(UnaryOperator<LateManifest> change) {
+        return new Cni(kind, podSubnet, nodePrefix, image, pluginImage, backend, manifest.map(change), chart);
     }
 
     /** Sets the network of the pods in CIDR form. */
@@ -233,7 +239,7 @@ public final class Cni {
 
     /** The text of the manifest as it was given; empty if the network is not a manifest's. */
     public Optional<String> manifest() {
-        return manifest.map(GivenManifest::text);
+        return manifest.map(LateManifest::text);
     }
 
     /** The chart of the network; empty if the network is not a chart's. */
@@ -243,12 +249,12 @@ public final class Cni {
 
     /** The file or the URL that the manifest was read from; empty if there is none. */
     public String manifestSource() {
-        return manifest.map(GivenManifest::source).orElse("");
+        return manifest.map(LateManifest::source).orElse("");
     }
 
     /** Why the manifest could not be read; empty if it could, and always empty in a {@link Cluster}. */
     public String trouble() {
-        return manifest.map(GivenManifest::trouble).orElse("");
+        return manifest.map(LateManifest::trouble).orElse("");
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.kha;
 
 import io.kha.internal.model.Given;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -30,6 +31,7 @@ public final class Downloads {
         Optional<HttpProxy> proxy = Optional.empty();
         Map<String, String> versions = Map.of();
         Map<String, String> digests = Map.of();
+        Optional<Path> bundle = Optional.empty();
 
         Values copy() {
             var copy = new Values();
@@ -40,11 +42,12 @@ public final class Downloads {
             copy.proxy = proxy;
             copy.versions = versions;
             copy.digests = digests;
+            copy.bundle = bundle;
             return copy;
         }
 
         List<Object> all() {
-            return List.of(mirror, sites, user, password, proxy, versions, digests);
+            return List.of(mirror, sites, user, password, proxy, versions, digests, bundle);
         }
     }
 
@@ -123,6 +126,14 @@ public final class Downloads {
         return with(v -> v.digests = plus(v.digests, name, plain));
     }
 
+    /**
+     * Takes programs, images, charts and the manifests of URLs from a {@link Bundle}, and downloads nothing. The file has to exist only for
+     * plans and applies, so the same definition can write it.
+     */
+    public Downloads bundle(Path file) {
+        return with(v -> v.bundle = Optional.of(Objects.requireNonNull(file, "bundle")));
+    }
+
     private static Map<String, String> plus(Map<String, String> map, String key, String value) {
         var all = new TreeMap<>(map);
         all.put(key, value);
@@ -164,6 +175,11 @@ public final class Downloads {
         return values.digests;
     }
 
+    /** The bundle that takes the place of all sites; empty if none is set. */
+    public Optional<Path> bundle() {
+        return values.bundle;
+    }
+
     @Override
     public boolean equals(Object o) {
         return o instanceof Downloads other && values.all().equals(other.values.all());
@@ -176,6 +192,9 @@ public final class Downloads {
 
     @Override
     public String toString() {
+        if (bundle().isPresent()) {
+            return "downloads from the bundle " + bundle().get();
+        }
         // an address that was not checked yet may have a password
         return "downloads from "
                 + mirror().map(address -> address.substring(address.lastIndexOf('@') + 1))

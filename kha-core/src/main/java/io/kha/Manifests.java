@@ -2,22 +2,24 @@ package io.kha;
 
 import io.kha.internal.model.Given;
 import io.kha.internal.model.GivenManifest;
+import io.kha.internal.model.LateManifest;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 
 /** An add-on that consists of Kubernetes objects in YAML or JSON. Immutable. Values are checked when a {@link Cluster} is built. */
 public final class Manifests extends Addon {
     private final String name;
-    private final GivenManifest given;
+    private final LateManifest given;
     private final Duration timeout;
 
-    private Manifests(String name, GivenManifest given) {
+    private Manifests(String name, LateManifest given) {
         this(name, given, Duration.ofMinutes(10));
     }
 
-    private Manifests(String name, GivenManifest given, Duration timeout) {
+    private Manifests(String name, LateManifest given, Duration timeout) {
         this.timeout = Objects.requireNonNull(timeout, "timeout");
         this.name = Given.word("name", name);
         this.given = given;
@@ -30,17 +32,21 @@ public final class Manifests extends Addon {
      * @param name an RFC 1123 label of at most 53 characters
      */
     public static Manifests of(String name, Path fileOrFolder) {
-        return new Manifests(name, GivenManifest.readAll(fileOrFolder));
+        return new Manifests(name, LateManifest.of(GivenManifest.readAll(fileOrFolder)));
     }
 
-    /** The same with a manifest that is downloaded now, to this machine, from an http or https URL. */
+    /** The same with a manifest from an http or https URL, which this machine downloads once, when a cluster with it is built. */
     public static Manifests of(String name, URI manifest) {
-        return new Manifests(name, GivenManifest.download(manifest));
+        return new Manifests(name, LateManifest.at(manifest));
     }
 
     /** The same with the text of a manifest. */
     public static Manifests of(String name, String manifest) {
-        return new Manifests(name, GivenManifest.of(manifest));
+        return new Manifests(name, LateManifest.of(GivenManifest.of(manifest)));
+    }
+
+    Manifests withManifest(UnaryOperator<LateManifest> change) {
+        return new Manifests(name, change.apply(given), timeout);
     }
 
     /** Sets the name. */

@@ -4,6 +4,7 @@ import io.kha.Cancellation;
 import java.io.PrintStream;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Turns Ctrl-C and SIGTERM into a cancellation, and keeps the JVM alive until the work has stopped and said where. */
 final class Interruption {
@@ -11,18 +12,29 @@ final class Interruption {
 
     static <T> T cancels(PrintStream err, Function<Cancellation, T> work) {
         var cancellation = Cancellation.create();
+        Runnable stop = () -> {
+            err.println("\nStopping: what is running on the hosts ends first. Run the same command again to go on.");
+            cancellation.cancel();
+        };
+        return stoppedBy(stop, () -> work.apply(cancellation));
+    }
+
+    /** For work on this machine, which removes its unfinished file when it is interrupted. */
+    static <T> T interrupts(Supplier<T> work) {
+        return stoppedBy(Thread.currentThread()::interrupt, work);
+    }
+
+    private static <T> T stoppedBy(Runnable stop, Supplier<T> work) {
         var ended = new CompletableFuture<Boolean>();
         // The hook stays, because one cannot be removed once the JVM is stopping.
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             if (!ended.isDone()) {
-                err.println(
-                        "\nStopping: what is running on the hosts ends first. Run the same command again to go on.");
-                cancellation.cancel();
+                stop.run();
                 ended.join();
             }
         }));
         try {
-            return work.apply(cancellation);
+            return work.get();
         } finally {
             ended.complete(true);
         }

@@ -53,6 +53,7 @@ public final class Main {
         Stream.of(
                         new Init(),
                         new HostKeys(),
+                        new BundleCommand(),
                         new PlanCommand(),
                         new Apply(),
                         new Verify(),

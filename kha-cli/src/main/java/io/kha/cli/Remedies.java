@@ -6,6 +6,8 @@ import java.util.regex.Pattern;
 /** The library's remedies name its calls. This puts the command's options in place of those for logins and saved plans. */
 final class Remedies {
     private static final Map<String, String> OPTIONS = Map.of(
+            "with .image(..)", "with --image",
+            "with .helm(..)", "with --helm",
             "a .key(..), an .agent(..) or a .password(..)", "--key FILE, start an ssh-agent, or set KHA_SSH_PASSWORD",
             "with .passphrase(..)", "in KHA_SSH_PASSPHRASE",
             "with .key(..)", "with --key",

@@ -26,6 +26,9 @@ final class ReleaseSite implements AutoCloseable {
     /** With another text, Kubernetes' programs and their checksums change. */
     volatile String build = "";
 
+    /** Lines of shell in the place of kubeadm; empty for none. */
+    volatile String kubeadm = "";
+
     private final PlainServer server = new PlainServer(this::answer);
 
     ReleaseSite() throws IOException {}
@@ -69,6 +72,9 @@ final class ReleaseSite implements AutoCloseable {
         var version = found("\\d+\\.\\d+\\.\\d+", path);
         var architecture = found("a(md|rm)64", path);
         var name = path.substring(path.lastIndexOf('/') + 1);
+        if (name.equals("kubeadm") && !kubeadm.isEmpty()) {
+            return ("#!/bin/sh\n# v" + version + "\n" + kubeadm).getBytes(ISO_8859_1);
+        }
         var etcd = name.startsWith("etcd");
         var program = ("\177ELF\2\1" + "\0".repeat(12) + (char) (architecture.equals("arm64") ? 183 : 62) + "\0"
                         + (path.startsWith("dl.k8s.io") ? build : "")

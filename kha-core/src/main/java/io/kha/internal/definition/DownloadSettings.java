@@ -57,7 +57,14 @@ final class DownloadSettings {
                     "The SHA-256 of files, by their addresses at the projects' own sites. Default: the digest that kha knows, else that of the project's checksum file.",
                     new MapCodec<>(Scalars.TEXT, file -> Shown.plain(file) + ": " + DIGEST),
                     Downloads::digests,
-                    (downloads, digests) -> with(downloads, digests, Downloads::digest));
+                    (downloads, digests) -> with(downloads, digests, Downloads::digest))
+            .optional(
+                    "bundle",
+                    "prod.bundle",
+                    "A file that `kha bundle` has written. Programs, images, charts and the manifests of URLs then come from it.",
+                    Scalars.PATH,
+                    downloads -> downloads.bundle(),
+                    (downloads, file) -> downloads.bundle(file));
 
     private DownloadSettings() {}
 

@@ -3,10 +3,12 @@ package io.kha.internal.download;
 import io.kha.KhaException;
 import io.kha.internal.inventory.Tar;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * A folder of downloaded files that threads and processes share. It holds nothing open between calls, so there is nothing to close. Every
@@ -72,6 +74,46 @@ public final class DownloadCache {
             return new Fetched(file, sha256, wanted.checksums());
         } catch (IOException e) {
             throw store.unusable(Addresses.shown(wanted.address()), e);
+        }
+    }
+
+    /** Writes a file's content, and tells whether that had the digest which it is known by. */
+    public interface Origin {
+        boolean copy(OutputStream out) throws IOException;
+    }
+
+    /** Returns a file, which is taken from elsewhere on this machine unless the cache has it; empty if it is damaged there. */
+    public Optional<Fetched> take(String name, String sha256, long size, Origin origin) throws InterruptedException {
+        var file = file(name, sha256);
+        try {
+            Stop.check(watcher);
+            if (!store.isUntouched(file)) {
+                try (var lock = store.lock(sha256)) {
+                    if (!store.isUntouched(file) && !copied(origin, sha256, size, file)) {
+                        return Optional.empty();
+                    }
+                }
+            }
+            return Optional.of(new Fetched(file, sha256, Optional.empty()));
+        } catch (IOException e) {
+            throw store.unusable(String.valueOf(file.getFileName()), e);
+        }
+    }
+
+    private boolean copied(Origin origin, String sha256, long size, Path file) throws IOException {
+        var part = store.partial(sha256 + ".copy");
+        try {
+            try (var out = Files.newOutputStream(part)) {
+                Disk.requireRoom(part, size);
+                if (!origin.copy(out)) {
+                    return false;
+                }
+            }
+            Disk.publish(part, file);
+            store.checked(file, sha256);
+            return true;
+        } finally {
+            Files.deleteIfExists(part);
         }
     }
 
@@ -154,8 +196,11 @@ public final class DownloadCache {
     }
 
     private Path file(Wanted wanted, String sha256) {
-        var name = wanted.name().matches("\\w[\\w.+-]{0,200}") ? wanted.name() : "file";
-        return store.folder("files").resolve(sha256).resolve(name);
+        return file(wanted.name(), sha256);
+    }
+
+    private Path file(String name, String sha256) {
+        return store.folder("files").resolve(sha256).resolve(name.matches("\\w[\\w.+-]{0,200}") ? name : "file");
     }
 
     private Path checksumNote(Wanted wanted) {

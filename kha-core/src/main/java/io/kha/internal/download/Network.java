@@ -7,6 +7,8 @@ import io.kha.RegistryLogin;
 import io.kha.internal.model.Shown;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
@@ -61,6 +63,24 @@ public record Network(
 
     Duration pauseAfter(int attempt) {
         return pause.multipliedBy(1L << (attempt - 1));
+    }
+
+    /** The proxy as programs of Go take it from their environment, with its password. */
+    public Map<String, String> environment() {
+        return proxy.map(it -> Map.of(
+                        "HTTP_PROXY", url(it), "HTTPS_PROXY", url(it), "NO_PROXY", String.join(",", it.noProxy())))
+                .orElse(Map.of());
+    }
+
+    private static String url(HttpProxy proxy) {
+        var address = Network.address(proxy);
+        var password = proxy.password().map(secret -> ":" + escaped(secret.revealText()));
+        var login = proxy.user().map(user -> escaped(user) + password.orElse("") + "@");
+        return address.getScheme() + "://" + login.orElse("") + address.getRawAuthority();
+    }
+
+    private static String escaped(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
     Optional<RegistryLogin> loginFor(URI address) {

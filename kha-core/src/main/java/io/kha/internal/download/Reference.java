@@ -6,14 +6,15 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The name of an image, completed as {@code ParseDockerRef} of distribution/reference does: a digest wins over a tag. */
-record Reference(String registry, String repository, String tag, Optional<String> digest) {
+public record Reference(String registry, String repository, String tag, Optional<String> digest) {
     private static final String WORD = "[a-z0-9]++(?:(?:__|[._]|-++)[a-z0-9]++)*+";
     private static final Pattern REGISTRY =
             Pattern.compile("(?:[A-Za-z0-9][A-Za-z0-9.-]*+|\\[[\\p{XDigit}:]++])(?::\\d{1,5})?");
     private static final Pattern REST =
             Pattern.compile("(" + WORD + "(?:/" + WORD + ")*+)(?::(\\w[\\w.-]{0,127}))?(?:@(sha256:[0-9a-f]{64}))?");
 
-    static Reference of(String image) {
+    /** Throws a {@link KhaException} for what is no such name. */
+    public static Reference of(String image) {
         var first = image.substring(0, Math.max(0, image.indexOf('/')));
         var named = first.contains(".") || first.contains(":") || first.equals("localhost");
         var rest = REST.matcher(named ? image.substring(first.length() + 1) : image);

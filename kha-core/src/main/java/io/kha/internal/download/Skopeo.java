@@ -1,13 +1,11 @@
 package io.kha.internal.download;
 
-import io.kha.HttpProxy;
 import io.kha.KhaException;
 import io.kha.internal.inventory.TemporaryFolder;
 import io.kha.internal.model.Shown;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -16,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
@@ -137,11 +134,7 @@ final class Skopeo {
                 .redirectError(work.resolve("err").toFile());
         var environment = builder.environment();
         environment.keySet().removeIf(name -> name.toLowerCase(Locale.ROOT).matches("(https?|no|all)_proxy"));
-        network.proxy()
-                .ifPresent(proxy -> environment.putAll(Map.of(
-                        "HTTP_PROXY", url(proxy),
-                        "HTTPS_PROXY", url(proxy),
-                        "NO_PROXY", String.join(",", proxy.noProxy()))));
+        environment.putAll(network.environment());
         try {
             return builder.start();
         } catch (IOException e) {
@@ -151,17 +144,6 @@ final class Skopeo {
                             + " skopeo`, `dnf install skopeo` or `brew install skopeo`",
                     e);
         }
-    }
-
-    private static String url(HttpProxy proxy) {
-        var address = Network.address(proxy);
-        var password = proxy.password().map(secret -> ":" + escaped(secret.revealText()));
-        var login = proxy.user().map(user -> escaped(user) + password.orElse("") + "@");
-        return address.getScheme() + "://" + login.orElse("") + address.getRawAuthority();
-    }
-
-    private static String escaped(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
     private static long size(Path folder, long before) throws IOException {

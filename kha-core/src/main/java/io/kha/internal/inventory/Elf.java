@@ -50,6 +50,13 @@ public final class Elf {
                 .shortValue();
     }
 
+    /** Whether this machine may be able to start a file. Where it cannot start one for Linux, the JDK would have a shell read it. */
+    public static boolean mayRunHere(Path program) throws IOException {
+        var machine = of(program).machine();
+        var own = Path.of("/proc/self/exe");
+        return machine.isEmpty() || (Files.isReadable(own) && of(own).machine().equals(machine));
+    }
+
     /** Whether Linux can start the file: an ELF file or a script. */
     boolean isProgram() {
         return machine().isPresent() || head.length >= 2 && head[0] == '#' && head[1] == '!';

@@ -133,7 +133,8 @@ public final class InventoryReader implements AutoCloseable {
         return new Inventory(programs, machines(programs), List.of());
     }
 
-    Content.Local content(Path file) throws IOException {
+    /** A file with its size and digest. */
+    public Content.Local content(Path file) throws IOException {
         return cache.content(file);
     }
 

@@ -34,6 +34,14 @@ public final class Charts {
                 .toList();
     }
 
+    /** The arguments by which Helm finds a chart in its repository. */
+    public static List<String> remote(Chart chart) {
+        var version = "--version=" + chart.version();
+        return chart.repository().startsWith("oci://")
+                ? List.of(chart.repository() + "/" + chart.chart(), version)
+                : List.of(chart.chart(), "--repo=" + chart.repository(), version);
+    }
+
     /** All charts, in the order of their installation. */
     public static List<Chart> of(Cluster cluster) {
         return Lists.concat(

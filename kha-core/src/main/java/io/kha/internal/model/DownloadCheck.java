@@ -1,7 +1,11 @@
 package io.kha.internal.model;
 
+import io.kha.Addon;
+import io.kha.CloudProvider;
+import io.kha.Cni;
 import io.kha.Downloads;
 import io.kha.Secret;
+import java.nio.file.Files;
 import java.util.stream.Stream;
 
 /** Checks the settings of downloads. No message repeats what may be a password. */
@@ -31,10 +35,33 @@ final class DownloadCheck implements Check {
                         "name one of " + String.join(", ", Artifact.SITES));
             }
         });
+        downloads
+                .bundle()
+                .filter(Files::isDirectory)
+                .ifPresent(folder -> findings.error(
+                        WHERE + ".bundle",
+                        Shown.quoted(folder.toString()) + " is a folder",
+                        "name the bundle's file, also if it is still to be written"));
+        downloads
+                .bundle()
+                .filter(file -> !Files.exists(file) && lacksManifest(draft))
+                .ifPresent(file -> findings.error(
+                        WHERE + ".bundle",
+                        Shown.quoted(file.toString()) + " does not exist, so kha has asked the URLs of the manifests",
+                        "without Internet, copy the bundle there"));
         login(downloads, findings);
         downloads.proxy().ifPresent(proxy -> AccessCheck.proxy(WHERE + ".proxy", proxy, findings));
         downloads.versions().forEach((component, version) -> version(component, version, findings));
         downloads.digests().forEach((file, digest) -> digest(file, digest, findings));
+    }
+
+    private static boolean lacksManifest(Draft draft) {
+        return Stream.concat(
+                        Stream.concat(
+                                Stream.ofNullable(draft.network()).map(Cni::trouble),
+                                Stream.ofNullable(draft.cloudProvider()).map(CloudProvider::trouble)),
+                        draft.addons().all().stream().map(Addon::trouble))
+                .anyMatch(trouble -> trouble.startsWith("cannot download"));
     }
 
     private static void address(String where, String address, Findings findings) {

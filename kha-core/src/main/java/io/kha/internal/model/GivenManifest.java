@@ -1,6 +1,5 @@
 package io.kha.internal.model;
 
-import io.kha.CloudProvider;
 import io.kha.Cluster;
 import io.kha.Manifests;
 import java.io.IOException;
@@ -72,12 +71,25 @@ public record GivenManifest(String source, String text, String trouble) {
 
     /** The texts of all manifests that a definition gives: for its network, its cloud's controller and its add-ons. */
     public static Stream<String> textsOf(Cluster cluster) {
-        return Stream.concat(
-                Stream.of(cluster.network().manifest(), cluster.cloudProvider().flatMap(CloudProvider::controller))
-                        .flatMap(Optional::stream),
-                cluster.addons().all().stream()
-                        .filter(Manifests.class::isInstance)
-                        .map(addon -> ((Manifests) addon).text()));
+        return allOf(cluster).map(GivenManifest::text);
+    }
+
+    /** The same with their sources. */
+    public static Stream<GivenManifest> allOf(Cluster cluster) {
+        var network = cluster.network();
+        return Stream.of(
+                        network.manifest().map(text -> new GivenManifest(network.manifestSource(), text, "")).stream(),
+                        cluster.cloudProvider().stream().flatMap(cloud -> cloud.controller().stream()
+                                .map(text -> new GivenManifest(cloud.controllerSource(), text, ""))),
+                        cluster.addons().all().stream()
+                                .filter(Manifests.class::isInstance)
+                                .map(Manifests.class::cast)
+                                .map(addon -> new GivenManifest(addon.source(), addon.text(), "")))
+                .flatMap(some -> some);
+    }
+
+    public boolean isFromUrl() {
+        return source.matches("(?i)https?://.*");
     }
 
     /** Downloads one by http or https. */

@@ -2,10 +2,14 @@ package io.kha.internal.operations;
 
 import io.kha.Cancellation;
 import io.kha.Cluster;
+import io.kha.Downloads;
 import io.kha.Event;
 import io.kha.KhaException;
 import io.kha.Plan;
 import io.kha.RunEvent;
+import io.kha.internal.bundle.BundleSource;
+import io.kha.internal.download.DownloadCache;
+import io.kha.internal.download.Network;
 import io.kha.internal.download.Watcher;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.inventory.DownloadedPrograms;
@@ -24,6 +28,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +71,9 @@ public final class Inventories implements AutoCloseable {
         if (programs.artifacts().isEmpty()) {
             return programs.named();
         }
+        if (bundle(cluster).isPresent()) {
+            return bundled(cluster, programs, Watcher.NONE);
+        }
         var source = source(cluster, Watcher.NONE);
         return programs.with(atHand(cluster, programs, source), source);
     }
@@ -86,6 +94,9 @@ public final class Inventories implements AutoCloseable {
     public Inventory fetched(Cluster cluster, Consumer<? super Event> progress, Cancellation cancellation)
             throws InterruptedException {
         var programs = new DownloadedPrograms(reader, cluster);
+        if (bundle(cluster).isPresent()) {
+            return bundled(cluster, programs, watcher(cluster, progress, cancellation));
+        }
         return programs.artifacts().isEmpty()
                 ? programs.named()
                 : fetched(cluster, programs, source(cluster, watcher(cluster, progress, cancellation)));
@@ -103,6 +114,9 @@ public final class Inventories implements AutoCloseable {
         if (programs.artifacts().isEmpty()) {
             return planning.plan(programs.named());
         }
+        if (bundle(cluster).isPresent()) {
+            return planning.plan(bundled(cluster, programs, Watcher.NONE));
+        }
         var source = source(cluster, watcher(cluster, progress, Cancellation.create()));
         var files = atHand(cluster, programs, source);
         if (programs.artifacts().stream()
@@ -113,6 +127,19 @@ public final class Inventories implements AutoCloseable {
             }
         }
         return planning.plan(fetched(cluster, programs, source));
+    }
+
+    private static Optional<Path> bundle(Cluster cluster) {
+        return cluster.downloads().flatMap(Downloads::bundle);
+    }
+
+    /** For simulated hosts too, the bundle has to fit the definition. */
+    private Inventory bundled(Cluster cluster, DownloadedPrograms programs, Watcher watcher)
+            throws InterruptedException {
+        var file = bundle(cluster).orElseThrow();
+        return transport.needsDownloads()
+                ? BundleSource.inventory(file, cluster, programs, new DownloadCache(cache(), Network.direct(), watcher))
+                : programs.with(BundleSource.programs(file, cluster, programs), source(cluster, watcher));
     }
 
     private Watcher watcher(Cluster cluster, Consumer<? super Event> progress, Cancellation cancellation) {

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe;
 
 import io.kha.Cluster;
+import io.kha.Downloads;
 import io.kha.Host;
 import io.kha.PlannedStep;
 import io.kha.Problem;
@@ -99,7 +100,14 @@ public final class NeededFiles {
                 .filter(file -> !marks.containsKey(Artifacts.mark(file)))
                 .toList();
         if (!lacking.isEmpty()) {
-            problems.add(Problem.error(LACKING, "kha has not downloaded " + listed(lacking), "plan again"));
+            problems.add(
+                    fleet.cluster().downloads().flatMap(Downloads::bundle).isPresent()
+                            ? Problem.error(
+                                    "downloads.bundle",
+                                    "the hosts need files for " + lacking.get(0).architecture()
+                                            + ", which the bundle does not have",
+                                    "write a bundle for all of the hosts' architectures")
+                            : Problem.error(LACKING, "kha has not downloaded " + listed(lacking), "plan again"));
             return problems;
         }
         var sent = new HashSet<Content>();

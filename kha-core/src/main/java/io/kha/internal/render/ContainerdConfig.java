@@ -45,16 +45,16 @@ public final class ContainerdConfig {
         var text = cluster.images().mirrors().isEmpty() ? common : ContainerdRegistries.named(common);
         return cluster.images()
                 .repository()
-                .map(repository -> repository + "/" + pause(cluster))
+                .map(repository -> repository + "/" + pause(Release.of(cluster)))
                 .or(() -> archived.filter(PAUSE_IMAGE.asMatchPredicate()).findFirst())
                 .map(image -> text.replace("version = 2\n", "version = 2\n" + SECTION + "\"" + image + "\"\n"))
                 .orElse(text);
     }
 
     /** The name and tag of the image of the pods' sandbox. */
-    static String pause(Cluster cluster) {
-        var tag = PAUSE.floorEntry(cluster.kubernetes().minor());
-        return tag == null ? Release.of(cluster).pause() : "pause:" + tag.getValue();
+    public static String pause(Release release) {
+        var tag = PAUSE.floorEntry(release.version().minor());
+        return tag == null ? release.pause() : "pause:" + tag.getValue();
     }
 
     private static String text(boolean systemdCgroup) {

@@ -57,7 +57,8 @@ public final class NodeFlags {
             flags.set(Flanneld.isUsed(cluster) ? Map.of() : Map.of("network-plugin", "cni"));
             cluster.images()
                     .repository()
-                    .ifPresent(r -> flags.set("pod-infra-container-image", r + "/" + ContainerdConfig.pause(cluster)));
+                    .ifPresent(r -> flags.set(
+                            "pod-infra-container-image", r + "/" + ContainerdConfig.pause(Release.of(cluster))));
         } else { // from 1.27 on this socket is the default
             flags.before(24, "container-runtime", "remote")
                     .before(27, "container-runtime-endpoint", "unix:///run/containerd/containerd.sock");

@@ -119,11 +119,8 @@ final class ChartInstalled extends NamedStep {
 
     /** Sends the chart if it is on this machine, and returns the arguments by which Helm finds it. */
     private List<String> source(List<Op> ops, Fleet fleet) {
-        if (chart.path().isEmpty()) {
-            var version = "--version=" + chart.version();
-            return chart.repository().startsWith("oci://")
-                    ? List.of(chart.repository() + "/" + chart.chart(), version)
-                    : List.of(chart.chart(), "--repo=" + chart.repository(), version);
+        if (chart.path().isEmpty() && ChartState.archive(chart, fleet).isEmpty()) {
+            return Charts.remote(chart);
         }
         var archive = ChartState.archive(chart, fleet).orElseThrow();
         boolean folder = archive.path().toString().endsWith(Charts.PACKED_FOLDER);

@@ -30,7 +30,7 @@ final class ChartState {
 
     private ChartState() {}
 
-    /** The archive on this machine, or that of the folder; empty for a chart from a repository. */
+    /** The archive on this machine, or that of the folder; empty for a chart from a repository, unless a bundle has it. */
     static Optional<Content.Local> archive(Chart chart, Fleet fleet) {
         return Optional.ofNullable(fleet.inventory().programs().get(Charts.ARCHIVE + chart.name()));
     }

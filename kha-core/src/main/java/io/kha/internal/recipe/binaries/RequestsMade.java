@@ -30,6 +30,8 @@ import java.util.stream.Stream;
 
 /** Has each host make its keys and their certificate requests. A key stays, so a running program is not disturbed. */
 public final class RequestsMade extends NamedStep {
+    public static final String PACKAGE = "openssl";
+
     private RequestsMade() {
         super("binaries/requests", "the host has keys and certificate requests");
     }
@@ -52,7 +54,7 @@ public final class RequestsMade extends NamedStep {
         var reads = new ArrayList<>(UnitCertificates.signedReads(host, cluster));
         UnitCertificates.all(host, cluster).forEach(leaf -> reads.add(Read.text(path(leaf))));
         reads.addAll(OsRelease.READS);
-        reads.add(new Read.Package("openssl"));
+        reads.add(new Read.Package(PACKAGE));
         return reads;
     }
 
@@ -75,8 +77,8 @@ public final class RequestsMade extends NamedStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var ops = new ArrayList<Op>();
-        if (!Distribution.of(seen).has(seen, "openssl")) {
-            ops.add(Distribution.of(seen).install(List.of("openssl")));
+        if (!Distribution.of(seen).has(seen, PACKAGE)) {
+            ops.add(Distribution.of(seen).install(List.of(PACKAGE)));
         }
         var kind = fleet.cluster().binaries().orElseThrow().isEcdsa() ? "ecdsa" : "rsa";
         for (var leaf : UnitCertificates.all(seen.host(), fleet.cluster())) {

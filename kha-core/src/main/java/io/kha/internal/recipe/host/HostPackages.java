@@ -45,7 +45,8 @@ public final class HostPackages extends NamedStep {
         super("host/packages", "the distribution's packages are installed");
     }
 
-    private static Set<String> wanted(Host host, Cluster cluster) {
+    /** The packages of a host, as Debian calls them. */
+    public static Set<String> wanted(Host host, Cluster cluster) {
         var names = new TreeSet<String>();
         if (cluster.masters().contains(host) || cluster.workers().contains(host)) {
             names.addAll(List.of("conntrack", "ethtool", "iptables", "socat"));

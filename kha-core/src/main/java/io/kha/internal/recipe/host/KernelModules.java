@@ -23,6 +23,9 @@ import java.util.regex.Pattern;
 
 /** Loads the kernel modules for container networks and file systems, now and at each boot. */
 public final class KernelModules extends NamedStep {
+    /** Has br_netfilter in the RHEL family, where the kernel's own package does not. */
+    public static final String PACKAGE = "kernel-modules-extra";
+
     private static final Read.Command FILE_SYSTEMS = Read.command("cat", "/proc/filesystems");
     private static final Read.Sysctl BRIDGE = new Read.Sysctl("net.bridge.bridge-nf-call-iptables");
 
@@ -79,7 +82,7 @@ public final class KernelModules extends NamedStep {
         if (seen.get(BRIDGE).isEmpty()) { // the setting exists only with the module
             if (!seen.get(FOUND).ok() && Distribution.of(seen).isRedHat()) {
                 var release = CommandOutput.of(seen, RELEASE).strip();
-                ops.add(new Op.Install(Map.of("kernel-modules-extra", release), false, Op.Install.RPM));
+                ops.add(new Op.Install(Map.of(PACKAGE, release), false, Op.Install.RPM));
             }
             ops.add(new Op.LoadModule("br_netfilter"));
         }

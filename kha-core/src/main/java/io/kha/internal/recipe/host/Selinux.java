@@ -34,7 +34,7 @@ public final class Selinux extends NamedStep {
     /** Without httpd_setrlimit, each of nginx's workers can open only 1024 files: 500 connections. */
     private static final List<String> NEEDED = List.of("httpd_can_network_connect", "httpd_setrlimit");
 
-    private static final String TOOLS = "policycoreutils-python-utils";
+    public static final String TOOLS = "policycoreutils-python-utils";
 
     /** The ports that a web server may use in the family's policy. */
     private static final List<Integer> WEB = List.of(80, 81, 443, 488, 8008, 8009, 8443, 9000);

@@ -18,6 +18,8 @@ import java.util.List;
  * systemd-timesyncd by itself.
  */
 public final class TimeKept extends NamedStep {
+    public static final String PACKAGE = "chrony";
+
     private static final String CHRONY = "chronyd.service";
     private static final List<String> SERVICES = List.of(
             CHRONY, "ntpd.service", "ntpsec.service", "openntpd.service", "systemd-timesyncd.service", "ptp4l.service");
@@ -44,7 +46,7 @@ public final class TimeKept extends NamedStep {
         }
         var ops = new ArrayList<Op>();
         if (!seen.unit(CHRONY).exists()) {
-            ops.add(distribution.install(List.of("chrony")));
+            ops.add(distribution.install(List.of(PACKAGE)));
         }
         ops.add(new Op.Unit(CHRONY, Op.Unit.Action.START));
         ops.add(new Op.Unit(CHRONY, Op.Unit.Action.ENABLE)); // last, because it tells that all was done

@@ -29,6 +29,7 @@ public final class ImagesLoaded extends NamedStep {
     @Override
     public List<Read<?>> reads(Scope scope) {
         return scope.cluster().images().archives().isEmpty()
+                        && scope.inventory().archives().isEmpty()
                 ? List.of()
                 : Lists.with(Machine.reads(scope.inventory()), images(scope.cluster()));
     }

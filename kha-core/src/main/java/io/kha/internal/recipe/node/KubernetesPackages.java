@@ -12,6 +12,7 @@ import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.base.YumRepository;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -34,6 +35,9 @@ public final class KubernetesPackages extends NamedStep {
     static final String RPM_KEY = "/etc/pki/rpm-gpg/kha-kubernetes.asc";
     private static final List<String> HELD = List.of("kubeadm", "kubectl", "kubelet");
 
+    /** The held packages, and that of the CNI plugins. */
+    public static final List<String> ALL = Lists.with(HELD, "kubernetes-cni");
+
     public KubernetesPackages() {
         super("kubernetes/packages", "Kubernetes' packages are installed and held");
     }
@@ -48,8 +52,7 @@ public final class KubernetesPackages extends NamedStep {
         reads.addAll(Roles.reads());
         reads.addAll(OsRelease.READS);
         reads.addAll(List.of(Read.text(repository(scope.cluster()).path()), Read.text(RPM_KEY), SigningKeys.USUAL));
-        HELD.forEach(name -> reads.add(new Read.Package(name)));
-        reads.add(new Read.Package("kubernetes-cni"));
+        ALL.forEach(name -> reads.add(new Read.Package(name)));
         return reads;
     }
 

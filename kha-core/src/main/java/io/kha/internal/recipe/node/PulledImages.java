@@ -5,7 +5,6 @@ import io.kha.Nginx;
 import io.kha.Problem;
 import io.kha.internal.model.Balancer;
 import io.kha.internal.model.GivenManifest;
-import io.kha.internal.model.Release;
 import io.kha.internal.recipe.host.ImageNames;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.render.Flannel;
@@ -40,7 +39,7 @@ public final class PulledImages {
                 .flatMap(archive -> archive.images().stream())
                 .toList();
         var pulled = needed(fleet.cluster())
-                .filter(image -> given.stream().noneMatch(name -> is(name, image)))
+                .filter(image -> given.stream().noneMatch(name -> NeededImages.is(name, image)))
                 .collect(Collectors.joining(", "));
         return pulled.isEmpty()
                 ? List.of()
@@ -59,12 +58,6 @@ public final class PulledImages {
         }
     }
 
-    /** Whether an archive's image is the needed one. Only kubeadm knows the tags of coredns and pause. */
-    private static boolean is(String name, String image) {
-        var full = "/" + name.replace("-amd64:", ":"); // as images were called up to 1.11
-        return full.endsWith("/" + image) || !image.contains(":") && full.contains("/" + image + ":");
-    }
-
     /** The images that have public names, and whose registry has no mirror. Whoever sets another name has a place for the image. */
     private static Stream<String> needed(Cluster cluster) {
         var all = new ArrayList<String>();
@@ -72,19 +65,14 @@ public final class PulledImages {
         var mirrored = cluster.images().mirrors().keySet();
         if (cluster.images().repository().filter(r -> !PUBLIC.contains(r)).isEmpty()
                 && PUBLIC.stream().noneMatch(mirrored::contains)) {
-            if (cluster.binaries().isEmpty()) {
-                Stream.of("kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy")
-                        .filter(name -> !name.equals("kube-proxy")
-                                || cluster.serviceProxy().isKubeProxy()
-                                || !Release.of(cluster).notesSkippedAddons())
-                        .forEach(name -> all.add(name + ":v" + cluster.kubernetes()));
-                all.addAll(Release.of(cluster).dnsImages());
-            } else if (cluster.binaries()
-                    .filter(b -> b.hasDns() && b.dnsImage().isEmpty())
-                    .isPresent()) {
-                all.add("coredns");
-            }
-            all.add("pause");
+            all.addAll(NeededImages.ofKubeadm(cluster));
+            all.remove("etcd");
+            cluster.binaries().ifPresent(binaries -> {
+                if (binaries.hasDns() && binaries.dnsImage().isEmpty()) {
+                    all.add("coredns");
+                }
+                all.add("pause");
+            });
         }
         GivenManifest.textsOf(cluster).forEach(manifest -> IMAGE.matcher(manifest)
                 .results()

@@ -34,10 +34,10 @@ public final class ContainerdPlaced extends NamedStep {
     private static final String DROP_IN = DigestDropIn.path(SERVICE);
     private static final String UNIT_TEXT = Templates.text("containerd.service");
     private static final Read.File SELINUX = Read.text("/sys/fs/selinux/enforce");
-    private static final String AUTHORITIES = "ca-certificates";
+    public static final String AUTHORITIES = "ca-certificates";
 
     /** The policy for runtimes and containers, which containerd's packages bring. Files get their labels when they are written. */
-    private static final String POLICY = "container-selinux";
+    public static final String POLICY = "container-selinux";
 
     public ContainerdPlaced() {
         super("runtime/programs", "containerd and runc are installed");

@@ -63,11 +63,6 @@ public record ApiRelease(Version version) {
         return since(20);
     }
 
-    /** Whether EndpointSlices have the version v1. */
-    public boolean hasEndpointSlices() {
-        return since(21);
-    }
-
     /** Whether a container's hook can sleep without a program of the image. */
     public boolean hasSleepHook() {
         return since(30);

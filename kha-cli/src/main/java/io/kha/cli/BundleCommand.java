@@ -1,0 +1,104 @@
+package io.kha.cli;
+
+import io.kha.Bundle;
+import io.kha.Cluster;
+import io.kha.Definition;
+import io.kha.Downloads;
+import io.kha.KhaException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "bundle",
+        description = "Writes one file with the programs, images and charts for a site without Internet. Needs skopeo.",
+        footer = {
+            "%nExamples:",
+            "  kha bundle prod.bundle --arch amd64,arm64 --image example/shop:2.1",
+            "  kha bundle prod.bundle --check",
+            "%nThe definition then names the file:  downloads: {bundle: prod.bundle}"
+        })
+final class BundleCommand extends Subcommand {
+    @Parameters(
+            paramLabel = "BUNDLE",
+            arity = "0..1",
+            description = "The file to write. Default: the one that the definition names.")
+    private @Nullable Path target;
+
+    @Option(
+            names = "--arch",
+            paramLabel = "NAME",
+            split = ",",
+            description = "The hosts' architectures. Default: amd64.")
+    private List<String> architectures = new ArrayList<>();
+
+    @Option(names = "--image", paramLabel = "NAME", description = "Add an image that the definition does not show.")
+    private List<String> images = new ArrayList<>();
+
+    @Option(
+            names = "--without-image",
+            paramLabel = "NAME",
+            description = "Leave out an image, or with a * at the end all whose names begin so.")
+    private List<String> leftOut = new ArrayList<>();
+
+    @Option(
+            names = "--helm",
+            paramLabel = "FILE",
+            description =
+                    "A Helm that runs on this machine, for charts. Default: that for the masters, which runs only on Linux.")
+    private @Nullable Path helm;
+
+    @Mixin
+    private Cache cache = new Cache();
+
+    @Option(names = "--check", description = "Write nothing: check the digests in a bundle, and show what it has.")
+    private boolean check;
+
+    @Option(names = "--json", description = "Print the result as JSON, and all else to standard error.")
+    private boolean json;
+
+    @Override
+    public Integer call() {
+        var bundle = check ? checked() : written();
+        terminal().out().println((json ? bundle.toJson() : Remedies.inOptions(bundle.toString())).stripTrailing());
+        return Main.DONE;
+    }
+
+    private Bundle checked() {
+        if (helm != null || !architectures.isEmpty() || !images.isEmpty() || !leftOut.isEmpty()) {
+            throw new KhaException("--check writes nothing: leave out --arch, --image, --without-image and --helm");
+        }
+        return Bundle.read(target != null ? target : named(Definition.read(file)));
+    }
+
+    private Bundle written() {
+        var cluster = Definition.read(file);
+        var to = target != null ? target : named(cluster);
+        return Interruption.interrupts(() -> Bundle.write(cluster, to, this::options));
+    }
+
+    private Path named(Cluster cluster) {
+        return cluster.downloads()
+                .flatMap(Downloads::bundle)
+                .orElseThrow(
+                        () -> new KhaException(file + " names no bundle: give a file, as in kha bundle prod.bundle"));
+    }
+
+    private void options(Bundle.Options options) {
+        options.image(images.toArray(String[]::new))
+                .withoutImage(leftOut.toArray(String[]::new))
+                .downloadCache(cache.folder(terminal().environment()))
+                .listener(terminal().err()::println);
+        if (!architectures.isEmpty()) {
+            options.architectures(architectures.toArray(String[]::new));
+        }
+        if (helm != null) {
+            options.helm(helm);
+        }
+    }
+}

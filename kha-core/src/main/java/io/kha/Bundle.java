@@ -1,0 +1,183 @@
+package io.kha;
+
+import io.kha.internal.bundle.BundleFile;
+import io.kha.internal.bundle.BundleText;
+import io.kha.internal.bundle.Entry;
+import io.kha.internal.bundle.Index;
+import io.kha.internal.bundle.Wishes;
+import io.kha.internal.model.Given;
+import io.kha.internal.operations.BundleRun;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * One file with the programs, images, charts and manifests that a definition would download, for a site without Internet. There, {@link
+ * Downloads#bundle(Path)} builds and upgrades the cluster from it. Files that the definition names by their paths are not in it. Immutable.
+ *
+ * <pre>{@code
+ * System.out.print(Bundle.write(cluster, Path.of("prod.bundle"), o -> o.architectures("amd64", "arm64")));
+ * }</pre>
+ */
+public final class Bundle {
+    private final Path file;
+    private final Index index;
+
+    private Bundle(Path file, Index index) {
+        this.file = file;
+        this.index = index;
+    }
+
+    /** Writes a bundle for hosts with amd64. */
+    public static Bundle write(Cluster cluster, Path file) {
+        return write(cluster, file, options -> {});
+    }
+
+    /**
+     * Downloads what a definition needs, and writes it to a new file. No host is contacted. The definition may already name this file as its
+     * bundle. If the call fails, there is no file. Images need the program skopeo.
+     *
+     * @throws KhaException if the file exists or cannot be written, or with all that cannot be downloaded
+     * @throws InterruptedRunException if the thread is interrupted
+     */
+    public static Bundle write(Cluster cluster, Path file, Consumer<? super Options> say) {
+        Objects.requireNonNull(cluster, "cluster");
+        Objects.requireNonNull(file, "file");
+        var o = new Options();
+        say.accept(o);
+        var wishes = new Wishes(o.architectures, o.images, o.leftOut, o.helm, o.cache, o.listener);
+        return new Bundle(file, new Calls().run(() -> BundleRun.write(cluster, file, wishes)));
+    }
+
+    /**
+     * Reads a bundle, and checks the digests of all its files.
+     *
+     * @throws KhaException if the file is no bundle, is from a newer kha, or is damaged
+     */
+    public static Bundle read(Path file) {
+        try (var bundle = BundleFile.open(Objects.requireNonNull(file, "file"))) {
+            bundle.check();
+            return new Bundle(file, bundle.index());
+        }
+    }
+
+    /** The file. */
+    public Path file() {
+        return file;
+    }
+
+    /** The version of Kubernetes that it is for. */
+    public Version kubernetes() {
+        return index.kubernetes();
+    }
+
+    /** The architectures that it is for, such as {@code amd64}. */
+    public List<String> architectures() {
+        return index.architectures().stream().map(String::valueOf).toList();
+    }
+
+    /** Its programs, with their versions. */
+    public List<String> programs() {
+        return index.names(Entry.Kind.PROGRAM);
+    }
+
+    /** The full names of its images. */
+    public List<String> images() {
+        return index.names(Entry.Kind.IMAGE);
+    }
+
+    /** Its charts, each as {@code REPOSITORY/CHART VERSION}. */
+    public List<String> charts() {
+        return index.names(Entry.Kind.CHART);
+    }
+
+    /** The URLs of its manifests. */
+    public List<String> manifests() {
+        return index.names(Entry.Kind.MANIFEST);
+    }
+
+    /**
+     * The packages that hosts must have, or get from their distribution's repositories, for the families {@code debian} and {@code rhel}.
+     * Each package's name leads to the condition under which a host needs it; that is empty if the cluster needs it in any case.
+     */
+    public Map<String, Map<String, String>> packages() {
+        return index.packages();
+    }
+
+    /** What may still make the hosts ask a registry, such as a chart whose images are not known. */
+    public List<Problem> warnings() {
+        return index.warnings();
+    }
+
+    /** Returns its list of files with their digests, its packages and its warnings as JSON. */
+    public String toJson() {
+        return index.json();
+    }
+
+    /** Returns its content, the packages and the warnings, for a person. */
+    @Override
+    public String toString() {
+        return BundleText.of(file, index);
+    }
+
+    /** What goes into a bundle beyond the definition. Values are checked when it is written. Not thread-safe. */
+    public static final class Options {
+        private List<String> architectures = List.of("amd64");
+        private final List<String> images = new ArrayList<>();
+        private final List<String> leftOut = new ArrayList<>();
+        private Optional<Path> helm = Optional.empty();
+        private Optional<Path> cache = Optional.empty();
+        private Consumer<? super Event> listener = event -> {};
+
+        private Options() {}
+
+        /** Sets the architectures of the hosts: {@code amd64}, {@code arm64} or both. The default is amd64. */
+        public Options architectures(String... architectures) {
+            this.architectures = words("architectures", architectures);
+            return this;
+        }
+
+        /** Adds images that the definition does not show, such as those of your applications, or those that an operator starts. */
+        public Options image(String... names) {
+            images.addAll(words("image", names));
+            return this;
+        }
+
+        /**
+         * Leaves out images that the hosts get elsewhere, or never run.
+         *
+         * @param names names of images, or the beginnings of their full names with a {@code *}: {@code registry.example.org/*}
+         */
+        public Options withoutImage(String... names) {
+            leftOut.addAll(words("withoutImage", names));
+            return this;
+        }
+
+        /** Sets the Helm that downloads charts and finds their images. The default is that for the masters, which runs only on Linux. */
+        public Options helm(Path program) {
+            helm = Optional.of(Objects.requireNonNull(program, "helm"));
+            return this;
+        }
+
+        /** Sets the folder that keeps programs and images for the next bundle, as {@link Kha.Builder#downloadCache} does. The default is a temporary one. */
+        public Options downloadCache(Path folder) {
+            cache = Optional.of(Objects.requireNonNull(folder, "folder"));
+            return this;
+        }
+
+        /** Sets a listener for the progress of downloads, such as {@link Progress#console()}. */
+        public Options listener(Consumer<? super Event> listener) {
+            this.listener = Objects.requireNonNull(listener, "listener");
+            return this;
+        }
+
+        private static List<String> words(String setting, String[] given) {
+            return Given.list(setting, Arrays.asList(Objects.requireNonNull(given, setting)));
+        }
+    }
+}

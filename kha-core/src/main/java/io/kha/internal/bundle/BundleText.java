@@ -1,0 +1,50 @@
+package io.kha.internal.bundle;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** A bundle for a person. */
+public final class BundleText {
+    private BundleText() {}
+
+    public static String of(Path file, Index index) {
+        var text = new StringBuilder("The bundle " + file + " is for Kubernetes " + index.kubernetes() + " on "
+                + index.architectures().stream().map(String::valueOf).collect(Collectors.joining(" and "))
+                + ". Unpacked, it has " + mebibytes(index.entries()) + " MiB.\n");
+        for (var kind : Entry.Kind.values()) {
+            section(text, "Its " + kind + "s", index.names(kind));
+        }
+        section(text, "Images that were left out", index.leftOut());
+        index.packages()
+                .forEach((family, packages) -> section(
+                        text,
+                        "Packages that hosts of the " + (family.equals("rhel") ? "RHEL" : "Debian")
+                                + " family still need",
+                        byCondition(packages)));
+        section(text, "Warnings", index.warnings().stream().map(String::valueOf).toList());
+        return text.toString();
+    }
+
+    /** Rounded up. */
+    static long mebibytes(List<Entry> entries) {
+        return (entries.stream().mapToLong(Entry::size).sum() + (1 << 20) - 1) >> 20;
+    }
+
+    private static List<String> byCondition(Map<String, String> packages) {
+        var lines = new TreeMap<String, String>();
+        packages.forEach((name, condition) -> lines.merge(condition, name, (one, other) -> one + " " + other));
+        return lines.entrySet().stream()
+                .map(line -> line.getValue() + (line.getKey().isEmpty() ? "" : ", " + line.getKey()))
+                .toList();
+    }
+
+    private static void section(StringBuilder text, String title, List<String> lines) {
+        if (!lines.isEmpty()) {
+            text.append('\n').append(title).append(":\n");
+            lines.forEach(line -> text.append("  ").append(line).append('\n'));
+        }
+    }
+}

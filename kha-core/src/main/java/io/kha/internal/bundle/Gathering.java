@@ -1,0 +1,287 @@
+package io.kha.internal.bundle;
+
+import io.kha.Chart;
+import io.kha.Cluster;
+import io.kha.Downloads;
+import io.kha.KhaException;
+import io.kha.Problem;
+import io.kha.internal.download.ImageCache;
+import io.kha.internal.download.Network;
+import io.kha.internal.download.Watcher;
+import io.kha.internal.inventory.DownloadedPrograms;
+import io.kha.internal.inventory.InventoryReader;
+import io.kha.internal.inventory.ReleaseSites;
+import io.kha.internal.model.Architecture;
+import io.kha.internal.model.Artifact;
+import io.kha.internal.model.Artifacts;
+import io.kha.internal.model.Charts;
+import io.kha.internal.model.GivenManifest;
+import io.kha.internal.model.Release;
+import io.kha.internal.model.ReleaseFile;
+import io.kha.internal.model.Shown;
+import io.kha.internal.recipe.NeededPackages;
+import io.kha.internal.render.ContainerdConfig;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Downloads all that goes into a bundle. What fails does not stop the rest, so that one message has all problems. */
+public final class Gathering {
+    private final Cluster cluster;
+    private final Wishes wishes;
+    private final InventoryReader reader;
+    private final Path folder;
+    private final Network network;
+    private final ReleaseSites sites;
+    private final ImageCache registries;
+    private final DownloadedPrograms programs;
+
+    private final List<String> problems = new ArrayList<>();
+    private final List<Problem> warnings = new ArrayList<>();
+    private final Set<Entry> entries = new LinkedHashSet<>();
+    private final Map<String, Path> files = new HashMap<>();
+
+    /** By their full names, each with whether kubelets pull it even if they have it. A new containerd gets the first pause. */
+    private final Map<String, Boolean> images = new LinkedHashMap<>();
+
+    private final List<Architecture> architectures;
+    private final Needs needs;
+
+    /** What a bundle is written from: its list, and the files by their digests. */
+    public record Gathered(Index index, Map<String, Path> files) {}
+
+    private interface Part {
+        void get() throws IOException, InterruptedException;
+    }
+
+    /**
+     * Checks the options.
+     *
+     * @param cluster one that downloads
+     * @param folder a temporary one, which has to stay until the bundle is written
+     */
+    public Gathering(Cluster cluster, Wishes wishes, InventoryReader reader, Path folder, Watcher watcher) {
+        this.cluster = cluster;
+        this.wishes = wishes;
+        this.reader = reader;
+        this.folder = folder;
+        var downloads = cluster.downloads().orElseThrow();
+        var cache = wishes.cache().orElse(folder.resolve("downloads"));
+        this.network = network(cluster, downloads);
+        this.sites = new ReleaseSites(cache, downloads, watcher);
+        this.registries = new ImageCache(cache, network, cluster.images().mirrors(), watcher);
+        this.programs = new DownloadedPrograms(reader, cluster);
+        wishes.require();
+        this.architectures = Artifacts.ARCHITECTURES.stream()
+                .filter(each -> wishes.architectures().contains(each.toString()))
+                .toList();
+        this.needs = new Needs(
+                cluster,
+                programs.named(),
+                wishes.leftOut().stream()
+                        .map(name -> name.endsWith("*") ? name : Needs.full(name))
+                        .toList());
+    }
+
+    /** The proxy of this machine, and the logins that the hosts have for registries and their mirrors. */
+    private static Network network(Cluster cluster, Downloads downloads) {
+        var network = downloads.proxy().map(Network.direct()::through).orElse(Network.direct());
+        var servers = new ArrayList<URI>();
+        cluster.images().logins().keySet().forEach(registry -> servers.add(URI.create("https://" + registry)));
+        cluster.images().mirrors().values().forEach(mirrors -> mirrors.forEach(each -> servers.add(URI.create(each))));
+        for (var server : servers) {
+            var login = cluster.images().logins().get(server.getRawAuthority());
+            network = login == null ? network : network.login(server, login);
+        }
+        return network;
+    }
+
+    /**
+     * Downloads.
+     *
+     * @throws KhaException with all that could not be had
+     */
+    public Gathered all() throws IOException, InterruptedException {
+        for (var artifact : programs.artifacts()) {
+            for (var architecture : architectures) {
+                var file = ReleaseFile.of(cluster, artifact, architecture);
+                attempt(() -> program(file));
+            }
+        }
+        for (var manifest :
+                GivenManifest.allOf(cluster).filter(GivenManifest::isFromUrl).toList()) {
+            var file = Files.writeString(Files.createTempFile(folder, "manifest", ""), manifest.text());
+            add(Entry.Kind.MANIFEST, Entry.name(manifest.source()), "", file);
+        }
+        attempt(this::kubeadmImages);
+        needs.images().forEach(this::image);
+        wishes.images().forEach(name -> image(name, false));
+        attempt(this::charts);
+        for (var image : images.keySet()) {
+            if (needs.wants(image)) {
+                attempt(() -> pull(image));
+            }
+        }
+        Problems.requireNone("no bundle was written", problems);
+        previousPause();
+        warnOfPulls();
+        return new Gathered(
+                new Index(
+                        cluster.kubernetes(),
+                        architectures,
+                        List.copyOf(entries),
+                        needs.leftOut(),
+                        NeededPackages.byFamily(cluster),
+                        warnings),
+                files);
+    }
+
+    private void attempt(Part part) throws IOException, InterruptedException {
+        try {
+            part.get();
+        } catch (KhaException e) {
+            problems.add(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void add(Entry.Kind kind, String name, String architecture, Path file) throws IOException {
+        var content = reader.content(file);
+        entries.add(new Entry(kind, name, architecture, content.size(), content.sha256()));
+        files.put(content.sha256(), file);
+    }
+
+    private void program(ReleaseFile file) throws IOException, InterruptedException {
+        var fetched = sites.fetch(file);
+        var architecture = file.architecture().toString();
+        entries.add(new Entry(
+                Entry.Kind.PROGRAM, Entry.name(file), architecture, Files.size(fetched.file()), fetched.sha256()));
+        files.put(fetched.sha256(), fetched.file());
+    }
+
+    private void image(String name, boolean alwaysPulled) {
+        try {
+            images.merge(Needs.full(name), alwaysPulled, Boolean::logicalOr);
+        } catch (KhaException e) {
+            problems.add(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** A program for each architecture: the one that the definition names, or else a download. */
+    private List<Path> forHosts(Artifact artifact) throws InterruptedException {
+        var found = new ArrayList<Path>();
+        var name = artifact.toString();
+        for (var architecture : architectures) {
+            var named = needs.local().on(architecture.machine()).programs().get(name);
+            if (named != null && !programs.artifacts().contains(artifact)) {
+                found.add(named.path());
+            } else {
+                var file = ReleaseFile.of(cluster, artifact, architecture);
+                var got = sites.get(file).path();
+                found.add(artifact.isArchive() ? got.resolve(file.programs().getOrDefault(name, name)) : got);
+            }
+        }
+        return found;
+    }
+
+    private void kubeadmImages() throws IOException, InterruptedException {
+        if (!needs.lackingForKubeadm(List.of()).isEmpty()) {
+            KubeadmImages.of(cluster, forHosts(Artifact.KUBEADM), folder).forEach(name -> image(name, false));
+        }
+        var known = new ArrayList<>(images.keySet());
+        wishes.images().forEach(name -> known.add(Needs.full(name)));
+        var lacking = needs.lackingForKubeadm(known);
+        if (!lacking.isEmpty()) {
+            problems.add("only kubeadm knows the full names of the images " + String.join(", ", lacking)
+                    + ", and it does not run on this machine: write the bundle on Linux with the hosts' processor, or add the"
+                    + " images that `kubeadm config images list --kubernetes-version v" + cluster.kubernetes()
+                    + "` prints there, with .image(..)");
+        }
+        image(pause(Release.of(cluster)), false);
+    }
+
+    private String pause(Release release) {
+        return Needs.full(
+                cluster.images().repository().orElse(KubeadmImages.PUBLIC) + "/" + ContainerdConfig.pause(release));
+    }
+
+    /** After an upgrade containerd keeps the pause that it was configured with, and a host may have deleted that image. */
+    private void previousPause() throws IOException, InterruptedException {
+        var image = pause(Release.of(cluster).previous());
+        try {
+            if (!images.containsKey(image) && needs.wants(image)) {
+                pull(image);
+            }
+        } catch (KhaException e) {
+            warnings.add(Problem.warning(
+                    image,
+                    "hosts that are upgraded go on using this image, which could not be pulled",
+                    "for an upgrade, make sure that they still have it"));
+        }
+    }
+
+    private void charts() throws IOException, InterruptedException {
+        if (Charts.of(cluster).isEmpty()) {
+            return;
+        }
+        var candidates = wishes.helm().isPresent() ? List.of(wishes.helm().get()) : forHosts(Artifact.HELM);
+        var helm = LocalProgram.first(candidates, folder, "version").map(LocalHelm::new);
+        if (helm.isEmpty() && (wishes.helm().isPresent() || !needs.charts().isEmpty())) {
+            throw new KhaException(
+                    wishes.helm().map(given -> Shown.plain(given.toString())).orElse("the Helm for the masters")
+                            + " does not run on this machine, and the charts need a Helm here: name one with .helm(..)");
+        }
+        for (var chart : Charts.of(cluster)) {
+            attempt(() -> chart(chart, helm));
+        }
+    }
+
+    private void chart(Chart chart, Optional<LocalHelm> helm) throws IOException, InterruptedException {
+        var where = "chart " + chart.name();
+        if (helm.isEmpty()) {
+            warnings.add(Problem.warning(
+                    where,
+                    "its images are not known, because the Helm for the masters does not run on this machine",
+                    "name a Helm with .helm(..), or add the images with .image(..)"));
+            return;
+        }
+        var path = chart.path().isPresent() ? chart.path().get() : helm.get().pull(chart, network);
+        if (chart.path().isEmpty()) {
+            add(Entry.Kind.CHART, Entry.name(chart), "", path);
+        }
+        try {
+            helm.get().images(chart, path, cluster).forEach(this::image);
+        } catch (KhaException e) {
+            warnings.add(Problem.warning(
+                    where,
+                    "its images are not known, because `helm template` fails (" + e.getMessage() + ")",
+                    "correct the values; or, if the chart needs a cluster, add its images with .image(..)"));
+        }
+    }
+
+    private void pull(String image) throws IOException, InterruptedException {
+        var words = architectures.stream().map(String::valueOf).toList();
+        for (var pulled : registries.pull(image, words).entrySet()) {
+            add(Entry.Kind.IMAGE, image, pulled.getKey(), pulled.getValue().file());
+        }
+    }
+
+    private void warnOfPulls() {
+        images.forEach((name, alwaysPulled) -> {
+            if (alwaysPulled && !needs.isLeftOut(name)) {
+                warnings.add(Problem.warning(
+                        name,
+                        "kubelets ask the registry for this image even if they have it",
+                        "set imagePullPolicy: IfNotPresent in its manifest, or in its chart's values"));
+            }
+        });
+    }
+}

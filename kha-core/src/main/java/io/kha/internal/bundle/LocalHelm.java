@@ -1,0 +1,77 @@
+package io.kha.internal.bundle;
+
+import io.kha.Chart;
+import io.kha.Cluster;
+import io.kha.KhaException;
+import io.kha.Secret;
+import io.kha.internal.download.Network;
+import io.kha.internal.model.ChartValues;
+import io.kha.internal.model.Charts;
+import io.kha.internal.model.GivenManifest;
+import io.kha.internal.model.ManifestImages;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** What a Helm on this machine does for a bundle. */
+record LocalHelm(LocalProgram helm) {
+    /**
+     * Downloads a chart from its repository, as a master would.
+     *
+     * @throws KhaException with the reason why that fails
+     */
+    Path pull(Chart chart, Network network) throws IOException, InterruptedException {
+        var folder = Files.createTempDirectory(helm.folder(), "chart");
+        var arguments = new ArrayList<>(List.of("pull", "--destination=" + folder));
+        arguments.addAll(Charts.remote(chart));
+        var said = helm.run(arguments, network.environment());
+        try (var files = Files.list(folder)) {
+            return files.filter(file -> said.ok())
+                    .findFirst()
+                    .orElseThrow(() -> new KhaException("cannot download the chart " + Entry.name(chart) + " ("
+                            + said.text() + "): check its name and version, and whether this machine needs a proxy"));
+        }
+    }
+
+    /**
+     * Renders a chart with the definition's values and without a cluster, and returns its images as {@link ManifestImages#in} does.
+     *
+     * @param files the chart's archive or folder
+     * @throws KhaException with the reason why that fails
+     */
+    Map<String, Boolean> images(Chart chart, Path files, Cluster cluster) throws IOException, InterruptedException {
+        var values = Files.writeString(
+                Files.createTempFile(helm.folder(), "values", ".json"),
+                ChartValues.json(ChartValues.of(withoutSecrets(chart), cluster)));
+        var said = helm.run(List.of(
+                "template",
+                chart.name(),
+                files.toAbsolutePath().toString(),
+                "--namespace=" + chart.namespace(),
+                "--kube-version=" + cluster.kubernetes(),
+                "--skip-tests",
+                "--values=" + values));
+        if (!said.ok()) {
+            throw new KhaException(said.text());
+        }
+        var objects = GivenManifest.of("kind: List\n---\n" + said.text()); // a chart may give no object
+        if (!objects.trouble().isEmpty()) {
+            throw new KhaException(objects.trouble());
+        }
+        return ManifestImages.in(objects.text());
+    }
+
+    /** Templates may demand a secret value, or a length of it. The real ones would get into files and messages here. */
+    private static Chart withoutSecrets(Chart chart) {
+        var plain = chart;
+        for (var secret : chart.secretValues().entrySet()) {
+            plain = plain.secretValue(
+                    secret.getKey(),
+                    Secret.of("x".repeat(secret.getValue().revealText().length())));
+        }
+        return plain;
+    }
+}

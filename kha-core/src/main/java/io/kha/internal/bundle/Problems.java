@@ -1,0 +1,19 @@
+package io.kha.internal.bundle;
+
+import io.kha.KhaException;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Reports all problems of a bundle at once. */
+final class Problems {
+    private Problems() {}
+
+    static void requireNone(String head, List<String> problems) {
+        if (!problems.isEmpty()) {
+            throw new KhaException(problems.stream()
+                    .map(problem -> "\n  - " + problem.replace("\n", "\n    "))
+                    .distinct()
+                    .collect(Collectors.joining("", head + ":", "")));
+        }
+    }
+}

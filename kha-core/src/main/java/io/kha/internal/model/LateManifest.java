@@ -1,0 +1,66 @@
+package io.kha.internal.model;
+
+import java.net.URI;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A manifest whose URL is asked only when its text is first needed, and then once: until a cluster is built, nobody knows whether a bundle
+ * has the text. Thread-safe.
+ */
+public final class LateManifest {
+    private final @Nullable URI url;
+    private @Nullable GivenManifest given;
+
+    private LateManifest(@Nullable URI url, @Nullable GivenManifest given) {
+        this.url = url;
+        this.given = given;
+    }
+
+    public static LateManifest of(GivenManifest given) {
+        return new LateManifest(null, given);
+    }
+
+    public static LateManifest at(URI url) {
+        return new LateManifest(Objects.requireNonNull(url, "manifest"), null);
+    }
+
+    /** The manifest that a function has for this one's URL; this one if it is not from a URL, or the function has none. */
+    public LateManifest from(Function<URI, Optional<GivenManifest>> bundle) {
+        return Optional.ofNullable(url)
+                .flatMap(bundle)
+                .map(text -> new LateManifest(url, text))
+                .orElse(this);
+    }
+
+    public synchronized GivenManifest get() {
+        if (given == null) {
+            given = GivenManifest.download(Objects.requireNonNull(url));
+        }
+        return given;
+    }
+
+    public String text() {
+        return get().text();
+    }
+
+    public String source() {
+        return url == null ? get().source() : url.toString();
+    }
+
+    public String trouble() {
+        return get().trouble();
+    }
+
+    @Override
+    public boolean equals(Object o) {
+        return o == this || (o instanceof LateManifest m && source().equals(m.source()) && get().equals(m.get()));
+    }
+
+    @Override
+    public int hashCode() {
+        return source().hashCode();
+    }
+}

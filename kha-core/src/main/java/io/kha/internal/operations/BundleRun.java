@@ -1,0 +1,53 @@
+package io.kha.internal.operations;
+
+import io.kha.Cancellation;
+import io.kha.Cluster;
+import io.kha.KhaException;
+import io.kha.internal.bundle.BundleFile;
+import io.kha.internal.bundle.Gathering;
+import io.kha.internal.bundle.Index;
+import io.kha.internal.bundle.Wishes;
+import io.kha.internal.inventory.InventoryReader;
+import io.kha.internal.inventory.TemporaryFolder;
+import io.kha.internal.progress.DownloadEvents;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/** Writes a bundle. */
+public final class BundleRun {
+    private BundleRun() {}
+
+    /** Returns what the new file has. */
+    public static Index write(Cluster given, Path file, Wishes wishes) throws InterruptedException {
+        if (!given.kubernetes().atLeast(1, 24)) {
+            throw new KhaException("kha writes bundles only for Kubernetes 1.24 and later: for " + given.kubernetes()
+                    + ", give the definition a folder of programs and archives of images");
+        }
+        var cluster = given.with(c -> c.downloads(same -> same)); // as the bundle's setting will
+        var watcher = new DownloadEvents(wishes.listener(), Cancellation.create());
+        try (var reader = new InventoryReader();
+                var folder = TemporaryFolder.make()) {
+            var gathering = new Gathering(cluster, wishes, reader, folder.folder(), watcher);
+            return NewFile.write(file, "bundle", part -> {
+                var all = gathering.all();
+                try (var channel = FileChannel.open(part, StandardOpenOption.WRITE)) {
+                    BundleFile.write(all.index(), all.files(), Channels.newOutputStream(channel));
+                    channel.force(true);
+                }
+                return all.index();
+            });
+        } catch (IOException | UncheckedIOException e) {
+            if (Thread.interrupted()) { // which closes files
+                throw new InterruptedException();
+            }
+            throw new KhaException(
+                    "no bundle was written to " + file + " (" + e
+                            + "): make sure that its folder and the temporary one have room and can be written",
+                    e);
+        }
+    }
+}

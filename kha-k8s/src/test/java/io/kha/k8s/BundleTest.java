@@ -1,0 +1,308 @@
+package io.kha.k8s;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Addons;
+import io.kha.Binaries;
+import io.kha.Bundle;
+import io.kha.Chart;
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.Definition;
+import io.kha.Endpoint;
+import io.kha.Etcd;
+import io.kha.Host;
+import io.kha.Kha;
+import io.kha.KhaException;
+import io.kha.Manifests;
+import io.kha.Problem;
+import io.kha.Secret;
+import io.kha.testing.Fault;
+import io.kha.testing.SimulatedFleet;
+import io.kha.transport.Engine;
+import io.kha.transport.Op;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Bundles are written from servers on loopback, with scripts in the place of kubeadm and Helm, and used on simulated hosts. */
+@OpensTunnels
+class BundleTest {
+    private static final String KUBEADM = """
+            [ "$1" = config ] || exit 0
+            version=${4#*=} repository=${5#*=}
+            for each in apiserver controller-manager scheduler proxy; do echo "$repository/kube-$each:$version"; done
+            case $version in v1.33.*) pause=3.10 ;; *) pause=3.10.1 ;; esac
+            printf "$repository/%s\\n" coredns:v1.12.7 pause:$pause etcd:3.5.99-0
+            """;
+
+    /** A chart's template is its values. */
+    private static final String HELM = """
+            #!/bin/sh
+            case $1 in
+            pull)
+              [ "$3" = shop ] || { echo "Error: chart \\"$3\\" not found" >&2; exit 1; }
+              mkdir -p shop/templates && echo '{apiVersion: v2, name: shop, version: 1.0.0}' >shop/Chart.yaml
+              echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: from-the-bundle}}' >shop/templates/map.yaml
+              tar -czf "${2#*=}/shop-1.0.0.tgz" shop ;;
+            template) ! grep -e fails -e swordfish "${7#*=}" >&2 && cat "${7#*=}" ;;
+            esac
+            """;
+
+    @TempDir
+    Path folder;
+
+    private final AtomicInteger manifestsAsked = new AtomicInteger();
+    private ReleaseSite site;
+    private AnyImages registry;
+    private PlainServer manifests;
+    private Path helm;
+
+    @BeforeEach
+    void serve() throws IOException {
+        site = new ReleaseSite();
+        site.kubeadm = KUBEADM;
+        registry = new AnyImages();
+        var manifest = "{apiVersion: v1, kind: ConfigMap, metadata: {name: probe}, data: {image: \"" + image("probe:2@")
+                + registry.digest() + "\"}}";
+        manifests = new PlainServer(exchange -> {
+            manifestsAsked.incrementAndGet();
+            exchange.sendResponseHeaders(200, 0);
+            try (var out = exchange.getResponseBody()) {
+                out.write(manifest.getBytes(UTF_8));
+            }
+        });
+        helm = Files.writeString(folder.resolve("helm"), HELM);
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        site.close();
+        registry.close();
+        manifests.close();
+    }
+
+    private String image(String name) {
+        return registry.name() + "/" + name;
+    }
+
+    private Cluster cluster(String version) {
+        return Cluster.of("prod", c -> c.kubernetes(version)
+                .masters(Host.of("m", "10.0.0.11"))
+                .workers(Host.of("w", "10.0.0.21"))
+                .network(Cni.bridge("10.244.0.0/16"))
+                .images(i -> i.repository(image("k8s")).mirror(registry.name(), "http://" + registry.name()))
+                .downloads(d -> site.serving(d).bundle(folder.resolve(version + ".bundle"))));
+    }
+
+    private Chart chart(String name) {
+        return Chart.of(name, manifests.client.getBasePath() + "/charts", name, "1.0.0");
+    }
+
+    private Manifests manifest(String name) {
+        return Manifests.of(name, URI.create(manifests.client.getBasePath() + "/" + name + ".yaml"));
+    }
+
+    private Cluster withAddons(String version) {
+        var shop = chart("shop").values(Map.of("image", image("shop:1"))).secretValue("key", Secret.of("swordfish"));
+        return cluster(version).with(c -> c.addons(Addons.of(shop, manifest("probe"))));
+    }
+
+    private static Path file(Cluster cluster) {
+        return cluster.downloads().orElseThrow().bundle().orElseThrow();
+    }
+
+    private Bundle withoutImages(Cluster cluster) {
+        return Bundle.write(cluster, file(cluster), o -> o.withoutImage(image("k8s/*"), "ghcr.io/*"));
+    }
+
+    private Kha kha(SimulatedFleet fleet) {
+        return Kha.over(fleet, o -> o.executor(Runnable::run).downloadCache(folder.resolve("cache")));
+    }
+
+    private static List<Op> operations(SimulatedFleet fleet, String host) {
+        var all = new ArrayList<Op>();
+        fleet.failAlways(point -> point.host().equals(host) && point.op() != null && !all.add(point.op()), Fault.exit(1, "never"));
+        return all;
+    }
+
+    private static void fails(Executable call, String... words) {
+        var message = assertThrows(KhaException.class, call).getMessage();
+        Stream.of(words).forEach(word -> assertTrue(message.contains(word), message));
+    }
+
+    private Map<Path, FileTime> times() throws IOException {
+        var times = new TreeMap<Path, FileTime>();
+        try (var files = Files.walk(folder)) {
+            for (var file : files.filter(Files::isRegularFile).toList()) {
+                times.put(folder.relativize(file), Files.getLastModifiedTime(file));
+            }
+        }
+        return times;
+    }
+
+    @Test
+    void aClusterIsBuiltFromOneBundle_andUpgradedFromAnother_whileAllServersAreOff() throws IOException {
+        for (var version : List.of("1.33.90", "1.34.90")) {
+            var cluster = withAddons(version);
+            var bundle = Bundle.write(cluster, file(cluster), o -> o.architectures("arm64", "amd64")
+                    .helm(helm)
+                    .downloadCache(folder.resolve("online")));
+            assertEquals(List.of(), bundle.warnings());
+            assertEquals(bundle.toString(), Bundle.read(file(cluster)).toString());
+            assertFalse(bundle.toString().contains("/etcd:"), bundle::toString);
+        }
+        close();
+        manifestsAsked.set(0);
+
+        var first = Definition.parse(Definition.toYaml(withAddons("1.33.90"), any -> Map.of("secret", "key")), any -> Secret.of("swordfish"));
+        var fleet = SimulatedFleet.of(List.of(first.host("m"), first.host("w"), Host.of("new", "10.0.0.22")));
+        fleet.realDownloads();
+        fleet.registry(image -> false);
+        fleet.host("m").machine("aarch64");
+        var sent = operations(fleet, "m");
+        try (var kha = kha(fleet)) {
+            Converged.to(kha, first);
+            assertTrue(fleet.host("m").text("/usr/bin/kubelet").endsWith("1.33.90/arm64\n"));
+            assertTrue(fleet.host("w").text("/usr/local/bin/containerd").endsWith("/amd64\n"));
+            assertTrue(fleet.ask("GET", "/api/v1/namespaces/default/configmaps/from-the-bundle", "", "").found());
+            for (var name : List.of("k8s/coredns:v1.12.7", "shop:1", "probe@" + registry.digest())) {
+                assertTrue(fleet.host("w").hasImage(Engine.CONTAINERD, image(name)), name);
+            }
+            assertFalse(fleet.host("w").hasImage(Engine.CONTAINERD, image("k8s/kube-apiserver:v1.33.90")));
+            var loaded = sent.stream().filter(Op.LoadImages.class::isInstance).map(Op::content).toList().toString();
+            assertTrue(loaded.contains("kube-proxy-v1.33.90-arm64.tar") && !loaded.contains("amd64"), loaded);
+
+            fleet.host("w").removeImage(Engine.CONTAINERD, image("k8s/pause:3.10"));
+            var second = withAddons("1.34.90").with(c -> c.workers(first.host("w"), Host.of("new", "10.0.0.22")));
+            Converged.to(kha, second);
+            assertEquals(1, sent.stream().filter(op -> op.describe().contains("chart.tgz") && op instanceof Op.WriteFile).count(), "the release stays");
+            assertTrue(fleet.host("w").hasImage(Engine.CONTAINERD, image("k8s/pause:3.10")));
+            assertTrue(fleet.host("new").hasImage(Engine.CONTAINERD, image("k8s/kube-proxy:v1.34.90")));
+
+            var before = times();
+            fleet.forget();
+            try (var later = kha(fleet)) {
+                assertTrue(later.plan(second).isUpToDate());
+                assertEquals(1, fleet.executions().get("m"));
+                assertEquals(before, times(), "nothing is unpacked again");
+                Files.delete(file(second));
+                assertEquals(List.of(), later.verify(second).findings());
+                fails(() -> later.plan(second), "1.34.90.bundle does not exist", "kha bundle");
+            }
+        }
+    }
+
+    @Test
+    void aUrlIsAskedOnlyUntilTheBundleExists() throws IOException {
+        var cluster = cluster("1.33.90").with(c -> c.addons(Addons.of(manifest("probe"))));
+        Bundle.write(cluster, file(cluster), o -> o.withoutImage("*"));
+        assertEquals(1, manifestsAsked.get());
+        var yaml = Definition.toYaml(cluster);
+        assertEquals(cluster, Definition.parse(yaml));
+        fails(() -> cluster.with(c -> c.network(Cni.manifest("10.244.0.0/16", URI.create(manifest("other").source())))), "lacks this URL");
+        var url = manifest("probe").source();
+        Definition.parse(yaml.replaceFirst("(?s)network:.*?10.244.0.0/16\"?", "network: {podSubnet: 10.244.0.0/16, manifest: \"" + url + "\"}")
+                + "cloudProvider: {external: {controller: \"" + url + "\"}}\n");
+        assertEquals(1, manifestsAsked.get());
+
+        manifests.close();
+        Files.delete(file(cluster));
+        fails(() -> Definition.parse(yaml), "cannot download", "does not exist, so kha has asked the URLs");
+    }
+
+    @Test
+    void whatCannotBeHad_isNamedAtOnce_andLeavesNoFile() throws IOException {
+        var cluster = cluster("1.33.90").with(c -> c.addons(Addons.of(chart("gone")))
+                .downloads(d -> d.digest("dl.k8s.io/release/v1.33.90/bin/linux/amd64/kubelet", "0".repeat(64))));
+        var before = times();
+        fails(
+                () -> Bundle.write(cluster, file(cluster), o -> o.helm(helm)
+                        .withoutImage(image("k8s/*"))
+                        .image(image("missing:1"))),
+                "amd64/kubelet has the SHA-256",
+                "chart \"gone\" not found",
+                "cannot pull " + image("missing:1"));
+        fails(
+                () -> Bundle.write(cluster, file(cluster), o -> o.architectures("x86").image("Not an image").helm(folder)),
+                "\"x86\" is not an architecture",
+                "is not the name of an image",
+                "is not a file");
+        fails(() -> Bundle.write(cluster, helm), "exists");
+        fails(() -> Bundle.write(cluster, folder.resolve("no/bundle")), "there is no folder");
+        site.kubeadm = "exit 126";
+        var older = cluster("1.31.90").with(c -> c.downloads(d -> d.version("etcd", "3.5.33")));
+        fails(() -> Bundle.write(older, file(older), o -> o.withoutImage(image("k8s/pause:3.10"))), "only kubeadm knows", "coredns");
+        assertEquals(before, times());
+    }
+
+    @Test
+    void whatMayStillNeedARegistry_isAWarning() {
+        var pod = "{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, image: \"" + image("a") + "\"}]}}";
+        var cluster = cluster("1.33.90")
+                .with(c -> c.addons(Addons.of(chart("shop").values(Map.of("it", "fails")), Manifests.of("a", pod))));
+        var bundle = Bundle.write(cluster, file(cluster), o -> o.helm(helm).withoutImage(image("k8s/*")));
+        assertEquals(List.of(image("a:latest")), bundle.images());
+        assertEquals(List.of("chart shop", image("a:latest")), bundle.warnings().stream().map(Problem::where).toList());
+    }
+
+    @Test
+    void aBundleThatDoesNotFit_isRefusedWithAllThatItLacks() {
+        var cluster = cluster("1.33.90");
+        withoutImages(cluster);
+        var fleet = SimulatedFleet.of(cluster);
+        try (var kha = kha(fleet)) {
+            var more = cluster.with(c -> c.addons(Addons.of(chart("shop")))
+                    .network(Cni.flannel("10.244.0.0/16").image(image("flannel:1")))
+                    .downloads(d -> d.digest("dl.k8s.io/release/v1.33.90/bin/linux/amd64/kubelet", "0".repeat(64))));
+            fails(() -> kha.plan(more), "lacks helm 4.2.0 for amd64", "not the pinned 000", "lacks the image " + image("flannel:1"), "lacks the chart");
+            fails(() -> kha.plan(more.with(c -> c.kubernetes("1.34.90"))), "is for Kubernetes 1.33.90, not 1.34.90", "lacks the chart");
+            fails(() -> kha.plan(cluster.with(c -> c.etcd(Etcd.stacked()).images(i -> i.repository(image("other"))))), "lacks Kubernetes' image etcd");
+            fleet.realDownloads();
+            fleet.host("w").machine("aarch64");
+            var errors = kha.plan(cluster).errors().toString();
+            assertTrue(errors.contains("the hosts need files for arm64, which the bundle does not have"), errors);
+        }
+    }
+
+    @Test
+    void thePackagesAreThoseThatTheStepsInstall() {
+        var cluster = cluster("1.33.90").with(c -> c.binaries(Binaries.units()).endpoint(Endpoint.vip("10.0.0.10")));
+        var packages = withoutImages(cluster).packages();
+        for (var family : packages.keySet()) {
+            var fleet = SimulatedFleet.of(cluster);
+            fleet.hosts().forEach(host -> host.write("/etc/os-release", "ID=" + family + "\nVERSION_ID=12\n"));
+            var installed = new TreeSet<String>();
+            var done = operations(fleet, "m");
+            try (var kha = kha(fleet)) {
+                kha.apply(kha.plan(cluster)).orThrow();
+            }
+            done.stream()
+                    .filter(Op.Install.class::isInstance)
+                    .forEach(op -> installed.addAll(((Op.Install) op).versions().keySet()));
+            assertTrue(installed.contains("keepalived"));
+            var listed = packages.get(family);
+            assertTrue(listed.keySet().containsAll(installed), installed + " of " + listed);
+            listed.forEach((name, condition) -> assertTrue(
+                    !condition.isEmpty() || fleet.host("m").installed(name).installed(), name));
+        }
+    }
+}
