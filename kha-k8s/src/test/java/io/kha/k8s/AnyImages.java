@@ -44,7 +44,8 @@ final class AnyImages implements AutoCloseable {
     private String descriptor(String type, String content) {
         var digest = "sha256:" + Digests.sha256(content.getBytes(UTF_8));
         blobs.put(digest, content);
-        return "\"mediaType\":\"" + TYPE + type + ".v1+json\",\"digest\":\"" + digest + "\",\"size\":" + content.length();
+        return "\"mediaType\":\"" + TYPE + type + ".v1+json\",\"digest\":\"" + digest + "\",\"size\":"
+                + content.length();
     }
 
     private void serve() {
@@ -68,9 +69,12 @@ final class AnyImages implements AutoCloseable {
                 ? "{\"errors\":[{\"code\":\"MANIFEST_UNKNOWN\",\"message\":\"manifest unknown\"}]}"
                 : blobs.getOrDefault(path.substring(path.lastIndexOf('/') + 1), index);
         socket.getOutputStream()
-                .write(("HTTP/1.1 " + (path.contains("missing") ? 404 : 200) + " -\r\nConnection: close\r\nContent-Length: "
+                .write(("HTTP/1.1 " + (path.contains("missing") ? 404 : 200)
+                                + " -\r\nConnection: close\r\nContent-Length: "
                                 + body.length() + "\r\nContent-Type: "
-                                + (body.contains("errors") ? "application/json" : TYPE + (body.equals(index) ? "index" : "manifest") + ".v1+json")
+                                + (body.contains("errors")
+                                        ? "application/json"
+                                        : TYPE + (body.equals(index) ? "index" : "manifest") + ".v1+json")
                                 + "\r\n\r\n" + body)
                         .getBytes(UTF_8));
     }

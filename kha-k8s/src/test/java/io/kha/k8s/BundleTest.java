@@ -140,7 +140,9 @@ class BundleTest {
 
     private static List<Op> operations(SimulatedFleet fleet, String host) {
         var all = new ArrayList<Op>();
-        fleet.failAlways(point -> point.host().equals(host) && point.op() != null && !all.add(point.op()), Fault.exit(1, "never"));
+        fleet.failAlways(
+                point -> point.host().equals(host) && point.op() != null && !all.add(point.op()),
+                Fault.exit(1, "never"));
         return all;
     }
 
@@ -173,7 +175,9 @@ class BundleTest {
         close();
         manifestsAsked.set(0);
 
-        var first = Definition.parse(Definition.toYaml(withAddons("1.33.90"), any -> Map.of("secret", "key")), any -> Secret.of("swordfish"));
+        var first = Definition.parse(
+                Definition.toYaml(withAddons("1.33.90"), any -> Map.of("secret", "key")),
+                any -> Secret.of("swordfish"));
         var fleet = SimulatedFleet.of(List.of(first.host("m"), first.host("w"), Host.of("new", "10.0.0.22")));
         fleet.realDownloads();
         fleet.registry(image -> false);
@@ -183,18 +187,28 @@ class BundleTest {
             Converged.to(kha, first);
             assertTrue(fleet.host("m").text("/usr/bin/kubelet").endsWith("1.33.90/arm64\n"));
             assertTrue(fleet.host("w").text("/usr/local/bin/containerd").endsWith("/amd64\n"));
-            assertTrue(fleet.ask("GET", "/api/v1/namespaces/default/configmaps/from-the-bundle", "", "").found());
+            assertTrue(fleet.ask("GET", "/api/v1/namespaces/default/configmaps/from-the-bundle", "", "")
+                    .found());
             for (var name : List.of("k8s/coredns:v1.12.7", "shop:1", "probe@" + registry.digest())) {
                 assertTrue(fleet.host("w").hasImage(Engine.CONTAINERD, image(name)), name);
             }
             assertFalse(fleet.host("w").hasImage(Engine.CONTAINERD, image("k8s/kube-apiserver:v1.33.90")));
-            var loaded = sent.stream().filter(Op.LoadImages.class::isInstance).map(Op::content).toList().toString();
+            var loaded = sent.stream()
+                    .filter(Op.LoadImages.class::isInstance)
+                    .map(Op::content)
+                    .toList()
+                    .toString();
             assertTrue(loaded.contains("kube-proxy-v1.33.90-arm64.tar") && !loaded.contains("amd64"), loaded);
 
             fleet.host("w").removeImage(Engine.CONTAINERD, image("k8s/pause:3.10"));
             var second = withAddons("1.34.90").with(c -> c.workers(first.host("w"), Host.of("new", "10.0.0.22")));
             Converged.to(kha, second);
-            assertEquals(1, sent.stream().filter(op -> op.describe().contains("chart.tgz") && op instanceof Op.WriteFile).count(), "the release stays");
+            assertEquals(
+                    1,
+                    sent.stream()
+                            .filter(op -> op.describe().contains("chart.tgz") && op instanceof Op.WriteFile)
+                            .count(),
+                    "the release stays");
             assertTrue(fleet.host("w").hasImage(Engine.CONTAINERD, image("k8s/pause:3.10")));
             assertTrue(fleet.host("new").hasImage(Engine.CONTAINERD, image("k8s/kube-proxy:v1.34.90")));
 
@@ -218,9 +232,14 @@ class BundleTest {
         assertEquals(1, manifestsAsked.get());
         var yaml = Definition.toYaml(cluster);
         assertEquals(cluster, Definition.parse(yaml));
-        fails(() -> cluster.with(c -> c.network(Cni.manifest("10.244.0.0/16", URI.create(manifest("other").source())))), "lacks this URL");
+        fails(
+                () -> cluster.with(c -> c.network(Cni.manifest(
+                        "10.244.0.0/16", URI.create(manifest("other").source())))),
+                "lacks this URL");
         var url = manifest("probe").source();
-        Definition.parse(yaml.replaceFirst("(?s)network:.*?10.244.0.0/16\"?", "network: {podSubnet: 10.244.0.0/16, manifest: \"" + url + "\"}")
+        Definition.parse(yaml.replaceFirst(
+                        "(?s)network:.*?10.244.0.0/16\"?",
+                        "network: {podSubnet: 10.244.0.0/16, manifest: \"" + url + "\"}")
                 + "cloudProvider: {external: {controller: \"" + url + "\"}}\n");
         assertEquals(1, manifestsAsked.get());
 
@@ -242,7 +261,9 @@ class BundleTest {
                 "chart \"gone\" not found",
                 "cannot pull " + image("missing:1"));
         fails(
-                () -> Bundle.write(cluster, file(cluster), o -> o.architectures("x86").image("Not an image").helm(folder)),
+                () -> Bundle.write(cluster, file(cluster), o -> o.architectures("x86")
+                        .image("Not an image")
+                        .helm(folder)),
                 "\"x86\" is not an architecture",
                 "is not the name of an image",
                 "is not a file");
@@ -250,18 +271,24 @@ class BundleTest {
         fails(() -> Bundle.write(cluster, folder.resolve("no/bundle")), "there is no folder");
         site.kubeadm = "exit 126";
         var older = cluster("1.31.90").with(c -> c.downloads(d -> d.version("etcd", "3.5.33")));
-        fails(() -> Bundle.write(older, file(older), o -> o.withoutImage(image("k8s/pause:3.10"))), "only kubeadm knows", "coredns");
+        fails(
+                () -> Bundle.write(older, file(older), o -> o.withoutImage(image("k8s/pause:3.10"))),
+                "only kubeadm knows",
+                "coredns");
         assertEquals(before, times());
     }
 
     @Test
     void whatMayStillNeedARegistry_isAWarning() {
-        var pod = "{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, image: \"" + image("a") + "\"}]}}";
+        var pod = "{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, image: \""
+                + image("a") + "\"}]}}";
         var cluster = cluster("1.33.90")
                 .with(c -> c.addons(Addons.of(chart("shop").values(Map.of("it", "fails")), Manifests.of("a", pod))));
         var bundle = Bundle.write(cluster, file(cluster), o -> o.helm(helm).withoutImage(image("k8s/*")));
         assertEquals(List.of(image("a:latest")), bundle.images());
-        assertEquals(List.of("chart shop", image("a:latest")), bundle.warnings().stream().map(Problem::where).toList());
+        assertEquals(
+                List.of("chart shop", image("a:latest")),
+                bundle.warnings().stream().map(Problem::where).toList());
     }
 
     @Test
@@ -273,9 +300,19 @@ class BundleTest {
             var more = cluster.with(c -> c.addons(Addons.of(chart("shop")))
                     .network(Cni.flannel("10.244.0.0/16").image(image("flannel:1")))
                     .downloads(d -> d.digest("dl.k8s.io/release/v1.33.90/bin/linux/amd64/kubelet", "0".repeat(64))));
-            fails(() -> kha.plan(more), "lacks helm 4.2.0 for amd64", "not the pinned 000", "lacks the image " + image("flannel:1"), "lacks the chart");
-            fails(() -> kha.plan(more.with(c -> c.kubernetes("1.34.90"))), "is for Kubernetes 1.33.90, not 1.34.90", "lacks the chart");
-            fails(() -> kha.plan(cluster.with(c -> c.etcd(Etcd.stacked()).images(i -> i.repository(image("other"))))), "lacks Kubernetes' image etcd");
+            fails(
+                    () -> kha.plan(more),
+                    "lacks helm 4.2.0 for amd64",
+                    "not the pinned 000",
+                    "lacks the image " + image("flannel:1"),
+                    "lacks the chart");
+            fails(
+                    () -> kha.plan(more.with(c -> c.kubernetes("1.34.90"))),
+                    "is for Kubernetes 1.33.90, not 1.34.90",
+                    "lacks the chart");
+            fails(
+                    () -> kha.plan(cluster.with(c -> c.etcd(Etcd.stacked()).images(i -> i.repository(image("other"))))),
+                    "lacks Kubernetes' image etcd");
             fleet.realDownloads();
             fleet.host("w").machine("aarch64");
             var errors = kha.plan(cluster).errors().toString();
