@@ -50,11 +50,13 @@ class ReadyApiserversRunTest {
                 READY=/readyz ETCD=2379 RELOAD="touch reloaded" bash program 10.0.0.11:6443 10.0.0.12:6443 10.0.0.13:6443 2>>errors &
                 soon lists 10.0.0.11 10.0.0.12 10.0.0.13
                 soon rm reloaded
-                kill -STOP ${server[10.0.0.13:6443]}
+                kill -STOP ${server[10.0.0.11:6443]}
                 begun=$SECONDS
-                soon lists 10.0.0.11 10.0.0.12
+                soon lists 10.0.0.12 10.0.0.13
                 [ $((SECONDS - begun)) -gt 12 ] || echo 'one hangs: it is out before it was asked four times'
-                kill -CONT ${server[10.0.0.13:6443]}
+                sleep 2
+                open && echo 'its host is there: the connection to its etcd stays'
+                kill -CONT ${server[10.0.0.11:6443]}
                 soon lists 10.0.0.11 10.0.0.12 10.0.0.13
                 kill ${server[10.0.0.13:6443]}
                 soon lists 10.0.0.11 10.0.0.12
@@ -72,6 +74,7 @@ class ReadyApiserversRunTest {
                 """.formatted(folder));
         assertEquals("""
                 one hangs: it is out before it was asked four times
+                its host is there: the connection to its etcd stays
                 one refuses: the others keep their connections
                 one is silent: what was open to it is closed
                 none is ready: all are listed
