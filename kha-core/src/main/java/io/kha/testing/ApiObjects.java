@@ -105,10 +105,7 @@ final class ApiObjects {
 
     /** All objects of a resource, of one namespace unless that is empty. */
     List<ObjectNode> list(String resource, String namespace) {
-        return objects.tailMap(resource + "|" + namespace, true).entrySet().stream()
-                .takeWhile(e -> e.getKey().startsWith(resource + "|"))
-                .filter(e -> namespace.isEmpty() || e.getKey().startsWith(resource + "|" + namespace + "|"))
-                .map(Map.Entry::getValue)
-                .toList();
+        var prefix = namespace.isEmpty() ? resource + "|" : resource + "|" + namespace + "|";
+        return List.copyOf(objects.subMap(prefix, prefix + Character.MAX_VALUE).values());
     }
 }

@@ -5,10 +5,23 @@ import org.jspecify.annotations.Nullable;
 
 /** Counts what changes in a fleet, so that what follows from it is worked out once. Guarded by the fleet's lock. */
 final class Changes {
+    private final @Nullable Changes whole;
     private long count;
+
+    Changes() {
+        whole = null;
+    }
+
+    /** Counts the changes of one part, which are changes of the whole too. */
+    Changes(Changes whole) {
+        this.whole = whole;
+    }
 
     void mark() {
         count++;
+        if (whole != null) {
+            whole.mark();
+        }
     }
 
     /** Something that holds until the next change. */

@@ -87,6 +87,11 @@ final class Containers {
         return launches;
     }
 
+    /** What all containers run, also those that are stopped. */
+    List<Launch> created() {
+        return boxes.values().stream().map(box -> launch(box.spec())).toList();
+    }
+
     void run(ContainerSpec spec) {
         if (!answers(Engine.DOCKER)) {
             throw new OpFailure(

@@ -29,12 +29,14 @@ final class Controllers {
     private final SimulatedFleet fleet;
     private final ApiObjects objects;
     private final Leases leases;
+    private final Map<String, SimulatedHost> hosts = new HashMap<>();
     private final Map<String, Boolean> living = new HashMap<>(); // an instance serves one request
 
     Controllers(SimulatedFleet fleet, ApiObjects objects) {
         this.fleet = fleet;
         this.objects = objects;
         this.leases = new Leases(fleet, objects);
+        fleet.hosts().forEach(host -> hosts.put(host.name(), host));
     }
 
     void run() {
@@ -85,9 +87,8 @@ final class Controllers {
     }
 
     private boolean alive(String node) {
-        return living.computeIfAbsent(node, name -> fleet.hosts().stream()
-                .anyMatch(h -> h.name().equals(name)
-                        && h.reachable()
+        return living.computeIfAbsent(node, name -> Stream.ofNullable(hosts.get(name))
+                .anyMatch(h -> h.reachable()
                         && !fleet.world().apis.isElsewhere(h, objects)
                         && !NodeProxies.cutOff(h)
                         && h.unit("kubelet.service").isActive()

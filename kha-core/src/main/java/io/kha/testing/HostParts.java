@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -32,6 +33,9 @@ final class HostParts {
     final Late detached = new Late();
     /** Whether the kubelet is up. */
     final Changes.Memo<Daemon.State> kubelet;
+
+    /** See {@link Processes}. */
+    final Changes.Memo<Set<String>> programs;
 
     final Validity validity;
     final Units units;
@@ -65,10 +69,12 @@ final class HostParts {
 
     int boots;
 
-    HostParts(SimulatedHost host, Repository repository, Changes changes) {
+    HostParts(SimulatedHost host, Repository repository, Changes ofFleet) {
+        var changes = new Changes(ofFleet);
+        programs = changes.new Memo<>();
         files = new Files(changes);
         kernel = new Kernel(host.name(), files);
-        kubelet = changes.new Memo<>();
+        kubelet = ofFleet.new Memo<>();
         validity = new Validity(host);
         units = new Units(host, files, changes);
         packages = new Packages(files, repository);

@@ -3,6 +3,9 @@ package io.kha.testing;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The processes of a host, whoever started them: units, Docker containers, static pods. Called with the fleet's lock held. */
 final class Processes {
@@ -12,7 +15,7 @@ final class Processes {
     static List<Launch> of(SimulatedHost host, String program) {
         var all = new ArrayList<Launch>();
         var parts = host.parts();
-        if (parts.up) {
+        if (parts.up && parts.programs.get(() -> started(host)).contains(program)) {
             add(parts.units.processes(), program, all);
             add(parts.containers.launches().values(), program, all);
             if (!program.equals("kubelet")) {
@@ -20,6 +23,16 @@ final class Processes {
             }
         }
         return all;
+    }
+
+    /** The programs that may run, whatever other hosts do. So a look for etcd or an apiserver costs a worker next to nothing. */
+    private static Set<String> started(SimulatedHost host) {
+        var parts = host.parts();
+        return Stream.of(parts.units.started(), parts.containers.created(), parts.pods.defined(host))
+                .flatMap(List::stream)
+                .filter(launch -> !launch.argv().isEmpty())
+                .map(Processes::name)
+                .collect(Collectors.toSet());
     }
 
     private static void add(Collection<Launch> from, String program, List<Launch> to) {

@@ -25,13 +25,15 @@ final class StaticPods {
 
     /** The containers of all manifests; none unless the kubelet runs. */
     List<Launch> launches(SimulatedHost host) {
+        var all = defined(host);
+        return all.isEmpty() || host.parts().units.active("kubelet.service", Daemon.State.ACTIVE) ? all : List.of();
+    }
+
+    List<Launch> defined(SimulatedHost host) {
         var all = new ArrayList<Launch>();
-        var manifests = host.below(FOLDER);
-        if (!manifests.isEmpty() && host.parts().units.active("kubelet.service", Daemon.State.ACTIVE)) {
-            for (var path : manifests) {
-                if (path.endsWith(".yaml")) {
-                    all.addAll(read.computeIfAbsent(host.text(path), StaticPods::parse));
-                }
+        for (var path : host.below(FOLDER)) {
+            if (path.endsWith(".yaml")) {
+                all.addAll(read.computeIfAbsent(host.text(path), StaticPods::parse));
             }
         }
         return all;

@@ -83,6 +83,11 @@ final class Units {
                 .toList();
     }
 
+    /** The same with those that wait. */
+    List<Launch> started() {
+        return running.values().stream().map(Started::launch).toList();
+    }
+
     private boolean waits(Started process) {
         var name = process.launch().name();
         if (waiting.containsKey(name) && EtcdGuards.pass(host, waiting.get(name))) {
