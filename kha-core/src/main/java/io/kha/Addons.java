@@ -14,16 +14,18 @@ import java.util.Optional;
  * Plan#destroys()}. Immutable: every setter returns a new value. Values are checked when a {@link Cluster} is built.
  */
 public final class Addons {
-    private static final Addons NONE = new Addons(List.of(), Optional.empty(), List.of());
+    private static final Addons NONE = new Addons(List.of(), Optional.empty(), List.of(), List.of());
 
     private final List<Addon> install;
     private final Optional<Path> helm;
     private final List<String> purge;
+    private final List<String> keep;
 
-    private Addons(List<Addon> install, Optional<Path> helm, List<String> purge) {
+    private Addons(List<Addon> install, Optional<Path> helm, List<String> purge, List<String> keep) {
         this.install = install;
         this.helm = helm;
         this.purge = purge;
+        this.keep = keep;
     }
 
     /** No add-ons. */
@@ -38,7 +40,7 @@ public final class Addons {
 
     /** Sets the add-ons, in their order. */
     public Addons install(Collection<? extends Addon> addons) {
-        return new Addons(Given.list("install", addons), helm, purge);
+        return new Addons(Given.list("install", addons), helm, purge, keep);
     }
 
     /**
@@ -47,7 +49,7 @@ public final class Addons {
      * @param program a file on this machine, built for the masters; {@code {arch}} in its path stands for {@code amd64}, {@code arm64} and so on
      */
     public Addons helm(Path program) {
-        return new Addons(install, Optional.of(Objects.requireNonNull(program, "helm")), purge);
+        return new Addons(install, Optional.of(Objects.requireNonNull(program, "helm")), purge, keep);
     }
 
     /**
@@ -55,7 +57,17 @@ public final class Addons {
      * in these. By default they stay.
      */
     public Addons purge(String... names) {
-        return new Addons(install, helm, Given.list("purge", Arrays.asList(Objects.requireNonNull(names, "purge"))));
+        return new Addons(
+                install, helm, Given.list("purge", Arrays.asList(Objects.requireNonNull(names, "purge"))), keep);
+    }
+
+    /**
+     * Names add-ons that kha has installed and that the definition does not describe. An apply neither changes nor removes them. {@link
+     * Kha#adopt(Host)} names those that it finds.
+     */
+    public Addons keep(String... names) {
+        return new Addons(
+                install, helm, purge, Given.list("keep", Arrays.asList(Objects.requireNonNull(names, "keep"))));
     }
 
     /** The add-ons, in their order. The charts of the pods' network and of a cloud's controller are not among them. */
@@ -73,17 +85,23 @@ public final class Addons {
         return purge;
     }
 
+    /** The names of the add-ons that are {@linkplain #keep kept} as they are. The default is none. */
+    public List<String> kept() {
+        return keep;
+    }
+
     @Override
     public boolean equals(Object o) {
         return o instanceof Addons a
                 && install.equals(a.install)
                 && helm.map(Path::toAbsolutePath).equals(a.helm.map(Path::toAbsolutePath))
-                && purge.equals(a.purge);
+                && purge.equals(a.purge)
+                && keep.equals(a.keep);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(install, helm.map(Path::toAbsolutePath), purge);
+        return Objects.hash(install, helm.map(Path::toAbsolutePath), purge, keep);
     }
 
     @Override

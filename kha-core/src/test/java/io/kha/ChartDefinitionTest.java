@@ -41,11 +41,11 @@ class ChartDefinitionTest {
                 .secretValue("auth.a\\.b", Secret.of("swordfish"))
                 .timeout(Duration.ofMinutes(20))
                 .takeOver(true);
-        var full = PLAIN.with(
-                c -> c.network(Cni.chart("10.244.0.0/16", REMOTE.name("net").values("a: null\nb: [1.5, '2']")))
-                        .cloudProvider(CloudProvider.external()
-                                .controller(REMOTE.name("cloud").values(Map.of("a", Map.of("b", "no")))))
-                        .addons(HELM.install(List.of(local, REMOTE)).purge("old")));
+        var full = PLAIN.with(c -> c.network(
+                        Cni.chart("10.244.0.0/16", REMOTE.name("net").values("a: null\nb: [1.5, '2']")))
+                .cloudProvider(CloudProvider.external()
+                        .controller(REMOTE.name("cloud").values(Map.of("a", Map.of("b", "no")))))
+                .addons(HELM.install(List.of(local, REMOTE)).purge("old").keep("found")));
         var text = Definition.toYaml(full, where -> Map.of("file", password.toString()));
         assertFalse(text.contains("swordfish"), text);
         assertEquals(full, Definition.parse(text), text);
@@ -64,11 +64,12 @@ class ChartDefinitionTest {
                                 .values("- 1"),
                         Chart.of("shop", folder).namespace("A").timeout(Duration.ZERO),
                         REMOTE.name("db").values("auth: text").secretValue("auth.password", Secret.of("swordfish")))
-                .purge("db");
+                .purge("db")
+                .keep("shop");
         var refused = assertThrows(InvalidClusterException.class, () -> PLAIN.with(c -> c.addons(addons)));
         assertEquals(
                 "install[0].repository install[0].chart install[0].version install[0].values install[1].name install[1].chart"
-                        + " install[1].namespace install[1].timeout install[2].secretValue purge helm",
+                        + " install[1].namespace install[1].timeout install[2].secretValue purge keep helm",
                 refused.problems().stream()
                         .map(problem -> problem.where().replace("addons.", ""))
                         .collect(Collectors.joining(" ")));
@@ -108,7 +109,8 @@ class ChartDefinitionTest {
                 .map(Problem::what)
                 .toList();
         assertEquals(
-                List.of("\"db.rootPassword\" seems to be a secret, and plans and diagnoses may show values"), warnings);
+                List.of("\"db.rootPassword\" seems to be a secret, and whoever has the definition can read it"),
+                warnings);
     }
 
     @Test
@@ -137,7 +139,8 @@ class ChartDefinitionTest {
                     text);
             assertEquals(
                     Map.of("key", text),
-                    REMOTE.values(ChartValues.json(ChartValues.secret(chart))).values(),
+                    REMOTE.values(ChartValues.json(ChartValues.secret(chart, PLAIN)))
+                            .values(),
                     text);
         }
     }

@@ -131,6 +131,7 @@ class HostileTextTest {
                             Chart.of("a", "oci://example.org", "a", text))
                     .forEach(bad -> refused(good().addons(helm.install(List.of(bad))), text));
             refused(good().addons(helm.purge(text)), text);
+            refused(good().addons(helm.keep(text)), text);
             refused(good().workers(Host.of(text, "10.0.0.2")), text);
             refused(good().pki(p -> p.clusterCa(text, Secret.of(text))), text);
             refused(good().kubeadm(k -> k.kubeProxy(java.util.Map.of(text, 1))), text);

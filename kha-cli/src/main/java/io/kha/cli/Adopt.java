@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,7 +35,9 @@ final class Adopt extends Subcommand {
         try (var kha = Kha.over(terminal().hosts().apply(login, terminal().environment()))) {
             var cluster = kha.adopt(Host.of(master).port(port));
             cluster.warnings().forEach(warning -> terminal().err().println(Remedies.inOptions(warning.toString())));
-            Files.writeString(file, Definition.toYaml(cluster), StandardOpenOption.CREATE_NEW);
+            // The warnings tell which of a master's files to copy to these names.
+            var text = Definition.toYaml(cluster, where -> Map.of("file", where.replace('/', '_')));
+            Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
         }
         terminal().out().println("Wrote " + file + ". Read it, then run kha plan.");
         return Main.DONE;

@@ -216,7 +216,8 @@ public sealed interface Op {
      * @param makes the answers that reads will have afterwards: a value, or {@link Unsettled} if only the execution will tell
      * @param joins whether the run was seen running. If the same command has ended meanwhile, its result is used, and the command does not
      *     start again
-     * @param whole the arguments of the command of which this one does a part. A plan that shows the whole command also covers this one
+     * @param whole the arguments of the command of which this one does a part. A plan that shows the whole command also covers this one,
+     *     and so does one that shows the whole without some arguments that this one lacks too
      */
     record Exec(
             List<String> argv,

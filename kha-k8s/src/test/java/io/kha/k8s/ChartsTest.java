@@ -11,17 +11,20 @@ import io.kha.Chart;
 import io.kha.CloudProvider;
 import io.kha.Cluster;
 import io.kha.Cni;
+import io.kha.Definition;
 import io.kha.Loss;
 import io.kha.Manifests;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Secret;
+import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -227,6 +230,136 @@ class ChartsTest extends WithSnapshots {
     }
 
     @Test
+    void anAdoptedDefinitionKeepsTheAddonsAndHasTheSettingsOfTheDns() {
+        build("stacked");
+        var map = Manifests.of("map", "{apiVersion: v1, kind: ConfigMap, metadata: {name: map}}");
+        var given = with(shop, map)
+                .with(c -> c.dns(d -> d.replicas(3)
+                        .limits(Map.of("memory", "300Mi"))
+                        .upstream("10.0.0.2", "10.0.0.3:5353")
+                        .zone("corp.example", "10.1.0.2")));
+        apply(kha.plan(given));
+        var found = kha.adopt(hosts.get(0));
+        var plan = kha.plan(Definition.parse(Definition.toYaml(found)));
+        assertTrue(plan.isUpToDate(), plan::diff);
+        assertEquals(given.dns(), found.dns());
+        says("neither changes nor removes them: map, shop", found.warnings());
+
+        var dropping = found.with(c -> c.addons(Addons.none().keep("map", "shpo")));
+        says("no add-on shpo; it has map, shop", kha.plan(dropping).problems());
+        assertEquals(
+                List.of("shop"),
+                kha.plan(dropping).destroys().stream().map(Loss::name).toList());
+        plan = kha.plan(found.with(c -> c.addons(helm.install(List.of(shop)).keep("map"))));
+        assertTrue(plan.isUpToDate(), plan::diff);
+    }
+
+    @Test
+    void aNameThatPurgesNothingIsWarnedOf() {
+        build("units");
+        apply(kha.plan(with(shop, Manifests.of("map", "{apiVersion: v1, kind: ConfigMap, metadata: {name: map}}"))));
+        says(
+                "the cluster has no add-on shpo; it has map, shop",
+                kha.plan(cluster.with(c -> c.addons(helm.purge("shpo")))).problems());
+        assertEquals(
+                cluster.warnings(),
+                kha.plan(cluster.with(c -> c.addons(helm.purge("shop", "map")))).problems());
+    }
+
+    @Test
+    void aDefinitionOfAKindThatAnotherAddonUsesIsNotPurged() throws IOException {
+        var kind = """
+                {apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: %2$s.example.org},
+                 spec: {group: example.org, scope: Namespaced, names: {kind: %1$s, plural: %2$s}, versions: [{name: v1, served: true}]}}
+                """;
+        var object = "{apiVersion: example.org/v1, kind: %s, metadata: {name: one, namespace: default}}";
+        write("shop/crds/carts.yaml", kind.formatted("Cart", "carts"));
+        write("user/Chart.yaml", "{apiVersion: v2, name: user, version: 1.0.0}");
+        write("user/templates/cart.yaml", object.formatted("Cart").replace("one", "two"));
+        write("user/templates/gadget.yaml", object.formatted("Gadget"));
+        var kinds = Manifests.of("kinds", kind.formatted("Gadget", "gadgets"));
+        var cart = Manifests.of("cart", object.formatted("Cart"));
+        var user = Chart.of("user", folder.resolve("user"));
+        build("units");
+        apply(kha.plan(with(shop, kinds)));
+        apply(kha.plan(with(shop, kinds, cart, user)));
+        var purging =
+                cluster.with(c -> c.addons(helm.install(List.of(cart, user)).purge("shop", "kinds")));
+        var errors = kha.plan(purging).errors();
+        says("carts.example.org of shop is used by cart, user", errors);
+        says("gadgets.example.org of kinds is used by user", errors);
+        assertFalse(errors.toString().contains("orders"), errors::toString);
+        says(
+                "carts.example.org of shop is used by cart, user",
+                kha.plan(cluster.with(
+                                c -> c.addons(helm.keep("cart", "user", "kinds").purge("shop"))))
+                        .errors());
+        assertEquals(
+                List.of(),
+                kha.plan(cluster.with(c -> c.addons(helm.purge("shop", "kinds"))))
+                        .errors());
+    }
+
+    @Test
+    void noPodIsWaitedForWhileAHostIsAcceptedAsAbsent() {
+        build("units");
+        fleet.crash(host(5));
+        var stuck = with(shop.values(Map.of("nodes", "kubernetes.io/hostname: " + hosts.get(5)))
+                .timeout(Duration.ofSeconds(3)));
+        fleet.advance(Duration.ofMinutes(2));
+        apply(kha.plan(stuck, hosts.get(5).name()));
+        assertTrue(has(DEPLOYMENT));
+        var again = kha.plan(stuck, hosts.get(5).name());
+        assertTrue(again.isUpToDate(), again::diff);
+    }
+
+    @Test
+    void aPasswordAmongThePlainValuesReachesHelmAndIsShownNowhere() {
+        build("units");
+        var values =
+                "{db: {password: %1$s-1, port: 1}, env: [{name: API_TOKEN, value: %1$s-2}], users: [{apiKey: %1$s-3}]}";
+        var first = with(shop.values(values.formatted(PASSWORD)));
+        fleet.failAt(
+                point -> point.op() != null && point.op().describe().contains("helm upgrade"),
+                Fault.exit(1, "invalid value " + PASSWORD + "-2"));
+        var events = new ArrayList<Object>();
+        events.add(assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(first), events::add)));
+        assertFalse(events.toString().contains(PASSWORD), events::toString);
+        says("invalid value", events);
+        var plan = Converged.to(kha, first);
+        showsNoSecret(plan);
+        says("\"port\" : 1", plan.diff());
+
+        var changed = with(shop.values(values.formatted("other-" + PASSWORD)));
+        plan = kha.plan(changed);
+        showsNoSecret(plan);
+        says("db.password: (hidden) -> (hidden), env: (hidden) -> (hidden), users: (hidden) -> (hidden)", plan.diff());
+    }
+
+    @Test
+    void aSavedPurgeGoesOnAfterAFailureAtAnyOperation() throws IOException {
+        write("db/Chart.yaml", "{apiVersion: v2, name: db, version: 1.0.0}");
+        write(
+                "db/templates/set.yaml",
+                WORKLOAD.replace("KIND", "StatefulSet") + "  volumeClaimTemplates: [{metadata: {name: disk}}]\n");
+        build("units");
+        var db = Chart.of("store-db", folder.resolve("db")).namespace("shop").values("replicas: 1");
+        var maps =
+                "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: b}}";
+        // No simulated controller makes the pods or the claims of a StatefulSet.
+        says(
+                "chart-ready/store-db failed",
+                kha.apply(kha.plan(with(shop, Manifests.of("maps", maps), db.timeout(Duration.ofSeconds(1))))));
+        var claims = "/api/v1/namespaces/shop/persistentvolumeclaims";
+        fleet.ask("POST", claims, "application/json", "{metadata: {name: disk-store-db-0}}");
+        var purged = cluster.with(c -> c.addons(Addons.none().purge("store-db")));
+        Converged.stumblingEverywhere(kha, fleet, kha.plan(purged), op -> true);
+        Converged.check(kha, purged);
+        assertTrue(has(CLAIM));
+        assertFalse(has(claims + "/disk-store-db-0") || has(RECORD + 1) || exists("b"));
+    }
+
+    @Test
     void aReleaseThatIsNotKhasIsLeftAloneUnlessAsked() {
         build("units");
         apply(kha.plan(with(shop)));
@@ -278,6 +411,10 @@ class ChartsTest extends WithSnapshots {
                 "10.0.0.80:8443 10.244.0.0/16",
                 fleet.ask("GET", "/apis/apps/v1/namespaces/kube-system/daemonsets/cilium", "", "")
                         .body());
+
+        assertEquals(
+                List.of("cilium", "cloud-controller-manager", "shop"),
+                kha.adopt(hosts.get(0)).addons().kept());
 
         var backup = newFile();
         kha.backup(with(shop), backup);

@@ -13,10 +13,12 @@ import io.kha.Rotation;
 import io.kha.step.Fleet;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
+import io.kha.transport.Op;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -56,6 +58,23 @@ final class Converged {
                         && !point.host().equals(Fleet.API.name())
                         && due.remove(point.host() + point.op().describe()),
                 Fault.exit(1, "stumbled"));
+        again(kha, plan, check);
+        due.clear();
+    }
+
+    /** The same while each of these operations that changes something fails once, on hosts and on the API. */
+    static void stumblingEverywhere(Kha kha, SimulatedFleet fleet, Plan plan, Predicate<Op> which) {
+        var failed = new HashSet<String>();
+        fleet.failAlways(
+                point -> point.op() != null
+                        && point.op().changes()
+                        && which.test(point.op())
+                        && failed.add(point.host() + point.op().describe()),
+                Fault.exit(1, "stumbled"));
+        again(kha, plan, () -> {});
+    }
+
+    private static void again(Kha kha, Plan plan, Runnable check) {
         var saved = Plan.read(plan.cluster(), plan.toJson());
         int failures = 0;
         while (kha.apply(saved) instanceof Outcome.Failed failed) {
@@ -64,7 +83,6 @@ final class Converged {
             failures++;
         }
         assertTrue(failures > 0);
-        due.clear();
     }
 
     /** Rotates all keys in that way. Afterwards no file of certificates or keys is as it was, and none is added. */

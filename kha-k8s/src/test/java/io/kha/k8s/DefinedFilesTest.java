@@ -13,9 +13,11 @@ import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.ConfigFile;
+import io.kha.Definition;
 import io.kha.Endpoint;
 import io.kha.Etcd;
 import io.kha.Finding;
+import io.kha.Hardening;
 import io.kha.Host;
 import io.kha.Hosts;
 import io.kha.Kha;
@@ -26,11 +28,14 @@ import io.kha.Plan;
 import io.kha.PlannedOp;
 import io.kha.Programs;
 import io.kha.Secret;
+import io.kha.SnapshotTimer;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
 import io.kha.transport.Content;
+import io.kha.transport.Op;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -137,6 +142,46 @@ class DefinedFilesTest {
         assertFalse(master.file(RESOLVER).exists());
         master.below("/etc/kubernetes/manifests")
                 .forEach(path -> assertFalse(master.text(path).matches("(?s).*(team|oidc|/files/).*"), path));
+    }
+
+    @Test
+    void aSavedPlanGoesOnBetweenTheRemovalsOfTwoMarkers() {
+        running(FULL);
+        var changed = with(k -> tokens(k, "hidden-2")
+                .schedulerConfig("")
+                .extraArgs(Kubeadm.Component.CONTROLLER_MANAGER, Map.of("v", "2"))
+                .certSans("api.example.org"));
+        Converged.stumblingEverywhere(kha, fleet, kha.plan(changed), op -> op instanceof Op.Remove);
+        Converged.check(kha, changed);
+    }
+
+    @Test
+    void adoptionReadsThemBackWithHardeningAndTheTimer() {
+        var master = running(FULL);
+        var timer = SnapshotTimer.every(Duration.ofHours(6)).keep(7).folder("/srv/snapshots");
+        var admission =
+                "{apiVersion: apiserver.config.k8s.io/v1, kind: AdmissionConfiguration, plugins: [{name: ResourceQuota, configuration: {}}]}";
+        var given = with(k -> k.admissionConfig(admission)
+                        .oidc(k.oidc()
+                                .orElseThrow()
+                                .groupsClaim("teams")
+                                .ca(master.text("/etc/kubernetes/pki/ca.crt"))))
+                .with(c -> c.hardening(Hardening.cis().podSecurity("restricted").exempt("monitoring"))
+                        .maintenance(m -> m.snapshots(timer)));
+        kha.apply(kha.plan(given)).orThrow();
+
+        var found = kha.adopt(MASTERS.get(0));
+        var plan = kha.plan(found);
+        // The snapshots' label names the network, which is not read back.
+        assertTrue(plan.errors().isEmpty() && plan.destroys().isEmpty(), plan::diff);
+        assertTrue(plan.steps().stream().allMatch(step -> step.id().startsWith("timer/")), plan::diff);
+        assertEquals(given.hardening(), found.hardening());
+        assertEquals(given.kubeadm().oidc(), found.kubeadm().oidc());
+        assertEquals(given.system().files(), found.system().files());
+        assertEquals(given.maintenance(), found.maintenance());
+        var said = found.warnings().toString();
+        assertTrue(said.matches("(?s).*as secrets: \\S*/tokens.csv: .*") && !said.contains("new masters"), said);
+        assertFalse((said + Definition.toYaml(found, where -> Map.of("file", where))).contains("hidden-"));
     }
 
     @Test

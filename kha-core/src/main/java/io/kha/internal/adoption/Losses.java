@@ -10,6 +10,7 @@ import io.kha.internal.pki.BadPemException;
 import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.render.ApiNames;
 import io.kha.internal.render.CloudFlags;
+import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.PoolKubelet;
 import io.kha.step.Seen;
 import java.util.ArrayList;
@@ -120,7 +121,9 @@ public final class Losses {
     }
 
     private List<String> files() {
-        var paths = new TreeSet<>(found.settings().findValuesAsText("hostPath"));
+        var paths = new TreeSet<String>();
+        ControlPlaneFiles.PROGRAMS.forEach(
+                program -> cluster.kubeadm().extraVolumes(program).forEach(volume -> paths.add(volume.hostPath())));
         if (cluster.kubeadm().extraArgs(Component.APISERVER).containsKey("encryption-provider-config")) {
             paths.add("--encryption-provider-config");
         }

@@ -107,7 +107,14 @@ final class AddonSettings {
                             + " Default: these stay.",
                     new ListCodec<>(TEXT),
                     Addons::purged,
-                    (addons, names) -> addons.purge(names.toArray(String[]::new)));
+                    (addons, names) -> addons.purge(names.toArray(String[]::new)))
+            .key(
+                    "keep",
+                    "[shop]",
+                    "The names of add-ons that kha has installed, and that an apply neither changes nor removes. Adoption writes them.",
+                    new ListCodec<>(TEXT),
+                    Addons::kept,
+                    (addons, names) -> addons.keep(names.toArray(String[]::new)));
 
     private AddonSettings() {}
 

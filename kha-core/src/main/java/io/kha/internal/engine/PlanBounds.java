@@ -3,6 +3,7 @@ package io.kha.internal.engine;
 import io.kha.Plan;
 import io.kha.PlannedOp;
 import io.kha.PlannedStep;
+import io.kha.internal.shell.Words;
 import io.kha.transport.Op;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,9 +43,8 @@ final class PlanBounds {
         }
         var left = new ArrayList<>(shown.ops());
         for (var op : changing) {
-            var doing = forms(op);
             var match = left.stream()
-                    .filter(p -> doing.stream().anyMatch(d -> covers(p, d)))
+                    .filter(p -> forms(op, p).stream().anyMatch(d -> covers(p, d)))
                     .findFirst();
             if (match.isEmpty()) {
                 return Optional.of(op.describe());
@@ -63,9 +63,25 @@ final class PlanBounds {
     }
 
     /** The forms in which a plan may show an operation. */
-    private static List<PlannedOp> forms(Op op) {
+    private static List<PlannedOp> forms(Op op, PlannedOp shown) {
         return op instanceof Op.Exec exec && !exec.whole().equals(exec.argv())
-                ? List.of(PlannedOps.of(exec), PlannedOps.of(exec.asWhole()))
+                ? List.of(PlannedOps.of(exec), PlannedOps.of(largerPart(exec, shown)))
                 : List.of(PlannedOps.of(op));
+    }
+
+    /** The whole command without the arguments that the plan does not show, if those of this part are left; otherwise the whole. */
+    private static Op.Exec largerPart(Op.Exec part, PlannedOp shown) {
+        var words = new ArrayList<String>();
+        var rest = shown.with().getOrDefault("argv", "") + " ";
+        for (var word : part.whole()) {
+            var quoted = Words.quote(word) + " ";
+            if (rest.startsWith(quoted)) {
+                words.add(word);
+                rest = rest.substring(quoted.length());
+            }
+        }
+        return words.containsAll(part.argv())
+                ? new Op.Exec(words, part.input(), part.run(), part.limit(), part.makes())
+                : part.asWhole();
     }
 }

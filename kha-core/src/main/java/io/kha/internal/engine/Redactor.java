@@ -15,6 +15,7 @@ import io.kha.Finding;
 import io.kha.Kubeadm;
 import io.kha.Problem;
 import io.kha.Secret;
+import io.kha.internal.model.ChartValues;
 import io.kha.internal.model.Charts;
 import io.kha.internal.model.GivenManifest;
 import io.kha.internal.model.Logins;
@@ -112,6 +113,8 @@ public final class Redactor {
                 });
         cluster.etcd().existing().flatMap(ExistingEtcd::credentials).ifPresent(given -> learn(given.key()));
         Charts.of(cluster).forEach(chart -> chart.secretValues().values().forEach(it -> password(it.revealText())));
+        // Only their keys suggest that these are secret, so short ones do not count.
+        Charts.of(cluster).forEach(chart -> ChartValues.passwords(chart).forEach(it -> learn(Secret.of(it))));
         var pki = cluster.pki();
         Stream.of(pki.clusterCa(), pki.etcdCa(), pki.frontProxyCa())
                 .flatMap(Optional::stream)

@@ -42,6 +42,15 @@ final class AddonCheck implements Check {
                         "drop the add-on, or remove its name from purge");
             }
         }
+        names.addAll(draft.addons().purged());
+        for (var name : draft.addons().kept()) {
+            if (name("addons.keep", name, findings) && names.contains(name)) {
+                findings.error(
+                        "addons.keep",
+                        Shown.quoted(name) + " cannot stay as it is, because the definition also installs or purges it",
+                        "remove its name from keep");
+            }
+        }
         helm(draft, all.values().stream().anyMatch(Chart.class::isInstance), findings);
     }
 

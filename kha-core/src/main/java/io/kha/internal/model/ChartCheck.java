@@ -33,7 +33,7 @@ final class ChartCheck {
         for (var key : ChartValues.exposed(chart)) {
             findings.warning(
                     where + ".values",
-                    Shown.quoted(key) + " seems to be a secret, and plans and diagnoses may show values",
+                    Shown.quoted(key) + " seems to be a secret, and whoever has the definition can read it",
                     "move it to secretValue");
         }
         AddonCheck.timeout(where, chart.timeout(), findings);

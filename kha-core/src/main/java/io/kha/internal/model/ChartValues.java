@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.kha.Chart;
 import io.kha.Cluster;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,6 +18,9 @@ public final class ChartValues {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern NOT_YAML = Pattern.compile("[\\x7f-\\x9f\\u2028\\u2029\\ufeff\\ufffe\\uffff]");
 
+    private static final Pattern SECRET_KEY = Pattern.compile(
+            "(?is).*(passw(or)?d|passphrase|token|(api|access|private|secret)[-_]?key|client[-_]?secret)");
+
     private ChartValues() {}
 
     /** The keys of a path with dots between them. */
@@ -26,19 +30,37 @@ public final class ChartValues {
                 .toList();
     }
 
-    /** All values of a chart. */
+    /** All values of a chart, with the cluster's addresses in their places. */
     public static ObjectNode of(Chart chart, Cluster cluster) {
-        return withSecret(plain(chart, cluster), chart);
+        return withSecret(given(chart, cluster), chart);
     }
 
-    /** The values that are not secret, with the cluster's addresses in their places. */
+    /** The values that a plan may show. */
     public static ObjectNode plain(Chart chart, Cluster cluster) {
+        return part(given(chart, cluster), false);
+    }
+
+    /** The secret values, and those that {@linkplain #looksSecret seem to be}. */
+    public static ObjectNode secret(Chart chart, Cluster cluster) {
+        return withSecret(part(given(chart, cluster), true), chart);
+    }
+
+    private static ObjectNode given(Chart chart, Cluster cluster) {
         return (ObjectNode) placed(JSON.valueToTree(chart.values()), cluster);
     }
 
-    /** The secret values alone. */
-    public static ObjectNode secret(Chart chart) {
-        return withSecret(JSON.createObjectNode(), chart);
+    /** Helm merges mappings and replaces lists, so a list is in one of the parts as a whole. */
+    private static ObjectNode part(JsonNode values, boolean secret) {
+        var part = JSON.createObjectNode();
+        for (var field : values.properties()) {
+            var value = field.getValue();
+            if (value.isObject() && looksSecret(field.getKey(), value)) {
+                part.set(field.getKey(), part(value, secret));
+            } else if (looksSecret(field.getKey(), value) == secret) {
+                part.set(field.getKey(), value);
+            }
+        }
+        return part;
     }
 
     private static ObjectNode withSecret(ObjectNode values, Chart chart) {
@@ -81,19 +103,42 @@ public final class ChartValues {
         return leaves;
     }
 
-    /** The keys of the values that plans show, though they seem to be passwords or tokens. */
+    /** The keys of the values that seem to be passwords or tokens, and could be secret values. No item of a list can. */
     static List<String> exposed(Chart chart) {
         return leaves(JSON.valueToTree(chart.values())).entrySet().stream()
-                .filter(leaf -> looksSecret(leaf.getKey(), leaf.getValue()))
+                .filter(leaf -> !leaf.getValue().isArray() && looksSecret(leaf.getKey(), leaf.getValue()))
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
-    /** Whether a value seems to be a password or a token, by its key. */
+    /** Whether a value seems to be a password or a token, by its key, or has such a value in it. */
     public static boolean looksSecret(String key, JsonNode value) {
-        return (value.isTextual() || value.isNumber())
+        return !passwords(key, value).isEmpty();
+    }
+
+    /** The texts among a chart's plain values that seem to be passwords or tokens. */
+    public static List<String> passwords(Chart chart) {
+        return passwords("", JSON.valueToTree(chart.values()));
+    }
+
+    /** The name of an environment variable counts as the key of its value. */
+    private static List<String> passwords(String key, JsonNode value) {
+        var found = new ArrayList<String>();
+        if (value.isArray()) {
+            for (var item : value) {
+                found.addAll(passwords(key, item));
+                if (item.path("value").isValueNode()) {
+                    found.addAll(passwords(item.path("name").asText(), item.path("value")));
+                }
+            }
+        } else if (value.isObject()) {
+            value.properties().forEach(field -> found.addAll(passwords(field.getKey(), field.getValue())));
+        } else if ((value.isTextual() || value.isNumber())
                 && !value.asText().isEmpty()
-                && key.matches("(?is).*(passw(or)?d|token)");
+                && SECRET_KEY.matcher(key).matches()) {
+            found.add(value.asText());
+        }
+        return found;
     }
 
     /** Values as one line of JSON. */

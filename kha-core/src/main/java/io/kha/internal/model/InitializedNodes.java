@@ -15,13 +15,15 @@ public final class InitializedNodes {
 
     private InitializedNodes() {}
 
+    public static boolean isWaiting(JsonNode node) {
+        return node.at("/spec/taints").findValuesAsText("key").contains(TAINT);
+    }
+
     /** A line for each of the named nodes that still waits for the controller. */
     static List<String> lacking(List<String> names, JsonNode list) {
         var waiting = Lists.stream(list.path("items"))
                 .collect(Collectors.toMap(
-                        node -> node.at("/metadata/name").asText(),
-                        node -> node.at("/spec/taints").findValuesAsText("key").contains(TAINT),
-                        (a, b) -> a));
+                        node -> node.at("/metadata/name").asText(), InitializedNodes::isWaiting, (a, b) -> a));
         return names.stream()
                 .filter(name -> waiting.getOrDefault(name, true))
                 .map(

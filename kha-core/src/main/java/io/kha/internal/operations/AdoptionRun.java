@@ -5,22 +5,29 @@ import io.kha.Host;
 import io.kha.InvalidClusterException;
 import io.kha.KhaException;
 import io.kha.Problem;
+import io.kha.internal.adoption.FoundAddons;
 import io.kha.internal.adoption.FoundChoices;
 import io.kha.internal.adoption.FoundCluster;
 import io.kha.internal.adoption.FoundDefinition;
+import io.kha.internal.adoption.FoundFiles;
 import io.kha.internal.adoption.FoundPools;
 import io.kha.internal.adoption.Losses;
 import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.adoption.Obstacles;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.Remedies;
+import io.kha.internal.recipe.backup.TimerFiles;
+import io.kha.internal.recipe.hardening.HostHardened;
 import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.state.DefinedFiles;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
+import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -51,7 +58,14 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         var first = engine.read(
                 entry,
                 List.of(master(), Fleet.API),
-                host -> host.equals(Fleet.API) ? FoundCluster.READS : List.of(Credentials.ADMIN, Ownership.CLAIM));
+                host -> host.equals(Fleet.API)
+                        ? Lists.concat(FoundCluster.READS, FoundAddons.READS)
+                        : Lists.with(
+                                TimerFiles.SETTINGS,
+                                Credentials.ADMIN,
+                                Ownership.CLAIM,
+                                DefinedFiles.NOTE,
+                                HostHardened.NOTE));
         if (!first.seen(master()).get(Credentials.ADMIN).isFile()) {
             throw refusal(List.of(Problem.error(
                     master().name(), "the host has no " + Credentials.ADMIN.path(), "name a master of the cluster")));
@@ -99,16 +113,53 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         if (!claim.isEmpty()) {
             losses.add(Problem.warning(
                     claim,
-                    "kha keeps the cluster already, and a VIP, nginx's settings, a network, programs, encryption keys, hardening, a proxy, logins, a timer with its snapshots, add-ons and settings of the DNS are not read back; an apply removes the last five, and runs a hardened etcd as root again",
+                    "kha keeps the cluster already, and a VIP, nginx's settings, a network, programs, encryption keys, a proxy and logins for registries are not read back; an apply removes the last two",
                     "use the cluster's own definition if you have it"));
         }
         var cluster = FoundDefinition.of(
                 claim.isEmpty() ? FoundDefinition.name(found) : claim, found, masters, workers, nodes);
         cluster = FoundPools.added(cluster, found, nodes, losses::add);
         cluster = FoundChoices.added(cluster, found);
+        cluster = FoundAddons.added(cluster, first.seen(Fleet.API), losses::add);
+        cluster = withTimer(cluster, first.seen(master()), losses::add);
+        if (!claim.isEmpty()) {
+            cluster = withFiles(cluster, first.seen(master()), nodes, losses::add);
+        }
         losses.addAll(Losses.of(found, cluster, nodes));
         losses.addAll(0, cluster.warnings());
         return new Result(cluster, losses);
+    }
+
+    private static Cluster withTimer(Cluster cluster, Seen master, Consumer<Problem> warnings) {
+        var timer = TimerFiles.found(master);
+        if (timer.isPresent() && !cluster.etcd().isStacked()) {
+            warnings.accept(Problem.warning(
+                    "maintenance.snapshots",
+                    "the definition has no timer, because it takes etcd for an existing one; the members have "
+                            + timer.get(),
+                    "add the timer when you define kha's own etcd, or an apply deletes the snapshots"));
+            return cluster;
+        }
+        return timer.map(found -> cluster.with(c -> c.maintenance(m -> m.snapshots(found))))
+                .orElse(cluster);
+    }
+
+    /** A note names the folders, and only these tell the names of their files. */
+    private Cluster withFiles(Cluster cluster, Seen notes, List<NodeFiles> nodes, Consumer<Problem> warnings)
+            throws InterruptedException {
+        var noted = DefinedFiles.noted(notes);
+        var reads = FoundFiles.reads(cluster, noted, ofMaster(FoundFiles.listings(noted)));
+        return new FoundFiles(
+                        cluster,
+                        nodes.get(0),
+                        reads,
+                        ofMaster(List.copyOf(reads)),
+                        path -> DefinedFiles.isSecret(notes, path))
+                .added(notes.get(HostHardened.NOTE).exists(), warnings);
+    }
+
+    private Seen ofMaster(List<Read<?>> reads) throws InterruptedException {
+        return engine.read(entry, List.of(master()), host -> reads).seen(master());
     }
 
     private List<Host> withPort(List<Host> hosts) {

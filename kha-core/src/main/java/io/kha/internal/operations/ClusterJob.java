@@ -13,6 +13,7 @@ import io.kha.internal.recipe.NeededFiles;
 import io.kha.internal.recipe.Outages;
 import io.kha.internal.recipe.PlanIdentity;
 import io.kha.internal.recipe.WaitedFor;
+import io.kha.internal.recipe.addons.Purge;
 import io.kha.internal.recipe.etcd.StackedEtcdFollows;
 import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
 import io.kha.internal.recipe.foreign.OtherInstallers;
@@ -181,6 +182,9 @@ public record ClusterJob(
             problems.addAll(ExistingEtcdLimits.warnings(fleet.cluster(), steps));
             if (has(recipe, "kubernetes/packages")) {
                 problems.addAll(SigningKeys.warnings(fleet));
+            }
+            if (has(recipe, "addons/objects-removed")) {
+                problems.addAll(Purge.warnings(fleet));
             }
             warning.apply(fleet).ifPresent(problems::add);
         }

@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** The apiservers' audit policy and log. */
 public final class AuditLog {
-    static final String POLICIES = PkiFiles.FOLDER + "audit-policy-";
+    public static final String POLICIES = PkiFiles.FOLDER + "audit-policy-";
     private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     private static final String PATH = "audit-log-path";
     private static final String LOG = "/var/log/kubernetes/audit/audit.log";

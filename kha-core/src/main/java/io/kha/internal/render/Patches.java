@@ -17,6 +17,9 @@ public final class Patches {
     public static final List<String> TARGETS =
             List.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler");
 
+    /** Ends the name of a patch of kha's own. */
+    public static final String OWN = "~kha.yaml";
+
     private static final String ANNOTATION = "io.kha/patches";
     private static final Pattern NOTED = Pattern.compile(Pattern.quote(ANNOTATION) + "\"?: *\"?sha256-([0-9a-f]+)");
 
@@ -52,7 +55,7 @@ public final class Patches {
                 var note = Map.of("annotations", Map.of(ANNOTATION, "sha256-" + digest));
                 // kubeadm takes the files in the order of their names.
                 all.put(
-                        target + "~kha.yaml",
+                        target + OWN,
                         ConfigFile.text(Yaml.write(Map.of("metadata", note))).mode("0600"));
             }
         }

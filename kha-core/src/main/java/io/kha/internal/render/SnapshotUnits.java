@@ -3,6 +3,8 @@ package io.kha.internal.render;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
@@ -10,6 +12,8 @@ import java.util.stream.LongStream;
 public final class SnapshotUnits {
     /** Under this name the journal has what the program says. */
     public static final String IDENTIFIER = "kha-snapshot";
+
+    private static final Pattern TIMES = Pattern.compile("(?m)^OnCalendar=\\S+ ([*\\d,]+):([*\\d,]+):");
 
     private SnapshotUnits() {}
 
@@ -25,6 +29,18 @@ public final class SnapshotUnits {
                 + list(first.toMinutesPart(), hourly ? every.toMinutes() : 60, 60) + ":"
                 + list(first.toSecondsPart(), 60, 60);
         return Text.SNAPSHOT_TIMER.with(Map.of("times", times));
+    }
+
+    /** The interval of such a timer; empty for another text. */
+    public static Optional<Duration> interval(String timer) {
+        return TIMES.matcher(timer)
+                .results()
+                .map(times -> Duration.ofDays(1).dividedBy(count(times.group(1), 24) * count(times.group(2), 60)))
+                .findFirst();
+    }
+
+    private static long count(String list, int all) {
+        return list.equals("*") ? all : list.split(",", -1).length;
     }
 
     private static String list(long first, long step, long end) {

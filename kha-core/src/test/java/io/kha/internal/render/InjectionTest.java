@@ -60,7 +60,7 @@ class InjectionTest {
             "-----BEGIN PGP PUBLIC KEY BLOCK-----\n\nbenign\n-----END PGP PUBLIC KEY BLOCK-----\n");
 
     private static final String NAMES =
-            "[Addons.purge, AptPrograms.key, AptPrograms.uri, AptPrograms.version, Binaries.dnsImage, Binaries.flanneld, Binaries.packages, Builder.controlPlane,"
+            "[Addons.keep, Addons.purge, AptPrograms.key, AptPrograms.uri, AptPrograms.version, Binaries.dnsImage, Binaries.flanneld, Binaries.packages, Builder.controlPlane,"
                     + " Builder.controlPlane address, Builder.controlPlane name, Builder.dnsDomain, Builder.kubernetes, Builder.leaving, Builder.leaving address, Builder.leaving name,"
                     + " Builder.masters, Builder.masters address, Builder.masters name, Builder.serviceSubnet, Builder.workers,"
                     + " Builder.workers address, Builder.workers name, CloudProvider.controller, CloudProvider.providerId, Cluster.name, Cni.backend, Cni.bridge, Cni.chart, Cni.flannel,"
@@ -102,6 +102,7 @@ class InjectionTest {
             Map.entry(
                     "Pki.clusterCa",
                     "a certificate and its key, which are taken together and as they are: PkiCheckTest"),
+            Map.entry("Addons.keep", "it is only compared with the names of add-ons"),
             Map.entry("Addons.purge", "it is only compared with the names of add-ons"),
             Map.entry("Pki.etcdCa", "the same"),
             Map.entry("Pki.frontProxyCa", "the same"),

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.addons;
 
 import io.kha.Chart;
 import io.kha.Secret;
+import io.kha.internal.adoption.FoundAddons;
 import io.kha.internal.model.ChartValues;
 import io.kha.internal.model.Charts;
 import io.kha.internal.recipe.base.ApiLists;
@@ -103,12 +104,13 @@ final class ChartInstalled extends NamedStep {
         var call = Helm.call("upgrade", chart.name(), chart.namespace(), chart.timeout())
                 .with(source(ops, fleet))
                 .with(List.of(
-                        "--install", "--create-namespace", "--reset-values", "--labels=" + Revision.OURS + "=true"))
+                        "--install", "--create-namespace", "--reset-values", "--labels=" + FoundAddons.OURS + "=true"))
                 .with(List.of("--description=" + ChartState.description(chart, fleet), "--values=" + VALUES));
         ops.add(NeededOps.written(
                 VALUES, "0600", Content.of(ChartValues.text(ChartValues.plain(chart, fleet.cluster())))));
-        if (!chart.secretValues().isEmpty()) {
-            var text = "# " + PasswordFiles.salt(seen) + "\n" + ChartValues.json(ChartValues.secret(chart)) + "\n";
+        var secret = ChartValues.secret(chart, fleet.cluster());
+        if (!secret.isEmpty()) {
+            var text = "# " + PasswordFiles.salt(seen) + "\n" + ChartValues.json(secret) + "\n";
             ops.add(NeededOps.written(SECRET_VALUES, "0600", Content.of(Secret.of(text))));
             call = call.with(List.of("--values=" + SECRET_VALUES));
         }

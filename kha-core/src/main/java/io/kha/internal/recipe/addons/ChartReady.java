@@ -2,12 +2,16 @@ package io.kha.internal.recipe.addons;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Chart;
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.model.InitializedNodes;
 import io.kha.internal.model.ObjectConditions;
 import io.kha.internal.model.ReleaseWorkloads;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -57,36 +61,53 @@ final class ChartReady extends NamedStep {
 
     /** A line for each workload of a release that lacks pods. */
     static List<String> lacking(Chart chart, Fleet fleet) {
-        return waits(chart, fleet).stream()
+        return waits(chart).stream()
                 .flatMap(wait -> ReleaseWorkloads.lacking(wait, workloads(fleet, wait.path()).stream()).stream())
                 .toList();
     }
 
-    /** The pod of a DaemonSet on a host that is accepted as absent would never be ready. */
-    private static List<Op.AwaitCondition> waits(Chart chart, Fleet fleet) {
-        boolean all = Where.nodes(fleet.cluster()).stream().allMatch(fleet::answers);
+    private static List<Op.AwaitCondition> waits(Chart chart) {
         return KINDS.stream()
-                .filter(kind -> all || !kind.equals("DaemonSet"))
                 .map(kind -> ReleaseWorkloads.await(chart, kind, list(kind).path()))
                 .toList();
     }
 
+    private static boolean allAnswer(Fleet fleet) {
+        return fleet.cluster().hosts().stream().allMatch(fleet::answers);
+    }
+
+    /** Whether new pods can be waited for: no host is absent, and no node waits for a cloud's controller. */
+    static boolean nodesTakePods(Fleet fleet) {
+        return allAnswer(fleet)
+                && (fleet.cluster().cloudProvider().isEmpty()
+                        || Where.nodes(fleet.cluster()).stream()
+                                .map(Host::name)
+                                .map(ApiLists.nodes(fleet)::get)
+                                .noneMatch(node -> node != null && InitializedNodes.isWaiting(node)));
+    }
+
+    static List<Read<?>> reads(Cluster cluster) {
+        return cluster.cloudProvider().isEmpty() ? READS : Lists.with(READS, ApiLists.NODES);
+    }
+
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return READS;
+        return reads(scope.cluster());
     }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var lacking =
                 ChartState.difference(chart, fleet).isPresent() ? List.of("after Helm has run") : lacking(chart, fleet);
-        return lacking.isEmpty()
+        return lacking.isEmpty() || !nodesTakePods(fleet)
                 ? Decision.satisfied()
-                : Decision.change(String.join("; ", lacking), List.copyOf(waits(chart, fleet)));
+                : Decision.change(String.join("; ", lacking), List.copyOf(waits(chart)));
     }
 
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
-        return Decision.change("decided during the apply", List.copyOf(waits(chart, fleet)));
+        return allAnswer(fleet)
+                ? Decision.change("decided during the apply", List.copyOf(waits(chart)))
+                : Decision.satisfied();
     }
 }

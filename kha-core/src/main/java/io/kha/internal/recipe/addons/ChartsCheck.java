@@ -24,7 +24,7 @@ public final class ChartsCheck extends NamedCheck {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return ChartReady.READS;
+        return ChartReady.reads(scope.cluster());
     }
 
     @Override
@@ -39,6 +39,9 @@ public final class ChartsCheck extends NamedCheck {
             ChartState.difference(chart, fleet)
                     .map(what -> whole ? warning("", about + what, remedy) : error("", about + what, remedy))
                     .ifPresent(findings::add);
+            if (!ChartReady.nodesTakePods(fleet)) {
+                continue; // other checks tell why
+            }
             for (var what : ChartReady.lacking(chart, fleet)) {
                 findings.add(error(
                         "", about + what, "run `kubectl -n " + what.replaceFirst("(?s)/.*", "") + " describe pods`"));

@@ -2,9 +2,7 @@ package io.kha.internal.recipe.addons;
 
 import io.kha.Chart;
 import io.kha.Loss;
-import io.kha.internal.adoption.Documents;
 import io.kha.internal.model.Charts;
-import io.kha.internal.model.GivenManifest;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.MaintenanceStep;
@@ -22,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -37,12 +36,12 @@ final class ChartsRemoved extends NamedStep implements MaintenanceStep, Destruct
         super(ID, "dropped charts are uninstalled");
     }
 
-    /** The last revision of each release that the definition lacks. */
+    /** The last revision of each release that the definition neither has nor keeps. */
     static List<Revision> dropped(Fleet fleet) {
         var charts = Charts.of(fleet.cluster());
         var last = new TreeMap<String, Revision>();
         Revision.in(fleet, Revision.ALL).stream()
-                .filter(revision -> charts.stream().noneMatch(revision::isOf))
+                .filter(revision -> !revision.isKept(fleet) && charts.stream().noneMatch(revision::isOf))
                 .forEach(revision -> last.put(revision.namespace() + "/" + revision.name(), revision));
         return List.copyOf(last.values());
     }
@@ -59,34 +58,46 @@ final class ChartsRemoved extends NamedStep implements MaintenanceStep, Destruct
 
     private static Decision removal(Fleet fleet) {
         var ops = new ArrayList<Op>();
-        var purging = new ArrayList<Op>(); // last, because a namespace may have the record of another release
         var dropped = dropped(fleet);
+        // Namespaces come last, because one may have the record of another release.
+        var purged = dropped.stream()
+                .flatMap(last -> purged(last, fleet).stream())
+                .distinct()
+                .sorted(Comparator.comparing(object -> object.kind().equals(ChartObject.NAMESPACE)))
+                .toList();
+        // In a purge all records stay to the end, so that after an interruption the next plan finds the same objects to
+        // delete and to spare.
+        var forgetting = new ArrayList<Op>();
         for (var last : dropped) {
             var uninstall = Helm.call("uninstall", last.name(), last.namespace(), TIMEOUT)
                     .with(List.of("--ignore-not-found"));
-            var purged = purged(last, fleet);
+            boolean purges = fleet.cluster().addons().purged().contains(last.name());
             ops.add(Helm.ended(TIMEOUT));
             if (!last.is("deployed") && !last.is("uninstalled")) {
                 ops.addAll(Helm.objects("delete", last.blockingHooks()));
             }
-            if (purged.isEmpty()) {
+            if (!purges) {
                 successor(last, fleet).ifPresent(next -> ops.addAll(Helm.given(next, inherited(last, next))));
-                ops.add(uninstall.detached(Helm.limit(TIMEOUT), ApiLists.LEASES));
-                continue;
             }
-            // The record stays to the end, so that the next plan knows of the rest if this apply is interrupted.
-            if (!last.is("uninstalled")) {
-                ops.add(uninstall.with(List.of("--keep-history")).detached(Helm.limit(TIMEOUT), ApiLists.LEASES));
+            boolean keepsRecord = !fleet.cluster().addons().purged().isEmpty();
+            if (!last.is("uninstalled") || !keepsRecord) {
+                ops.add(uninstall
+                        .with(keepsRecord ? List.of("--keep-history") : List.of())
+                        .detached(Helm.limit(TIMEOUT), ApiLists.LEASES));
             }
-            purging.addAll(Helm.objects("delete", purged.stream()));
-            purging.add(uninstall.attached(Duration.ofMinutes(2), ApiLists.LEASES));
+            if (keepsRecord) {
+                forgetting.add(
+                        purges ? 0 : forgetting.size(), uninstall.attached(Duration.ofMinutes(2), ApiLists.LEASES));
+            }
         }
+        // One by one, because a StatefulSet's claims are no longer found once they are deleted.
+        purged.forEach(object -> ops.addAll(Helm.objects("delete", Stream.of(object))));
         return Decision.of(
                 "the definition no longer has "
                         + dropped.stream()
                                 .map(last -> last.name() + " in the namespace " + last.namespace())
                                 .collect(Collectors.joining(", ")),
-                Lists.concat(ops, purging));
+                Lists.concat(ops, forgetting));
     }
 
     /** The same chart under another name or in another namespace, if it is still to be installed. */
@@ -146,7 +157,7 @@ final class ChartsRemoved extends NamedStep implements MaintenanceStep, Destruct
     }
 
     /** What is deleted with a release only because the definition asks for it. Namespaces come last: one has the record. */
-    private static List<ChartObject> purged(Revision last, Fleet fleet) {
+    static List<ChartObject> purged(Revision last, Fleet fleet) {
         if (!fleet.cluster().addons().purged().contains(last.name())) {
             return List.of();
         }
@@ -185,13 +196,11 @@ final class ChartsRemoved extends NamedStep implements MaintenanceStep, Destruct
                 || namespace.startsWith("kube-")
                 || Charts.of(cluster).stream()
                         .anyMatch(chart -> chart.namespace().equals(namespace))
-                || dropped(fleet).stream()
+                || Revision.in(fleet, Revision.ALL).stream()
                         .anyMatch(other -> other.namespace().equals(namespace)
                                 && !cluster.addons().purged().contains(other.name()))
-                || GivenManifest.textsOf(cluster)
-                        .flatMap(text -> Documents.all(text).stream())
-                        .flatMap(ChartObject::unlisted)
-                        .map(object -> ChartObject.of(object, ""))
+                || Purge.manifests(fleet).stream()
+                        .map(Map.Entry::getValue)
                         .anyMatch(object -> namespace.equals(
                                 object.kind().equals(ChartObject.NAMESPACE) ? object.name() : object.namespace()));
     }

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.addons;
 import io.kha.internal.model.Artifacts;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -11,7 +12,7 @@ import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
 import java.util.List;
 
-/** {@code charts/spared}: Helm's records of dropped releases tell it to leave their CRDs, namespaces and claims. */
+/** {@code charts/spared}: Helm's records of dropped releases tell it to leave their CRDs, namespaces and claims, and no CRD in use is purged. */
 final class DataSpared extends NamedStep implements MaintenanceStep {
     static final String ID = "charts/spared";
 
@@ -21,11 +22,15 @@ final class DataSpared extends NamedStep implements MaintenanceStep {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return Artifacts.sendsHelm(scope.cluster()) ? ChartReady.READS : List.of();
+        return Lists.concat(
+                Artifacts.sendsHelm(scope.cluster()) ? ChartReady.READS : List.of(), Purge.reads(scope.cluster()));
     }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
+        if (ChartsRemoved.asNow(fleet, Purge::decision) instanceof Decision.Refused refused) {
+            return refused;
+        }
         return hasHelm(fleet) ? sparing(fleet) : Decision.satisfied();
     }
 

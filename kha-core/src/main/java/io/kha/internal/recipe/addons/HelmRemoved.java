@@ -31,7 +31,10 @@ final class HelmRemoved extends NamedStep implements MaintenanceStep {
         var ops = NeededOps.removed(seen, Helm.PROGRAM);
         var now = PlannedFleet.unchanged(fleet);
         if (!ops.isEmpty() && ControlPlane.existing(now).isPresent()) {
-            ChartsRemoved.dropped(now); // throws if the plan cannot know the releases, and so does not uninstall them
+            // Throws if the plan cannot know the releases, and so does not uninstall them.
+            if (Revision.in(now, Revision.ALL).stream().anyMatch(revision -> revision.isKept(now))) {
+                return Decision.satisfied();
+            }
         }
         return Decision.of("the definition has no Helm", ops);
     }

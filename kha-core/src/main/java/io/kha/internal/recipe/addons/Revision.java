@@ -7,6 +7,7 @@ import io.kha.Chart;
 import io.kha.KhaException;
 import io.kha.Secret;
 import io.kha.internal.adoption.Documents;
+import io.kha.internal.adoption.FoundAddons;
 import io.kha.internal.model.ChartValues;
 import io.kha.internal.model.ObjectConditions;
 import io.kha.internal.recipe.base.ApiLists;
@@ -34,12 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A revision of a release, as Helm records it in a Secret: JSON with the values and the objects, compressed and in base64. */
 final class Revision {
-    /** The label of the releases that are kha's. Helm passes it on to later revisions. */
-    static final String OURS = "io.kha/chart";
-
-    /** The revisions of kha's releases that are in force or have not succeeded. */
-    static final Read.Api ALL =
-            new Read.Api("/api/v1/secrets?labelSelector=" + OURS + ",owner%3Dhelm,status!%3Dsuperseded");
+    static final Read.Api ALL = FoundAddons.RELEASES;
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern SEPARATOR = Pattern.compile("(?m)^---");
@@ -85,6 +81,14 @@ final class Revision {
 
     boolean isOf(Chart chart) {
         return name().equals(chart.name()) && namespace().equals(chart.namespace());
+    }
+
+    boolean isSameRelease(Revision other) {
+        return name().equals(other.name()) && namespace().equals(other.namespace());
+    }
+
+    boolean isKept(Fleet fleet) {
+        return fleet.cluster().addons().kept().contains(name());
     }
 
     String name() {

@@ -6,6 +6,7 @@ import io.kha.Loss;
 import io.kha.SnapshotTimer;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.render.SnapshotUnits;
 import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** What a member has for its snapshots by a timer, and how it all goes again. */
 public final class TimerFiles {
@@ -40,7 +42,24 @@ public final class TimerFiles {
 
     private static final String DEFAULT_FOLDER = Notes.SNAPSHOTS + "/timer";
 
+    /** The reads for {@link #found}. */
+    public static final List<Read<?>> SETTINGS = List.of(Read.text(PROGRAM), Read.text(UNITS + TIMER));
+
+    /** The program's last line begins with the folder and the number of snapshots. */
+    private static final Pattern ARGUMENTS = Pattern.compile("(?m)^main '([^']+)' '(\\d{1,4})' ");
+
     private TimerFiles() {}
+
+    /** The timer that a member has. */
+    public static Optional<SnapshotTimer> found(Seen seen) {
+        var arguments = ARGUMENTS.matcher(seen.text(PROGRAM));
+        return SnapshotUnits.interval(seen.text(UNITS + TIMER))
+                .filter(every -> arguments.find())
+                .map(every -> SnapshotTimer.every(every).keep(Integer.parseInt(arguments.group(2))))
+                .map(timer -> arguments.group(1).equals(DEFAULT_FOLDER)
+                        ? timer
+                        : timer.folder(arguments.group(1).replaceFirst("/[^/]*$", "")));
+    }
 
     /** The timer that a host is to have. */
     static Optional<SnapshotTimer> wanted(Host host, Cluster cluster) {

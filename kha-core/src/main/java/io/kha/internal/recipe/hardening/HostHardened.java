@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /** Makes etcd's user, has the kubelet close the benchmark's files at each start, and corrects their modes and owners now. Restarts nothing. */
 public final class HostHardened extends NamedStep {
     /** Marks a host on which {@link HardeningUndone} has work when the definition drops its hardening. */
-    static final Read.File NOTE = Read.text(Notes.SETTINGS + "hardening");
+    public static final Read.File NOTE = Read.text(Notes.SETTINGS + "hardening");
 
     private static final Unfinished UNFINISHED = new Unfinished("hardening");
     private static final Read.Command GROUP = Read.command("getent", "group", EtcdUser.NAME);

@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -175,9 +176,12 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive {
         Predicate<String> running = programs(due).contains(SettingGroup.APISERVER)
                 ? flag -> true
                 : StaticPod.of(seen, "kube-apiserver").flags()::containsKey;
-        ops.add(AddonScripts.of(script("set-control-plane", seen, fleet.cluster(), running))
-                .with(programs)
-                .detached(Duration.ofMinutes(30), ApiLists.LEASES));
+        var script = AddonScripts.of(script("set-control-plane", seen, fleet.cluster(), running));
+        Function<List<String>, Op.Exec> call =
+                some -> script.with(some).detached(Duration.ofMinutes(30), ApiLists.LEASES);
+        // A run that stopped between the removals of two markers leaves fewer programs than its plan shows.
+        ops.add(call.apply(programs)
+                .partOf(call.apply(List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler"))));
         return ops;
     }
 }

@@ -70,8 +70,12 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
         }
         Doc.ask(seen, cache.of(cluster).discovery());
         var wanted = cache.of(cluster).wanted(seen);
+        var kept = cluster.addons().kept();
         var staying = Stream.concat(
-                        wanted.values().stream().map(Installed::path),
+                        Stream.concat(
+                                        wanted.values().stream(),
+                                        noted.values().stream().filter(each -> kept.contains(each.addon())))
+                                .map(Installed::path),
                         cache.of(cluster).others().stream().map(other -> other.path()))
                 .toList();
         var identities = staying.stream().map(Kinds::identity).collect(Collectors.toSet());
@@ -79,6 +83,7 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
         left.putAll(wanted);
         var dropped = noted.values().stream()
                 .filter(each -> !wanted.containsKey(each.identity())
+                        && !kept.contains(each.addon())
                         && !cache.of(cluster).mayMean(each, seen))
                 .filter(each -> !HOLDING.contains(each.kind())
                         || cluster.addons().purged().contains(each.addon()))

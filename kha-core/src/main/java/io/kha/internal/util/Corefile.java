@@ -1,4 +1,4 @@
-package io.kha.k8s.internal.objects;
+package io.kha.internal.util;
 
 import java.util.ArrayList;
 import java.util.List;

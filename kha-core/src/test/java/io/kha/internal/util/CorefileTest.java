@@ -1,4 +1,4 @@
-package io.kha.k8s.internal.objects;
+package io.kha.internal.util;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

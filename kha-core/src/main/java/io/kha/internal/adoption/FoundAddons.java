@@ -1,0 +1,119 @@
+package io.kha.internal.adoption;
+
+import io.kha.Cluster;
+import io.kha.Dns;
+import io.kha.Problem;
+import io.kha.internal.util.Corefile;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** What a cluster has recorded of the add-ons and the settings of the DNS that kha gave it. */
+public final class FoundAddons {
+    /** The label of the releases that are kha's. Helm passes it on to later revisions. */
+    public static final String OURS = "io.kha/chart";
+
+    /** The revisions of kha's releases that are in force or have not succeeded. */
+    public static final Read.Api RELEASES =
+            new Read.Api("/api/v1/secrets?labelSelector=" + OURS + ",owner%3Dhelm,status!%3Dsuperseded");
+
+    /** The ConfigMaps in which kha-k8s lists the objects of manifests and the settings of the DNS. */
+    public static final Read.Api RECORDS =
+            new Read.Api("/api/v1/namespaces/kube-system/configmaps?labelSelector=io.kha%2Frecord");
+
+    private static final Read.Api DNS = new Read.Api("/apis/apps/v1/namespaces/kube-system/deployments/coredns");
+    private static final Read.Api COREFILE = new Read.Api("/api/v1/namespaces/kube-system/configmaps/coredns");
+
+    public static final List<Read<?>> READS = List.of(RELEASES, RECORDS, DNS, COREFILE);
+
+    /** An object that manifests have brought, with its path in the API. */
+    public record Noted(String addon, String kind, String path) {}
+
+    private FoundAddons() {}
+
+    private static Stream<String> lines(Seen api, String record) {
+        return Documents.items(Documents.object(api, RECORDS).path("items"))
+                .filter(map -> map.at("/metadata/name").asText().equals("kha-" + record))
+                .flatMap(map -> map.at("/data/lines").asText().lines());
+    }
+
+    public static Stream<Noted> objects(Seen api) {
+        return lines(api, "manifests")
+                .map(line -> line.split(" "))
+                .filter(words -> words.length == 3)
+                .map(words -> new Noted(words[0], words[1], words[2]));
+    }
+
+    /** The names of the charts and manifests. Asks for releases only if the cluster can have some. */
+    public static SortedSet<String> names(Seen api, boolean charts) {
+        var names = new TreeSet<>(objects(api).map(Noted::addon).toList());
+        if (charts) {
+            Documents.object(api, RELEASES)
+                    .path("items")
+                    .forEach(secret ->
+                            names.add(secret.at("/metadata/labels/name").asText()));
+        }
+        return names;
+    }
+
+    /** The cluster has neither the files of its add-ons nor Helm for this machine, so the definition only keeps them. */
+    public static Cluster added(Cluster cluster, Seen api, Consumer<Problem> warnings) {
+        var names = names(api, true);
+        if (!names.isEmpty()) {
+            warnings.accept(
+                    Problem.warning(
+                            "addons.keep",
+                            "kha cannot read back the add-ons that it has installed, so the definition neither changes nor removes them: "
+                                    + String.join(", ", names),
+                            "to change one, define it under the same name and take it out of keep; a name that is only taken out is uninstalled"));
+        }
+        return cluster.with(c ->
+                c.addons(cluster.addons().keep(names.toArray(String[]::new))).dns(d -> dns(api)));
+    }
+
+    /** The present values of the settings that kha has made. */
+    private static Dns dns(Seen api) {
+        var dns = Dns.defaults();
+        var noted = lines(api, "dns").toList();
+        var replicas = Documents.object(api, DNS).at("/spec/replicas");
+        if (noted.contains("replicas") && replicas.asInt() > 0) {
+            dns = dns.replicas(replicas.asInt());
+        }
+        var corefile = new Corefile(
+                Documents.object(api, COREFILE).at("/data/Corefile").asText());
+        if (noted.contains("upstream")) {
+            dns = dns.upstream(servers(corefile, Corefile.ROOT));
+        }
+        for (var name : noted) {
+            var zone = name.replaceFirst("^zones\\.", "");
+            if (!zone.equals(name) && servers(corefile, zone).length > 0) {
+                dns = dns.zone(zone, servers(corefile, zone));
+            }
+        }
+        return dns.requests(amounts(api, "requests", noted)).limits(amounts(api, "limits", noted));
+    }
+
+    /** Without a file of servers, such as the default /etc/resolv.conf. */
+    private static String[] servers(Corefile corefile, String zone) {
+        return corefile.servers(zone).stream()
+                .filter(server -> !server.startsWith("/"))
+                .toArray(String[]::new);
+    }
+
+    private static Map<String, String> amounts(Seen api, String kind, List<String> noted) {
+        var amounts = new TreeMap<String, String>();
+        Documents.items(Documents.object(api, DNS).at("/spec/template/spec/containers"))
+                .filter(container -> container.path("name").asText().equals("coredns"))
+                .flatMap(container -> container.at("/resources/" + kind).properties().stream())
+                .filter(amount -> noted.contains(kind + "." + amount.getKey()))
+                .forEach(
+                        amount -> amounts.put(amount.getKey(), amount.getValue().asText()));
+        return amounts;
+    }
+}

@@ -1,0 +1,171 @@
+package io.kha.internal.recipe.addons;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Cluster;
+import io.kha.Manifests;
+import io.kha.Problem;
+import io.kha.internal.adoption.Documents;
+import io.kha.internal.adoption.FoundAddons;
+import io.kha.internal.model.Charts;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.util.Lists;
+import io.kha.step.ClusterApi;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Holds the names in {@code purge} and {@code keep} against the add-ons that the cluster has. */
+public final class Purge {
+    private Purge() {}
+
+    static List<Read<?>> reads(Cluster cluster) {
+        return cluster.addons().purged().isEmpty() && cluster.addons().kept().isEmpty()
+                ? List.of()
+                : List.of(Revision.ALL, FoundAddons.RECORDS);
+    }
+
+    /** Warns of names that the cluster does not know. No error, because every name is unknown after its purge. Reads nothing itself. */
+    public static List<Problem> warnings(Fleet fleet) {
+        var cluster = fleet.cluster();
+        var warnings = new ArrayList<Problem>();
+        if (reads(cluster).isEmpty() || !fleet.answers(Fleet.API)) {
+            return warnings;
+        }
+        try {
+            var names = FoundAddons.names(fleet.seen(Fleet.API), Charts.arePossible(cluster.kubernetes()));
+            new TreeMap<>(Map.of(
+                            "keep",
+                            cluster.addons().kept(),
+                            "purge",
+                            cluster.addons().purged()))
+                    .forEach((key, given) -> given.stream()
+                            .filter(name -> !names.contains(name))
+                            .forEach(name -> warnings.add(Problem.warning(
+                                    "addons." + key,
+                                    "the cluster has no add-on " + name + "; it has "
+                                            + (names.isEmpty() ? "none" : String.join(", ", names)),
+                                    "correct the name before you apply; if the add-on is gone, remove it from "
+                                            + key))));
+        } catch (UnknownRead u) {
+            warnings.add(Problem.warning(
+                    "addons",
+                    "the names in keep and purge are not checked: " + u.getMessage(),
+                    "plan again when the API answers"));
+        }
+        return warnings;
+    }
+
+    /** Refuses to delete a CRD that an add-on which stays has too, or has objects of. */
+    static Decision decision(Fleet fleet) {
+        var cluster = fleet.cluster();
+        if (cluster.addons().purged().isEmpty()) {
+            return Decision.satisfied();
+        }
+        var dropped = ChartsRemoved.dropped(fleet);
+        var ofCharts = Revision.in(fleet, Revision.ALL).stream()
+                .filter(revision -> dropped.stream().noneMatch(revision::isSameRelease))
+                .flatMap(revision -> Stream.concat(revision.objects(), revision.definitions())
+                        .map(object -> Map.entry(revision.name(), object)))
+                .toList();
+        var ofManifests = manifests(fleet);
+        var all = Lists.concat(ofCharts, ofManifests);
+        var lines = new ArrayList<String>();
+        for (var last : dropped) {
+            ChartsRemoved.purged(last, fleet).stream()
+                    .filter(object -> object.kind().equals(ChartObject.DEFINITION))
+                    .forEach(object -> lines.addAll(used(object.name(), last.name(), all, fleet)));
+        }
+        // A CRD that moves to other manifests stays. What manifests need of each other is checked where their objects
+        // are deleted.
+        FoundAddons.objects(fleet.seen(Fleet.API))
+                .filter(noted -> cluster.addons().purged().contains(noted.addon())
+                        && noted.kind().equals(ChartObject.DEFINITION))
+                .filter(noted -> ofManifests.stream()
+                        .noneMatch(other ->
+                                isDefinition(other.getValue(), object(noted).name())))
+                .forEach(noted -> lines.addAll(used(object(noted).name(), noted.addon(), ofCharts, fleet)));
+        return lines.isEmpty()
+                ? Decision.satisfied()
+                : Decision.refused(
+                        "addons.purge",
+                        "a CustomResourceDefinition would be deleted with all objects of its kind, but "
+                                + String.join("; ", lines),
+                        "take its add-on out of purge; or first apply a definition in which nothing else uses the kind");
+    }
+
+    /** The objects of the definition's manifests and of those that it keeps, each with its owner. */
+    static List<Map.Entry<String, ChartObject>> manifests(Fleet fleet) {
+        var cluster = fleet.cluster();
+        var texts = new TreeMap<>(Map.of(
+                "the pods' network", cluster.network().manifest().orElse(""),
+                "the cloud's controller", ClusterApi.cloudManifest(cluster)));
+        for (var addon : cluster.addons().all()) {
+            if (addon instanceof Manifests given) {
+                texts.put(given.name(), given.text());
+            }
+        }
+        var all = new ArrayList<Map.Entry<String, ChartObject>>();
+        texts.forEach((owner, text) -> Documents.all(text).stream()
+                .flatMap(ChartObject::unlisted)
+                .forEach(object -> all.add(Map.entry(owner, ChartObject.of(object, "default")))));
+        FoundAddons.objects(PlannedFleet.unchanged(fleet).seen(Fleet.API))
+                .filter(noted -> cluster.addons().kept().contains(noted.addon()))
+                .forEach(noted -> all.add(Map.entry(noted.addon(), object(noted))));
+        return all;
+    }
+
+    private static ChartObject object(FoundAddons.Noted noted) {
+        var path = noted.path();
+        return new ChartObject(
+                path.replaceFirst("^/(?:api|apis(?=/))/((?:[^/]+/)?v\\d[^/]*)/.*", "$1"),
+                noted.kind(),
+                path.replaceFirst("^.*?/namespaces/([^/]+)/.*|.*", "$1"),
+                path.substring(path.lastIndexOf('/') + 1));
+    }
+
+    private static boolean isDefinition(ChartObject object, String name) {
+        return object.kind().equals(ChartObject.DEFINITION) && object.name().equals(name);
+    }
+
+    /** A line if some of these objects need a CRD. Its name has the group and the plural, and the API tells the plural's kind. */
+    private static List<String> used(
+            String definition, String addon, List<Map.Entry<String, ChartObject>> objects, Fleet fleet) {
+        var group = definition.replaceFirst("^[^.]*\\.", "") + "/";
+        var lists = objects.stream()
+                .map(object -> object.getValue().apiVersion())
+                .filter(version -> version.startsWith(group))
+                .distinct()
+                .map(version -> new Read.Api("/apis/" + version))
+                .toList();
+        List<String> kinds;
+        try {
+            kinds = lists.stream()
+                    .flatMap(list -> ApiLists.object(fleet, list).stream())
+                    .<JsonNode>flatMap(list -> Lists.stream(list.path("resources")))
+                    .filter(resource ->
+                            definition.startsWith(resource.path("name").asText() + "."))
+                    .map(resource -> resource.path("kind").asText())
+                    .toList();
+        } catch (UnknownRead u) {
+            throw u.with(lists);
+        }
+        var users = objects.stream()
+                .filter(each -> isDefinition(each.getValue(), definition)
+                        || (each.getValue().apiVersion().startsWith(group)
+                                && kinds.contains(each.getValue().kind())))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toCollection(TreeSet::new));
+        return users.isEmpty()
+                ? List.of()
+                : List.of(definition + " of " + addon + " is used by " + String.join(", ", users));
+    }
+}
