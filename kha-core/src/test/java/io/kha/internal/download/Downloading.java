@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kha.KhaException;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,12 +45,14 @@ final class Downloading {
                 .toList();
     }
 
-    static List<String> command(Path cache, URI address, String sha256) {
+    static List<String> command(Path cache, URI address, String sha256) throws URISyntaxException {
+        // Maven patches the tests into the module, so neither path need have them
+        var tests = Path.of(Child.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         return List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
-                System.getProperty("jdk.module.path", "") + ":" + System.getProperty("java.class.path"),
+                String.join(":", tests.toString(), System.getProperty("jdk.module.path", ""), System.getProperty("java.class.path")),
                 Child.class.getName(),
                 cache.toString(),
                 address.toString(),
