@@ -47,12 +47,17 @@ final class Downloading {
 
     static List<String> command(Path cache, URI address, String sha256) throws URISyntaxException {
         // Maven patches the tests into the module, so neither path need have them
-        var tests = Path.of(Child.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        var tests = Path.of(
+                Child.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         return List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
-                String.join(":", tests.toString(), System.getProperty("jdk.module.path", ""), System.getProperty("java.class.path")),
+                String.join(
+                        ":",
+                        tests.toString(),
+                        System.getProperty("jdk.module.path", ""),
+                        System.getProperty("java.class.path")),
                 Child.class.getName(),
                 cache.toString(),
                 address.toString(),
