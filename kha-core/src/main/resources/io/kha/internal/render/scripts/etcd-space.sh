@@ -14,6 +14,16 @@ fi
 data=$2 quota=$3 most=$4 setting=$5
 status() { etcdctl endpoint status -w json | grep -oE "\"$1\":[0-9]+" | cut -d: -f2; }
 
+# hand_over: a member answers nothing while it is defragmented, and a leader would hold up all others (etcd#15477).
+hand_over() {
+  local members id learner
+  members=$(etcdctl member list)
+  while IFS=', ' read -r id _ _ _ _ learner; do
+    [[ $learner = true || $(printf %u "0x$id") = "$1" ]] || ! etcdctl move-leader "$id" </dev/null || return 0
+  done <<<"$members"
+  echo 'No other member takes the lead, so the leader is defragmented.'
+}
+
 revision=$(status revision)
 said=$(etcdctl --command-timeout=20m compact --physical "$revision" 2>&1) || [[ $said = *'has been compacted'* ]] || fail "$said"
 # A compaction that another member or an interrupted run has begun may still be freeing pages here.
@@ -25,6 +35,9 @@ while sleep 1; do
 done
 
 room "$used" "$data" # etcd writes a copy of the database, and may end if that fails
+own=$(status member_id)
+leader=$(status leader)
+[ "$own" != "$leader" ] || hand_over "$own"
 etcdctl --command-timeout=20m defrag
 
 size=$(status dbSize) gib=$((1 << 30))
