@@ -29,6 +29,7 @@ import io.kha.transport.Op;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -333,7 +334,11 @@ class PoolsTest {
     @Test
     void adoptionReadsTheFieldsThatKhaGaveAPool() {
         given(small(Layout.STACKED));
+        var before = fleet.executions();
         var found = kha.adopt(MASTER);
+        var made = new HashMap<>(fleet.executions());
+        before.forEach((host, earlier) -> made.merge(host, -earlier, Integer::sum));
+        assertEquals(List.of(2, 1), List.of(made.get(GPU.name()), made.get(PLAIN.name())));
         assertEquals(GPUS.kubelet(), found.node(GPU).kubelet());
         assertEquals(Map.of(), found.node(PLAIN).kubelet());
         assertEquals(

@@ -16,10 +16,12 @@ import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Recipe;
 import io.kha.step.Source;
+import io.kha.step.Seen;
 import io.kha.step.StatusPart;
 import io.kha.transport.Read;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -138,10 +140,32 @@ public final class Engine implements AutoCloseable {
             throws InterruptedException {
         connections.tasks().begin();
         var facts = facts(cluster);
+        survey(cluster, facts, Inventory.EMPTY).read(wanted(hosts, reads));
+        return view(cluster, facts, inventory);
+    }
+
+    /** Reads some hosts, and then those again whose answers lead to further reads. */
+    public Fleet read(
+            Cluster cluster,
+            List<Host> hosts,
+            Function<Host, List<Read<?>>> reads,
+            Function<Seen, List<Read<?>>> further)
+            throws InterruptedException {
+        connections.tasks().begin();
+        var facts = facts(cluster);
+        var survey = survey(cluster, facts, Inventory.EMPTY);
+        var fleet = view(cluster, facts, Inventory.EMPTY);
+        survey.read(wanted(hosts, reads));
+        var more = wanted(fleet.answering(hosts), host -> further.apply(fleet.seen(host)));
+        more.values().removeIf(List::isEmpty);
+        survey.read(more);
+        return view(cluster, facts, Inventory.EMPTY);
+    }
+
+    private static Map<Host, List<Read<?>>> wanted(List<Host> hosts, Function<Host, List<Read<?>>> reads) {
         var wanted = new LinkedHashMap<Host, List<Read<?>>>();
         hosts.forEach(host -> wanted.put(host, reads.apply(host)));
-        survey(cluster, facts, Inventory.EMPTY).read(wanted);
-        return view(cluster, facts, inventory);
+        return wanted;
     }
 
     /** Verifies a cluster. The report names the leaders that the parts find. */

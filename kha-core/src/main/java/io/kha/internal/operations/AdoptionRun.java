@@ -76,22 +76,18 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         var workers = withPort(found.hosts(false));
         var hosts = Lists.concat(masters, workers);
         Function<Host, List<Read<?>>> usual = host -> NodeFiles.reads(masters.contains(host));
-        var once = engine.read(entry, hosts, usual);
         // Only a kubelet's flags tell where the file of its pool is.
-        Function<Host, List<Read<?>>> reads = host -> Lists.concat(
-                usual.apply(host),
-                Ownership.ifKnown(() -> new NodeFiles(once.seen(host)).poolFile()).stream()
-                        .toList());
-        var fleet = hosts.stream().allMatch(host -> reads.apply(host).equals(usual.apply(host)))
-                ? once
-                : engine.read(entry, hosts, reads);
+        var fleet = engine.read(entry, hosts, usual, seen -> List.copyOf(
+                Ownership.ifKnown(() -> new NodeFiles(seen).poolFile()).stream().toList()));
         var nodes = new ArrayList<NodeFiles>();
         var obstacles = new ArrayList<Problem>();
         var losses = new ArrayList<Problem>();
         for (var host : hosts) {
             try {
-                reads.apply(host).forEach(fleet.seen(host)::get);
-                nodes.add(new NodeFiles(fleet.seen(host)));
+                var node = new NodeFiles(fleet.seen(host));
+                usual.apply(host).forEach(node.seen()::get);
+                node.poolFile().ifPresent(node.seen()::get);
+                nodes.add(node);
             } catch (UnknownRead u) {
                 if (masters.contains(host)) {
                     obstacles.add(unread(u));
