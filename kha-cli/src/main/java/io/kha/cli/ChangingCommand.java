@@ -30,7 +30,8 @@ abstract class ChangingCommand extends ClusterCommand {
             return Main.FAILED;
         }
         if (plan.isEmpty()) {
-            var outcome = kha.apply(plan); // fails if the plan was saved, and the hosts need something by now
+            // A saved plan fails if the hosts need something by now.
+            var outcome = plan.saved() ? kha.apply(plan) : new Outcome.Applied(0, 0);
             boolean done = outcome instanceof Outcome.Applied;
             result(done ? plan.summary() : outcome, () -> document(fields(outcome)));
             return done ? Main.DONE : Main.FAILED;

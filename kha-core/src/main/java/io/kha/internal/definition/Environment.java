@@ -1,13 +1,17 @@
 package io.kha.internal.definition;
 
+import java.nio.file.Path;
 import java.util.Optional;
 
 /** Reads the environment variables and the home folder that a definition or a path names. No other class reads the environment. */
 public final class Environment {
     private Environment() {}
 
-    public static String home() {
-        return System.getProperty("user.home");
+    /** A path with the home folder in place of a leading {@code ~}. */
+    public static Path expanded(Path path) {
+        return path.startsWith("~")
+                ? Path.of(System.getProperty("user.home"), path.toString().substring(1))
+                : path;
     }
 
     static Optional<String> get(String name) {

@@ -85,7 +85,7 @@ final class Scalars {
         var text = scalar.text().strip();
         try {
             if (text.startsWith("~/")) {
-                return Optional.of(Path.of(Environment.home(), text.substring(2)));
+                return Optional.of(Environment.expanded(Path.of(text)));
             }
             return text.isEmpty() ? Optional.empty() : Optional.of(context.path(text));
         } catch (InvalidPathException e) {

@@ -141,7 +141,7 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
         });
     }
 
-    private long made(NewFile.Work<Long> work) throws InterruptedException {
+    private long made(NewFile.Work<Long, InterruptedException> work) throws InterruptedException {
         var file = backup.file().toAbsolutePath();
         try {
             return NewFile.write(file, "backup", work);

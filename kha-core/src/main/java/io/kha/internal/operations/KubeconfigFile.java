@@ -42,23 +42,19 @@ public final class KubeconfigFile {
 
     /** Returns the name of the context. */
     public static String merge(Secret kubeconfig, Path typed) {
-        var given = typed.startsWith("~")
-                ? Path.of(Environment.home(), typed.toString().substring(1))
-                : typed;
+        var given = Environment.expanded(typed);
         try {
             var file = Files.exists(given) ? given.toRealPath() : given.toAbsolutePath();
-            var folder = Files.createDirectories(Objects.requireNonNullElse(file.getParent(), file));
+            Files.createDirectories(Objects.requireNonNullElse(file.getParent(), file));
             var lock = Files.createFile(Path.of(given + ".lock")); // as kubectl does
             try {
                 var all = Files.exists(file) ? read(file) : new LinkedHashMap<Object, Object>();
                 var context = add(parse(kubeconfig.revealText(), "the cluster's kubeconfig"), all, file);
-                var part = Files.createTempFile(folder, ".kha-kubeconfig-", ".part"); // for its owner alone
-                try {
-                    Files.writeString(part, yaml().dump(all), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
-                    Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
-                } finally {
-                    Files.deleteIfExists(part);
-                }
+                NewFile.whole(
+                        file,
+                        "kubeconfig",
+                        part -> Files.writeString(part, yaml().dump(all), StandardOpenOption.WRITE, StandardOpenOption.SYNC),
+                        StandardCopyOption.ATOMIC_MOVE);
                 return context;
             } finally {
                 Files.delete(lock);

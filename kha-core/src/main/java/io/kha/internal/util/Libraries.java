@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.kha.KhaException;
 import io.kha.step.ClusterApi;
+import java.lang.module.ModuleDescriptor;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -76,7 +77,12 @@ public final class Libraries {
      */
     public static void exportToClassPath() {
         var core = Libraries.class.getModule();
-        for (var name : List.of("io.kha.internal.nodes", "io.kha.internal.step", "io.kha.internal.util")) {
+        var shared = Stream.ofNullable(core.getDescriptor()) // none on the class path
+                .flatMap(descriptor -> descriptor.exports().stream())
+                .filter(exported -> exported.targets().contains("io.kha.k8s"))
+                .map(ModuleDescriptor.Exports::source)
+                .toList();
+        for (var name : shared) {
             Stream.of(core.getClassLoader(), Thread.currentThread().getContextClassLoader())
                     .filter(Objects::nonNull)
                     .forEach(loader -> core.addExports(name, loader.getUnnamedModule()));
