@@ -77,8 +77,12 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         var hosts = Lists.concat(masters, workers);
         Function<Host, List<Read<?>>> usual = host -> NodeFiles.reads(masters.contains(host));
         // Only a kubelet's flags tell where the file of its pool is.
-        var fleet = engine.read(entry, hosts, usual, seen -> List.copyOf(
-                Ownership.ifKnown(() -> new NodeFiles(seen).poolFile()).stream().toList()));
+        var fleet = engine.read(
+                entry,
+                hosts,
+                usual,
+                seen -> List.copyOf(Ownership.ifKnown(() -> new NodeFiles(seen).poolFile()).stream()
+                        .toList()));
         var nodes = new ArrayList<NodeFiles>();
         var obstacles = new ArrayList<Problem>();
         var losses = new ArrayList<Problem>();

@@ -53,7 +53,8 @@ public final class KubeconfigFile {
                 NewFile.whole(
                         file,
                         "kubeconfig",
-                        part -> Files.writeString(part, yaml().dump(all), StandardOpenOption.WRITE, StandardOpenOption.SYNC),
+                        part -> Files.writeString(
+                                part, yaml().dump(all), StandardOpenOption.WRITE, StandardOpenOption.SYNC),
                         StandardCopyOption.ATOMIC_MOVE);
                 return context;
             } finally {

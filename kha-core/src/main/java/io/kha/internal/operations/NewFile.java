@@ -17,7 +17,8 @@ final class NewFile {
     private NewFile() {}
 
     /** Takes as {@code what} the word for the file in messages. */
-    static <T> T write(Path given, String what, Work<T, InterruptedException> work) throws IOException, InterruptedException {
+    static <T> T write(Path given, String what, Work<T, InterruptedException> work)
+            throws IOException, InterruptedException {
         var file = given.toAbsolutePath();
         var folder = file.getParent();
         if (Files.exists(file) || folder == null || !Files.isDirectory(folder)) {
