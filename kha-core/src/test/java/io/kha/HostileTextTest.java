@@ -76,6 +76,7 @@ class HostileTextTest {
                         new Part(Hardening.cis(), (c, v) -> c.hardening((Hardening) v)),
                         new Part(Images.pulled(), (c, v) -> c.images((Images) v)),
                         new Part(Dns.defaults(), (c, v) -> c.dns(d -> (Dns) v)),
+                        new Part(Downloads.defaults(), (c, v) -> c.downloads(d -> (Downloads) v)),
                         new Part(Maintenance.defaults(), (c, v) -> c.maintenance(m -> (Maintenance) v)),
                         new Part(
                                 SnapshotTimer.every(Duration.ofHours(1)),
@@ -106,7 +107,7 @@ class HostileTextTest {
         assertEquals(
                 "[AptPrograms.key, AptPrograms.uri, AptPrograms.version, Binaries.dnsImage, Binaries.flanneld, Binaries.packages, Builder.controlPlane, Builder.dnsDomain,"
                         + " Builder.kubernetes, Builder.leaving, Builder.masters, Builder.serviceSubnet, Builder.workers, Cni.backend,"
-                        + " Cni.image, Cni.pluginImage, Cni.podSubnet, Dns.upstream, Etcd.dataDir, Etcd.image, Etcd.members, Hardening.exempt, Hardening.podSecurity, Images.repository, Kubeadm.admissionConfig, Kubeadm.auditPolicy, Kubeadm.authenticationConfig, Kubeadm.certSans, Kubeadm.certificatesDir,"
+                        + " Cni.image, Cni.pluginImage, Cni.podSubnet, Dns.upstream, Downloads.mirror, Downloads.user, Etcd.dataDir, Etcd.image, Etcd.members, Hardening.exempt, Hardening.podSecurity, Images.repository, Kubeadm.admissionConfig, Kubeadm.auditPolicy, Kubeadm.authenticationConfig, Kubeadm.certSans, Kubeadm.certificatesDir,"
                         + " Kubeadm.ignorePreflight, Kubeadm.kubectlUsers, Kubeadm.schedulerConfig, Maintenance.hostUpdate, Maintenance.maxUnavailable, Nginx.image,"
                         + " Oidc.ca, Oidc.clientId, Oidc.groupsClaim, Oidc.groupsPrefix, Oidc.usernameClaim, Oidc.usernamePrefix, SnapshotTimer.folder, Vip.on]",
                 names.toString());
@@ -120,6 +121,12 @@ class HostileTextTest {
             refused(good().endpoint(Endpoint.existing(text, 6443)), text);
             refused(good().network(Cni.bridge(text)), text);
             refused(good().dns(d -> d.zone(text, text).limits(java.util.Map.of(text, text, "cpu", text))), text);
+            refused(good().downloads(d -> d.site(text, text).site("github.com", text)), text);
+            refused(good().downloads(d -> d.version(text, text).version("etcd", text)), text);
+            refused(
+                    good().downloads(d ->
+                            d.digest(text, text).digest("get.helm.sh/helm-v4.2.0-linux-amd64.tar.gz", text)),
+                    text);
             var helm = Addons.none().helm(Path.of("/bin/sh"));
             var chart = Chart.of("a", "oci://example.org", "a", "1.0.0");
             Stream.of(

@@ -37,6 +37,20 @@ final class FirstProgram {
                 .with(c -> c.kubernetes(lab.get("LAB_VERSION"))));
     }
 
+    static Cluster fresh() {
+        // spotless:off
+        // tag::fresh[]
+        var cluster = Cluster.of("prod", c -> c
+                .kubernetes("1.36.2")
+                .masters("192.168.60.71", "192.168.60.72", "192.168.60.73")
+                .workers(Hosts.range("192.168.60.81", 1))
+                .endpoint(Endpoint.vip("192.168.60.80"))
+                .network(Cni.flannel("10.244.0.0/16")));
+        // end::fresh[]
+        // spotless:on
+        return cluster;
+    }
+
     static Cluster cluster(Path key, Path etcd) {
         // spotless:off
         // tag::first[]

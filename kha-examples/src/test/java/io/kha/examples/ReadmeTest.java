@@ -88,6 +88,14 @@ class ReadmeTest {
     }
 
     @Test
+    void definitionWithoutPrograms_isPlanned() {
+        var cluster = FirstProgram.fresh();
+        try (var kha = Kha.over(new Logged(SimulatedFleet.of(cluster)))) {
+            assertEquals(List.of(), kha.plan(cluster).problems());
+        }
+    }
+
+    @Test
     void changesOfARunningCluster_run() {
         var cluster = FirstProgram.grown(Simulated.cluster()).with(c -> c.masters(Hosts.range("192.168.60.71", 3)));
         for (var changed : Kept.changes(cluster)) {
