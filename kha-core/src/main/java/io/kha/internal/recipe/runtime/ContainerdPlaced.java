@@ -98,10 +98,10 @@ public final class ContainerdPlaced extends NamedStep {
                     .map(project -> difference(project, sent, seen, cluster))
                     .collect(Collectors.joining("; ")));
         }
-        if (!unitFiles(seen, sent).isEmpty()) {
+        var unit = seen.unit(SERVICE);
+        if (!unit.exists() || !unitFiles(seen, sent).isEmpty()) {
             return Optional.of("containerd's unit is missing or differs");
         }
-        var unit = seen.unit(SERVICE);
         return unit.isActive() && !unit.digest().equals(digest(sent))
                 ? Optional.of("containerd has not been restarted with its new programs")
                 : Optional.empty();
