@@ -2,7 +2,6 @@ package io.kha.cli;
 
 import io.kha.Bundle;
 import io.kha.Cluster;
-import io.kha.Definition;
 import io.kha.Downloads;
 import io.kha.KhaException;
 import java.nio.file.Path;
@@ -73,11 +72,11 @@ final class BundleCommand extends Subcommand {
         if (helm != null || !architectures.isEmpty() || !images.isEmpty() || !leftOut.isEmpty()) {
             throw new KhaException("--check writes nothing: leave out --arch, --image, --without-image and --helm");
         }
-        return Bundle.read(target != null ? target : named(Definition.read(file)));
+        return Bundle.read(target != null ? target : named(definition()));
     }
 
     private Bundle written() {
-        var cluster = Definition.read(file);
+        var cluster = definition();
         var to = target != null ? target : named(cluster);
         return Interruption.interrupts(() -> Bundle.write(cluster, to, this::options));
     }

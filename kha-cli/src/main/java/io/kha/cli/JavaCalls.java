@@ -62,9 +62,13 @@ final class JavaCalls {
                     "`kubeadm: {kubelet: {$1: false}, ignorePreflight: [$2]}`"),
             call(".kubeadm(k -> k.ignorePreflight(\"*\"))", "`kubeadm: {ignorePreflight: [$1]}`"),
             call(".kubeadm(k -> k.*(..))", "`kubeadm.$1`"),
+            call(".binaries(Binaries.units().signedIn(folder))", "`binaries: {signedIn: FOLDER}`"),
             call(".pki(p -> p.*(..))", "`pki.$1`"));
 
     private static final Pattern STAGE = Pattern.compile("(?<=`kha rotate )[A-Z_]+");
+
+    private static final Pattern ABSENT =
+            Pattern.compile("\\b(?:plan\\(cluster|restore\\(cluster,\\s+backup),\\s+(\"[\\w.\",\\s-]+)\\)");
 
     private record Call(Pattern java, String instead) {}
 
@@ -77,7 +81,8 @@ final class JavaCalls {
     }
 
     static String replaced(String text) {
-        var said = text;
+        var said = ABSENT.matcher(text)
+                .replaceAll(names -> "--absent " + names.group(1).replaceAll("[\"\\s]", ""));
         for (var call : ALL) {
             said = call.java().matcher(said).replaceAll(call.instead());
         }

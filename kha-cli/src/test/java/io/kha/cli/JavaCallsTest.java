@@ -12,9 +12,10 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Who has only the command is not told to call Java. */
-class RemediesTest {
+class JavaCallsTest {
     private static final Pattern LITERAL = Pattern.compile("\"((?:[^\"\\\\\n]|\\\\.)*+)\"");
-    private static final Pattern CALL = Pattern.compile("[\\w.]*\\.[a-z]\\w*\\(|\\breset(Cluster|Hosts)");
+    private static final Pattern CALL =
+            Pattern.compile("[\\w.]*\\.[a-z]\\w*\\(|\\w+\\(cluster|\\breset(Cluster|Hosts)");
 
     @Test
     void callsBecomeCommandsAndKeys() {
@@ -24,16 +25,22 @@ class RemediesTest {
                         "apply the plan of kha.rotate(cluster, Rotation.ISSUE_NEW); apply resetHosts(cluster, \"w-1\");"
                                 + " kha.backup(cluster,\n  backup, \"m1\"); name it in .leaving(..)"));
         assertEquals(
+                "--absent w-1; --absent w-1,w2.example.org",
+                Remedies.inOptions("plan(cluster, \"w-1\"); restore(cluster, backup, \"w-1\", \"w2.example.org\")"));
+        assertEquals(
                 "allow one: `kubeadm: {ignorePreflight: [NumCPU]}`",
                 Remedies.inOptions("allow one: .kubeadm(k -> k.ignorePreflight(\"NumCPU\"))"));
     }
 
     @Test
-    void theStepsNameOnlyCallsThatTheCommandLacks() throws IOException {
+    void plansAndOperationsNameOnlyCallsThatTheCommandLacks() throws IOException {
         var left = new TreeSet<String>();
-        try (var files = Files.walk(Path.of("../kha-core/src/main/java/io/kha/internal/recipe"))) {
-            for (var file : files.filter(Files::isRegularFile).toList()) {
+        try (var files = Files.walk(Path.of("../kha-core/src/main/java/io/kha/internal"))) {
+            for (var file : files.filter(
+                            each -> each.toString().matches(".*/(recipe|engine|operations|bundle)/.*\\.java"))
+                    .toList()) {
                 texts(Files.readString(file)).stream()
+                        .map(text -> text.endsWith(", ") ? text + "\"X\")" : text) // hosts are added later
                         .flatMap(text -> CALL.matcher(Remedies.inOptions(text)).results())
                         .forEach(call -> left.add(call.group()));
             }
