@@ -130,7 +130,8 @@ public final class FoundFiles {
     }
 
     private ConfigFile file(String path) {
-        if (!isSecret.test(path) && !state(path).mode().endsWith("0")) {
+        // A text that became a secret would give the control plane's folder another name.
+        if (!isSecret.test(path) && (ControlPlaneFiles.isOne(path) || !state(path).mode().endsWith("0"))) {
             return ConfigFile.text(text(path)).mode(state(path).mode());
         }
         secret.add(path);
