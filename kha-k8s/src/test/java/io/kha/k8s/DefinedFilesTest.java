@@ -162,7 +162,7 @@ class DefinedFilesTest {
         var admission =
                 "{apiVersion: apiserver.config.k8s.io/v1, kind: AdmissionConfiguration, plugins: [{name: ResourceQuota, configuration: {}}]}";
         var given = with(k -> k.admissionConfig(admission)
-.file(SCHEDULER, "private", ConfigFile.text("a").mode("0600"))
+                        .file(SCHEDULER, "private", ConfigFile.text("a").mode("0600"))
                         .oidc(k.oidc()
                                 .orElseThrow()
                                 .groupsClaim("teams")

@@ -131,7 +131,8 @@ public final class FoundFiles {
 
     private ConfigFile file(String path) {
         // A text that became a secret would give the control plane's folder another name.
-        if (!isSecret.test(path) && (ControlPlaneFiles.isOne(path) || !state(path).mode().endsWith("0"))) {
+        if (!isSecret.test(path)
+                && (ControlPlaneFiles.isOne(path) || !state(path).mode().endsWith("0"))) {
             return ConfigFile.text(text(path)).mode(state(path).mode());
         }
         secret.add(path);
