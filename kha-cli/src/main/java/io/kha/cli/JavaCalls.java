@@ -14,6 +14,9 @@ final class JavaCalls {
             call("kha.backup(cluster, backup, \"*\")", "`kha backup FILE --survivor $1`"),
             call("kha.backup takes", "`kha backup --survivor` takes"),
             call("kha.restore(cluster, backup)", "`kha restore FILE`"),
+            call(
+                    "that this Kha has not read: call restore(cluster, backup) first, then apply the plan",
+                    "that it does not contain: run `kha restore FILE`"),
             call("kha.undoRestore(cluster)", "`kha restore --undo`"),
             call("kha.snapshots(cluster)", "`kha snapshots`"),
             call("kha.diagnose(cluster, file)", "`kha diagnose FILE`"),
