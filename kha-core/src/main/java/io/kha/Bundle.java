@@ -136,7 +136,7 @@ public final class Bundle {
 
         private Options() {}
 
-        /** Sets the architectures of the hosts: {@code amd64}, {@code arm64} or both. The default is amd64. */
+        /** Sets the architectures of the hosts, such as {@code amd64} and {@code arm64}. The default is amd64. */
         public Options architectures(String... architectures) {
             this.architectures = words("architectures", architectures);
             return this;

@@ -25,7 +25,7 @@ public record Wishes(
     void require() {
         var problems = new ArrayList<String>();
         var known = Artifacts.ARCHITECTURES.stream().map(String::valueOf).toList();
-        var remedy = ": give " + String.join(" or ", known) + ", or both";
+        var remedy = ": give one or more of " + String.join(", ", known);
         if (architectures.isEmpty()) {
             problems.add("no architecture is given" + remedy);
         }
