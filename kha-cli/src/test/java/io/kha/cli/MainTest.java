@@ -7,7 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpServer;
 import io.kha.Definition;
+import io.kha.transport.Digests;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import io.kha.Hosts;
 import io.kha.testing.SimulatedFleet;
 import java.io.BufferedReader;
@@ -149,6 +153,45 @@ class MainTest {
     }
 
     @Test
+    void aDefinitionWritesItsOwnBundle() throws IOException {
+        var site = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        site.createContext("/", exchange -> { // every file is empty
+            var body = exchange.getRequestURI().getPath().endsWith("sum") ? Digests.sha256(new byte[0]) : "";
+            exchange.sendResponseHeaders(200, 0);
+            try (var out = exchange.getResponseBody()) {
+                out.write(body.getBytes(UTF_8));
+            }
+        });
+        site.start();
+        try {
+            Files.writeString(folder.resolve("cluster.yaml"), """
+                    name: prod
+                    kubernetes: 1.33.4
+                    masters: [10.0.0.11]
+                    network: {bridge: 10.244.0.0/16}
+                    programs: present
+                    etcd: {stacked: true}
+                    downloads:
+                      bundle: prod.bundle
+                      mirror: http://127.0.0.1:%d
+                      versions: {containerd: 2.90.0, runc: 1.90.0}
+                    """.formatted(site.getAddress().getPort()));
+            kha(1, "plan").says("prod.bundle does not exist");
+            kha(1, "bundle --arch x86 --cache ./cache").says("not an architecture");
+            var written = kha(0, "bundle --arch amd64,arm64 --without-image * --cache ./cache --json")
+                    .says("downloaded runc.arm64");
+            assertEquals(4, written.json().path("files").size());
+        } finally {
+            site.stop(0);
+        }
+        kha(1, "bundle --cache ./cache").says("overwrites no bundle");
+        kha(0, "bundle --check").says("on amd64 and arm64", "runc 1.90.0", "conntrack-tools");
+        kha(1, "bundle ./cluster.yaml --check").says("is not a bundle");
+        kha(1, "bundle --check --arch arm64").says("writes nothing");
+        kha(2, "plan").says("changes on 1 host");
+    }
+
+    @Test
     void remediesNameOptionsInWrappedLinesToo() {
         assertEquals(
                 "pin it (--pin 10.0.0.1=SHA256:a+/b), and give it in KHA_SSH_PASSPHRASE",
@@ -174,7 +217,7 @@ class MainTest {
                 .filter(line -> line.matches("  \\w.*"))
                 .map(line -> line.strip().replaceFirst(" .*", ""))
                 .toList();
-        assertEquals(17, commands.size());
+        assertEquals(18, commands.size());
         var completion = kha(0, "completion");
         for (var command : commands) {
             kha(0, command + " --help").says("Example", "kha " + command);
