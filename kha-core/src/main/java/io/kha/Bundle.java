@@ -7,6 +7,7 @@ import io.kha.internal.bundle.Index;
 import io.kha.internal.bundle.Wishes;
 import io.kha.internal.model.Given;
 import io.kha.internal.operations.BundleRun;
+import io.kha.internal.util.Libraries;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -51,7 +52,14 @@ public final class Bundle {
         var o = new Options();
         say.accept(o);
         var wishes = new Wishes(o.architectures, o.images, o.leftOut, o.helm, o.cache, o.listener);
-        return new Bundle(file, new Calls().run(() -> BundleRun.write(cluster, file, wishes)));
+        try {
+            return new Bundle(file, BundleRun.write(cluster, file, wishes));
+        } catch (LinkageError e) {
+            throw Libraries.mismatch(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedRunException("interrupted; no bundle was written", e);
+        }
     }
 
     /**

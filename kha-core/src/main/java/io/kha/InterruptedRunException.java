@@ -8,6 +8,10 @@ public final class InterruptedRunException extends KhaException {
     private static final long serialVersionUID = 1L;
 
     InterruptedRunException(InterruptedException cause) {
-        super("interrupted; operations that were running on the hosts have finished; to continue, plan again", cause);
+        this("interrupted; operations that were running on the hosts have finished; to continue, plan again", cause);
+    }
+
+    InterruptedRunException(String message, InterruptedException cause) {
+        super(message, cause);
     }
 }

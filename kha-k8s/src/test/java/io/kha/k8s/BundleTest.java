@@ -16,6 +16,7 @@ import io.kha.Definition;
 import io.kha.Endpoint;
 import io.kha.Etcd;
 import io.kha.Host;
+import io.kha.InterruptedRunException;
 import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Manifests;
@@ -269,6 +270,10 @@ class BundleTest {
                 "is not a file");
         fails(() -> Bundle.write(cluster, helm), "exists");
         fails(() -> Bundle.write(cluster, folder.resolve("no/bundle")), "there is no folder");
+        assertThrows(
+                InterruptedRunException.class,
+                () -> Bundle.write(cluster, file(cluster), o -> o.listener(any -> Thread.currentThread().interrupt())));
+        assertTrue(Thread.interrupted());
         site.kubeadm = "exit 126";
         var older = cluster("1.31.90").with(c -> c.downloads(d -> d.version("etcd", "3.5.33")));
         fails(

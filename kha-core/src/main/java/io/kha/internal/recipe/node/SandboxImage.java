@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.node;
 
+import io.kha.Downloads;
 import io.kha.Host;
 import io.kha.Problem;
 import io.kha.internal.recipe.base.Where;
@@ -50,7 +51,10 @@ public final class SandboxImage {
                                 + pause.get() + "; no pod starts unless the host can pull that image",
                         "name " + pause.get() + " in " + ContainerdConfig.PATH
                                 + " (sandbox_image, or pinned_images.sandbox in a file of version 3) and restart containerd; or add "
-                                + each.getKey() + " to the archives"))
+                                + each.getKey()
+                                + (fleet.cluster().downloads().flatMap(Downloads::bundle).isPresent()
+                                        ? " to the bundle"
+                                        : " to the archives")))
                 .toList();
     }
 
