@@ -9,16 +9,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
 import io.kha.Definition;
-import io.kha.transport.Digests;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import io.kha.Hosts;
 import io.kha.testing.SimulatedFleet;
+import io.kha.transport.Digests;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.StringReader;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -155,13 +155,15 @@ class MainTest {
     @Test
     void aDefinitionWritesItsOwnBundle() throws IOException {
         var site = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        site.createContext("/", exchange -> { // every file is empty
-            var body = exchange.getRequestURI().getPath().endsWith("sum") ? Digests.sha256(new byte[0]) : "";
-            exchange.sendResponseHeaders(200, 0);
-            try (var out = exchange.getResponseBody()) {
-                out.write(body.getBytes(UTF_8));
-            }
-        });
+        site.createContext(
+                "/",
+                exchange -> { // every file is empty
+                    var body = exchange.getRequestURI().getPath().endsWith("sum") ? Digests.sha256(new byte[0]) : "";
+                    exchange.sendResponseHeaders(200, 0);
+                    try (var out = exchange.getResponseBody()) {
+                        out.write(body.getBytes(UTF_8));
+                    }
+                });
         site.start();
         try {
             Files.writeString(folder.resolve("cluster.yaml"), """
@@ -175,7 +177,8 @@ class MainTest {
                       bundle: prod.bundle
                       mirror: http://127.0.0.1:%d
                       versions: {containerd: 2.90.0, runc: 1.90.0}
-                    """.formatted(site.getAddress().getPort()));
+                    """.formatted(
+                            site.getAddress().getPort()));
             kha(1, "plan").says("prod.bundle does not exist");
             kha(1, "bundle --arch x86 --cache ./cache").says("not an architecture");
             var written = kha(0, "bundle --arch amd64,arm64 --without-image * --cache ./cache --json")

@@ -272,7 +272,10 @@ class BundleTest {
         fails(() -> Bundle.write(cluster, folder.resolve("no/bundle")), "there is no folder");
         assertThrows(
                 InterruptedRunException.class,
-                () -> Bundle.write(cluster, file(cluster), o -> o.listener(any -> Thread.currentThread().interrupt())));
+                () -> Bundle.write(
+                        cluster,
+                        file(cluster),
+                        o -> o.listener(any -> Thread.currentThread().interrupt())));
         assertTrue(Thread.interrupted());
         site.kubeadm = "exit 126";
         var older = cluster("1.31.90").with(c -> c.downloads(d -> d.version("etcd", "3.5.33")));

@@ -151,7 +151,9 @@ class BundleFileTest {
     @Test
     void allDamagesAreNamed() throws IOException {
         zip("bundle.json", INDEX.json(), PROGRAM.path(), "a pr0gram", IMAGE.path(), "an image".repeat(100_000));
-        refused("the program kubelet 1.33.4 for amd64 has another", "the image example.org/shop:1 for amd64 has another");
+        refused(
+                "the program kubelet 1.33.4 for amd64 has another",
+                "the image example.org/shop:1 for amd64 has another");
         zip("bundle.json", INDEX.json(), PROGRAM.path(), "a program", "../../outside", "");
         refused("\"../../outside\" is not in its list", "shop:1 for amd64 is listed, but missing");
         zip("bundle.json", INDEX.json().replace(IMAGE.sha256(), "../outside"));
@@ -187,10 +189,15 @@ class BundleFileTest {
             out.write(1);
             return false;
         }));
-        var full = assertThrows(KhaException.class, () -> cache.take("shop.tar", IMAGE.sha256(), 1L << 60, out -> true));
+        var full =
+                assertThrows(KhaException.class, () -> cache.take("shop.tar", IMAGE.sha256(), 1L << 60, out -> true));
         assertTrue(full.getMessage().contains("No space left"), full::toString);
         try (var left = Files.walk(folder.resolve("cache"))) {
-            assertEquals(List.of(), left.filter(path -> Files.isRegularFile(path) && !path.toString().contains("locks")).toList());
+            assertEquals(
+                    List.of(),
+                    left.filter(path -> Files.isRegularFile(path)
+                                    && !path.toString().contains("locks"))
+                            .toList());
         }
     }
 }

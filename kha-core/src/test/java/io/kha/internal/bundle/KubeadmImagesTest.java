@@ -36,6 +36,8 @@ class KubeadmImagesTest {
                 KubeadmImages.of(cluster, program, folder));
         var own = cluster.with(c -> c.etcd(Etcd.external()).images(i -> i.repository("example.org/k8s")));
         var names = KubeadmImages.of(own, program, folder);
-        assertEquals(List.of("example.org/k8s/pause:3.10", "example.org/k8s/coredns:v1.12.0"), names.subList(4, names.size()));
+        assertEquals(
+                List.of("example.org/k8s/pause:3.10", "example.org/k8s/coredns:v1.12.0"),
+                names.subList(4, names.size()));
     }
 }

@@ -8,7 +8,9 @@ import org.junit.jupiter.api.Test;
 class ManifestImagesTest {
     @Test
     void containersAndOperatorsHaveImages_butNotSchemasOrTexts() {
-        assertEquals(Map.of("a:1", false, "b", true, "c:latest", false, "d:1", true, "e.org/e:v3", false), ManifestImages.in("""
+        assertEquals(
+                Map.of("a:1", false, "b", true, "c:latest", false, "d:1", true, "e.org/e:v3", false),
+                ManifestImages.in("""
                 # image: commented:1
                 x: &image a:1
                 spec:

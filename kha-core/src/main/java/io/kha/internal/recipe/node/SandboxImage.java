@@ -52,7 +52,10 @@ public final class SandboxImage {
                         "name " + pause.get() + " in " + ContainerdConfig.PATH
                                 + " (sandbox_image, or pinned_images.sandbox in a file of version 3) and restart containerd; or add "
                                 + each.getKey()
-                                + (fleet.cluster().downloads().flatMap(Downloads::bundle).isPresent()
+                                + (fleet.cluster()
+                                                .downloads()
+                                                .flatMap(Downloads::bundle)
+                                                .isPresent()
                                         ? " to the bundle"
                                         : " to the archives")))
                 .toList();
