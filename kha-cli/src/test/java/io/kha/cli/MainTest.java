@@ -171,7 +171,7 @@ class MainTest {
                     kubernetes: 1.33.4
                     masters: [10.0.0.11]
                     network: {bridge: 10.244.0.0/16}
-                    programs: present
+                    programs: {apt: {uri: "https://packages.example.org/k8s"}}
                     etcd: {stacked: true}
                     downloads:
                       bundle: prod.bundle
@@ -188,7 +188,8 @@ class MainTest {
             site.stop(0);
         }
         kha(1, "bundle --cache ./cache").says("overwrites no bundle");
-        kha(0, "bundle --check").says("on amd64 and arm64", "runc 1.90.0", "conntrack-tools");
+        kha(0, "bundle --check")
+                .says("on amd64 and arm64", "runc 1.90.0", "conntrack-tools", "kubeadm kubectl kubelet");
         kha(1, "bundle ./cluster.yaml --check").says("is not a bundle");
         kha(1, "bundle --check --arch arm64").says("writes nothing");
         kha(2, "plan").says("changes on 1 host");

@@ -167,6 +167,7 @@ class BundleTest {
         for (var version : List.of("1.33.90", "1.34.90")) {
             var cluster = withAddons(version);
             var bundle = Bundle.write(cluster, file(cluster), o -> o.architectures("arm64", "amd64")
+                    .withoutImage(image("k8s/kube-controller*"), image("k8s/kube-scheduler*"))
                     .helm(helm)
                     .downloadCache(folder.resolve("online")));
             assertEquals(List.of(), bundle.warnings());
