@@ -1,5 +1,6 @@
 package io.kha.examples;
 
+import java.util.stream.Stream;
 import static io.kha.Kubeadm.Component.APISERVER;
 import static io.kha.Kubeadm.Component.KUBELET;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -206,7 +207,11 @@ class LoginsTest extends OnTheLab {
         var upgraded = structured(defined(newer, 1, "102m"));
         reach(upgraded);
         isInForce(upgraded, "second:", "102m");
-        var grown = structured(defined(newer, 2, "102m"));
+        // The second master's containerd is configured for the first release's pause image.
+        var pause = Path.of(lab.get("LAB_IMAGES"), "pause.tar");
+        var grown = structured(defined(newer, 2, "102m"))
+                .with(c -> c.images(i -> i.archives(
+                        Stream.concat(i.archives().stream(), Stream.of(pause)).toArray(Path[]::new))));
         reach(grown);
         isInForce(grown, "second:", "102m");
     }
