@@ -1,6 +1,5 @@
 package io.kha.examples;
 
-import java.util.stream.Stream;
 import static io.kha.Kubeadm.Component.APISERVER;
 import static io.kha.Kubeadm.Component.KUBELET;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -21,6 +20,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
