@@ -164,6 +164,31 @@ class DownloadsTest {
     }
 
     @Test
+    void theBuildsOfPluginsThatCalicoInstalls_stay() {
+        var kubeadm = cluster.with(c -> c.network(Cni.none("10.244.0.0/16")));
+        for (var each : List.of(kubeadm, kubeadm.with(c -> c.binaries(Binaries.units())))) {
+            fleet = SimulatedFleet.of(each);
+            for (var name : List.of("calico", "portmap", "bridge")) {
+                fleet.host("w").write("/opt/cni/bin/" + name, "another build");
+            }
+            fleet.host("m").write("/opt/cni/bin/portmap", "another build");
+            try (var kha = Built.kha(fleet)) {
+                var plan = kha.plan(each);
+                assertTrue(sends(plan, "m", "/opt/cni/bin/portmap"), "without Calico");
+                assertFalse(sends(plan, "w", "/opt/cni/bin/portmap"));
+                assertTrue(sends(plan, "w", "/opt/cni/bin/bridge"));
+                assertTrue(sends(plan, "w", "/opt/cni/bin/loopback"), "which is missing");
+            }
+        }
+    }
+
+    private static boolean sends(Plan plan, String host, String path) {
+        return plan.steps().stream()
+                .filter(step -> step.host().equals(host))
+                .anyMatch(step -> step.ops().toString().contains(path));
+    }
+
+    @Test
     void aWrongDigest_stopsThePlan() {
         cluster = cluster.with(c -> c.downloads(d -> d.digest(KUBELET, "a".repeat(64))));
         try (var kha = kha("cache")) {

@@ -6,6 +6,7 @@ import io.kha.Programs;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.OsRelease;
+import io.kha.internal.recipe.node.CalicoPlugins;
 import io.kha.internal.recipe.node.KubernetesFiles;
 import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.state.Machine;
@@ -74,6 +75,7 @@ public final class ProgramsPlaced extends NamedStep {
                 .distinct()
                 .forEach(path -> reads.add(Read.file(path)));
         present(scope.host(), scope.cluster()).forEach(path -> reads.add(Read.file(path)));
+        reads.addAll(CalicoPlugins.reads(scope.cluster()));
         Distribution.reads(packages(scope.cluster()).stream()).forEach(reads::add);
         return reads;
     }
@@ -108,14 +110,13 @@ public final class ProgramsPlaced extends NamedStep {
                     "install these programs, name their packages in the definition's binaries, or let kha send them: .programs(Programs.folder(..))");
         }
         var ops = new ArrayList<Op>();
-        places(seen.host(), cluster, Machine.files(seen, fleet.inventory()))
-                .forEach((name, path) -> ops.addAll(NeededOps.file(
-                        seen,
-                        path,
-                        "0755",
-                        Objects.requireNonNull(Machine.files(seen, fleet.inventory())
-                                .programs()
-                                .get(name)))));
+        var files = Machine.files(seen, fleet.inventory());
+        places(seen.host(), cluster, files).forEach((name, path) -> {
+            if (!CalicoPlugins.has(seen, cluster, name, path)) {
+                ops.addAll(NeededOps.file(
+                        seen, path, "0755", Objects.requireNonNull(files.programs().get(name))));
+            }
+        });
         return Decision.of("programs are missing or have another version", ops);
     }
 }

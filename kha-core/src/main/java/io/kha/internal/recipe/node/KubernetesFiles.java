@@ -87,6 +87,7 @@ public final class KubernetesFiles extends NamedStep {
         if (wantsCrictl(scope.cluster(), scope.inventory())) {
             reads.add(CRICTL);
         }
+        reads.addAll(CalicoPlugins.reads(scope.cluster()));
         places(scope.inventory()).values().forEach(path -> reads.add(Read.file(path)));
         return reads;
     }
@@ -121,8 +122,8 @@ public final class KubernetesFiles extends NamedStep {
         var ops = new ArrayList<Op>();
         places(fleet.inventory()).forEach((name, path) -> {
             var program = programs.get(name);
-            if (program != null && !(upgrade && name.equals("kubelet"))) { // which waits until the node is drained
-
+            var waits = upgrade && name.equals("kubelet"); // until the node is drained
+            if (program != null && !waits && !CalicoPlugins.has(seen, fleet.cluster(), name, path)) {
                 ops.addAll(NeededOps.file(seen, path, "0755", program));
             }
         });
