@@ -241,7 +241,11 @@ class DownloadsTest {
         cluster = cluster.with(c -> c.kubernetes("1.30.14"));
         fleet = SimulatedFleet.of(cluster);
         try (var kha = Built.kha(fleet)) {
-            assertTrue(Converged.to(kha, cluster).diff().contains("/usr/bin/crictl"));
+            var plan = Converged.to(kha, cluster);
+            assertTrue(plan.diff().contains("/usr/bin/crictl"));
+            assertEquals(
+                    "plan on real hosts to see the digests: simulated ones get stand-ins",
+                    unpinned(plan).get(0).remedy());
         }
         assertEquals(List.of(), site.asked);
     }

@@ -9,7 +9,7 @@ public interface ReleaseSource {
      * A released file on this machine.
      *
      * @param path the program, or for an archive the folder with its content
-     * @param sha256 the digest of the file as it was released
+     * @param sha256 the digest of the file as it was released; empty for a stand-in
      */
     record Got(Path path, String sha256) {}
 

@@ -64,7 +64,6 @@ public record StandInReleases(Path folder) implements ReleaseSource {
         } catch (IOException e) {
             throw new KhaException("cannot write programs for the simulated hosts to " + folder + ": " + e, e);
         }
-        return new Got(
-                place, file.digest().orElseGet(() -> Digests.sha256(file.id().getBytes(UTF_8))));
+        return new Got(place, "");
     }
 }

@@ -25,7 +25,7 @@ public final class Artifacts {
         return "@download " + artifact;
     }
 
-    /** The same for a file whose programs the inventory has. The value is the file's digest. */
+    /** The same for a file whose programs the inventory has. The value is the file's digest, or empty for a stand-in. */
     public static String mark(ReleaseFile file) {
         return "@download " + file.id();
     }

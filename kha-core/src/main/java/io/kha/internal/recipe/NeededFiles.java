@@ -142,14 +142,17 @@ public final class NeededFiles {
     }
 
     private static Problem unpinned(List<ReleaseFile> files, Map<String, String> marks) {
+        var entries = files.stream()
+                .filter(file -> !"".equals(marks.get(Artifacts.mark(file))))
+                .map(file -> file.id() + ": " + marks.get(Artifacts.mark(file)))
+                .collect(Collectors.joining(", "));
         return Problem.warning(
                 "downloads.digests",
                 "kha knows no digest of " + listed(files)
                         + ", and relies on the site's checksum files, which show damage but not forgery",
-                "check these digests, and add them to the definition: "
-                        + files.stream()
-                                .map(file -> file.id() + ": " + marks.get(Artifacts.mark(file)))
-                                .collect(Collectors.joining(", ")));
+                entries.isEmpty()
+                        ? "plan on real hosts to see the digests: simulated ones get stand-ins"
+                        : "check these digests, and add them to the definition: " + entries);
     }
 
     private static String listed(List<ReleaseFile> files) {
