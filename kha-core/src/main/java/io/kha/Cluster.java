@@ -504,7 +504,7 @@ public final class Cluster {
 
         /** Returns the settings so far, which may be invalid. */
         Draft draft() {
-            BundledManifests.put(values);
+            ManifestUrls.route(values);
             return values.draft();
         }
     }

@@ -97,7 +97,7 @@ public final class Downloads {
         return with(v -> v.password = Optional.of(Objects.requireNonNull(password, "password")));
     }
 
-    /** Sets the proxy of the machine that runs kha. That of the hosts is {@link OperatingSystem#proxy(HttpProxy)}. */
+    /** Sets the proxy of the machine that runs kha, also for manifests from URLs. That of the hosts is {@link OperatingSystem#proxy(HttpProxy)}. */
     public Downloads proxy(HttpProxy proxy) {
         return with(v -> v.proxy = Optional.of(Objects.requireNonNull(proxy, "proxy")));
     }

@@ -220,7 +220,7 @@ final class Get implements AutoCloseable {
                 : "check the user and the password";
     }
 
-    private static Failed unreached(String peer, IOException e) {
+    private Failed unreached(String peer, IOException e) {
         if (e instanceof SSLHandshakeException && e.getCause() instanceof CertificateException) {
             Throwable root = e;
             while (root.getCause() != null) {
@@ -232,7 +232,10 @@ final class Get implements AutoCloseable {
         }
         return Failed.passing(peer + " cannot be reached ("
                 + (e instanceof UnknownHostException ? "its name is not found" : reason(e))
-                + "): check the network, and whether this machine needs a proxy or a mirror");
+                + "): check the network"
+                + (network.proxy().isPresent()
+                        ? " and the settings of the proxy"
+                        : ", or set a proxy or a mirror in the definition's downloads; kha does not read HTTPS_PROXY"));
     }
 
     private static String reason(Throwable e) {

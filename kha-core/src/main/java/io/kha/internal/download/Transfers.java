@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Brings the content of addresses here, in several attempts if need be. An IOException that leaves this class is one of the disk. */
-final class Transfers {
+public final class Transfers {
     static final long LARGEST = 4L << 30;
 
     private static final Logger LOG = LoggerFactory.getLogger(Transfers.class);
@@ -32,13 +32,14 @@ final class Transfers {
     private final Network network;
     private final Watcher watcher;
 
-    Transfers(Network network, Watcher watcher) {
+    public Transfers(Network network, Watcher watcher) {
         this.network = network;
         this.watcher = watcher;
     }
 
     /** Returns a small file. */
-    byte[] read(URI address, int largest) throws InterruptedException {
+    public byte[] read(URI address, int largest) throws InterruptedException {
+        Addresses.require(address);
         for (int attempt = 1; ; attempt++) {
             try (var get = new Get(address, network, watcher)) {
                 var answer = get.send(List.of());

@@ -20,7 +20,7 @@ import org.yaml.snakeyaml.error.YAMLException;
  * @param trouble why it could not be had or is no manifest; else empty
  */
 public record GivenManifest(String source, String text, String trouble) {
-    private static final int LIMIT = ManifestShape.LONGEST;
+    public static final int LIMIT = ManifestShape.LONGEST;
     private static final int CONNECT = 10_000;
     private static final int READ = 30_000;
 
@@ -92,7 +92,7 @@ public record GivenManifest(String source, String text, String trouble) {
         return source.matches("(?i)https?://.*");
     }
 
-    /** Downloads one by http or https. */
+    /** Downloads one by http or https, with the JVM's settings for proxies. */
     public static GivenManifest download(URI url) {
         var source = Objects.requireNonNull(url, "manifest").toString();
         var shown = Logins.masked(source);
@@ -118,7 +118,8 @@ public record GivenManifest(String source, String text, String trouble) {
         }
     }
 
-    private static GivenManifest of(String source, byte[] bytes, String trouble) {
+    /** The content of a file or a URL, unless there was trouble getting it. */
+    public static GivenManifest of(String source, byte[] bytes, String trouble) {
         var unreadable =
                 trouble.isEmpty() ? GivenText.trouble(bytes).map("the manifest's "::concat) : Optional.of(trouble);
         if (unreadable.isPresent()) {

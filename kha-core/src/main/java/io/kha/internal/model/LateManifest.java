@@ -8,14 +8,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A manifest whose URL is asked only when its text is first needed, and then once: until a cluster is built, nobody knows whether a bundle
- * has the text. Thread-safe.
+ * has the text, or which proxy to use. Thread-safe.
  */
 public final class LateManifest {
     private final @Nullable URI url;
+    private final Function<URI, GivenManifest> download;
     private @Nullable GivenManifest given;
 
     private LateManifest(@Nullable URI url, @Nullable GivenManifest given) {
+        this(url, given, GivenManifest::download);
+    }
+
+    private LateManifest(@Nullable URI url, @Nullable GivenManifest given, Function<URI, GivenManifest> download) {
         this.url = url;
+        this.download = download;
         this.given = given;
     }
 
@@ -35,9 +41,14 @@ public final class LateManifest {
                 .orElse(this);
     }
 
+    /** The same with another way to download it; this one if it has its text already. */
+    public synchronized LateManifest by(Function<URI, GivenManifest> download) {
+        return given == null ? new LateManifest(url, null, download) : this;
+    }
+
     public synchronized GivenManifest get() {
         if (given == null) {
-            given = GivenManifest.download(Objects.requireNonNull(url));
+            given = download.apply(Objects.requireNonNull(url));
         }
         return given;
     }

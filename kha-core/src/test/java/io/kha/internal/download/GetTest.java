@@ -5,7 +5,11 @@ import static io.kha.internal.download.Downloading.refused;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.*;
 
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.Host;
 import io.kha.HttpProxy;
+import io.kha.InvalidClusterException;
 import io.kha.RegistryLogin;
 import io.kha.Secret;
 import java.net.InetAddress;
@@ -51,6 +55,31 @@ class GetTest {
             assertFalse(message.contains("hidden"), message);
             assertEquals("content", read(network, store.at("/c")));
             assertEquals(List.of("", "", ""), store.headers("authorization"));
+        }
+    }
+
+    private static Cluster withManifest(URI url, HttpProxy proxy) {
+        return Cluster.of("prod", c -> c.kubernetes("1.34.3")
+                .masters(Host.of("m", "10.0.0.11"))
+                .network(Cni.manifest("10.244.0.0/16", url))
+                .downloads(d -> d.proxy(proxy)));
+    }
+
+    @Test
+    void aManifestComesThroughTheDefinitionsProxy_once() throws Exception {
+        var text = "{apiVersion: v1, kind: Namespace, metadata: {name: network}}\n";
+        try (var site = Site.http(request -> request.send(403, ""));
+                var proxy = Site.http(r -> r.send(r.path().endsWith("/a.yaml") ? 200 : 404, text))) {
+            var cluster = withManifest(site.at("/a.yaml"), proxy(proxy)).with(c -> c.kubernetes("1.34.4"));
+            assertEquals(text, cluster.network().manifest().orElseThrow());
+            assertEquals(List.of(BASIC), proxy.headers("proxy-authorization"));
+
+            var said = assertThrows(InvalidClusterException.class, () -> withManifest(site.at("/b.yaml"), proxy(proxy)));
+            assertTrue(said.getMessage().contains("has no such file"), said::getMessage);
+            var login = HttpProxy.at("http://me:opensesame@127.0.0.1:" + proxy.port());
+            said = assertThrows(InvalidClusterException.class, () -> withManifest(site.at("/a.yaml"), login));
+            assertFalse(said.getMessage().contains("opensesame"), said::getMessage);
+            assertEquals(List.of(), site.requests);
         }
     }
 
@@ -158,7 +187,7 @@ class GetTest {
         try (var unused = new Socket()) {
             unused.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             var name = "127.0.0.1:" + unused.getLocalPort();
-            refused(() -> read(QUICK, URI.create("http://" + name + "/a")), name + " cannot be reached");
+            refused(() -> read(QUICK, URI.create("http://" + name + "/a")), name + " cannot be reached", "HTTPS_PROXY");
             var network = QUICK.through(HttpProxy.at("http://" + name));
             refused(() -> read(network, URI.create("https://site.test/a")), "the proxy " + name + " cannot be reached");
         }

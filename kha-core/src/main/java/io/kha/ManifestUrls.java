@@ -1,0 +1,51 @@
+package io.kha;
+
+import io.kha.internal.bundle.BundleSource;
+import io.kha.internal.download.Network;
+import io.kha.internal.download.Transfers;
+import io.kha.internal.download.Watcher;
+import io.kha.internal.model.GivenManifest;
+import io.kha.internal.model.LateManifest;
+import io.kha.internal.model.MutableDraft;
+import java.net.URI;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** Has a definition's manifests from URLs come from its bundle, or else through its proxy, before anything asks for them. */
+final class ManifestUrls {
+    private ManifestUrls() {}
+
+    static void route(MutableDraft values) {
+        var downloads = Optional.ofNullable(values.downloads);
+        downloads
+                .flatMap(Downloads::bundle)
+                .ifPresent(file -> change(values, manifest -> manifest.from(url -> BundleSource.manifest(file, url))));
+        downloads
+                .flatMap(Downloads::proxy)
+                .ifPresent(proxy -> change(values, manifest -> manifest.by(url -> download(url, proxy))));
+    }
+
+    private static void change(MutableDraft values, UnaryOperator<LateManifest> change) {
+        if (values.network != null) {
+            values.network = values.network.withManifest(change);
+        }
+        if (values.cloudProvider != null) {
+            values.cloudProvider = values.cloudProvider.withManifest(change);
+        }
+        values.addons = values.addons.install(values.addons.all().stream()
+                .map(addon -> addon instanceof Manifests manifests ? manifests.withManifest(change) : addon)
+                .toList());
+    }
+
+    private static GivenManifest download(URI url, HttpProxy proxy) {
+        try {
+            var transfers = new Transfers(Network.direct().through(proxy), Watcher.NONE);
+            return GivenManifest.of(url.toString(), transfers.read(url, GivenManifest.LIMIT), "");
+        } catch (KhaException e) {
+            return new GivenManifest(url.toString(), "", String.valueOf(e.getMessage()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return new GivenManifest(url.toString(), "", "the download was interrupted");
+        }
+    }
+}
