@@ -283,7 +283,6 @@ public final class SimulatedFleet implements Transport {
         return locked(() -> new SimulatedApi(this, List.of()).ask(method, path, contentType, body));
     }
 
-    /** The fleet's clock. It stands still but for waits and {@link #advance}. */
     /** Makes kha download a definition's programs for these hosts too, as a test of a mirror needs. By default they get stand-ins. */
     public void realDownloads() {
         programs.downloaded = true;
@@ -294,6 +293,7 @@ public final class SimulatedFleet implements Transport {
         return programs.downloaded;
     }
 
+    /** The fleet's clock. It stands still but for waits and {@link #advance}. */
     @Override
     public Clock clock() {
         return clock;

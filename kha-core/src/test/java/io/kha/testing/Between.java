@@ -40,6 +40,11 @@ public abstract class Between implements Transport {
     }
 
     @Override
+    public boolean needsDownloads() {
+        return to.needsDownloads();
+    }
+
+    @Override
     public Clock clock() {
         return to.clock();
     }

@@ -44,6 +44,11 @@ final class Recorder implements Transport {
     }
 
     @Override
+    public boolean needsDownloads() {
+        return to.needsDownloads();
+    }
+
+    @Override
     public Clock clock() {
         return to.clock();
     }

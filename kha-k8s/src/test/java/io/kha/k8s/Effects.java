@@ -77,6 +77,11 @@ public final class Effects implements Transport {
     }
 
     @Override
+    public boolean needsDownloads() {
+        return to.needsDownloads();
+    }
+
+    @Override
     public Clock clock() {
         return to.clock();
     }

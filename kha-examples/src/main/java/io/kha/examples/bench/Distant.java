@@ -47,6 +47,11 @@ final class Distant implements Transport {
     }
 
     @Override
+    public boolean needsDownloads() {
+        return near.needsDownloads();
+    }
+
+    @Override
     public Clock clock() {
         return near.clock();
     }
