@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.kha.KhaException;
 import io.kha.internal.model.Artifact;
 import io.kha.internal.model.ReleaseFile;
-import io.kha.transport.Digests;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

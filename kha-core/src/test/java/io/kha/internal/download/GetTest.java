@@ -74,7 +74,8 @@ class GetTest {
             assertEquals(text, cluster.network().manifest().orElseThrow());
             assertEquals(List.of(BASIC), proxy.headers("proxy-authorization"));
 
-            var said = assertThrows(InvalidClusterException.class, () -> withManifest(site.at("/b.yaml"), proxy(proxy)));
+            var said =
+                    assertThrows(InvalidClusterException.class, () -> withManifest(site.at("/b.yaml"), proxy(proxy)));
             assertTrue(said.getMessage().contains("has no such file"), said::getMessage);
             var login = HttpProxy.at("http://me:opensesame@127.0.0.1:" + proxy.port());
             said = assertThrows(InvalidClusterException.class, () -> withManifest(site.at("/a.yaml"), login));

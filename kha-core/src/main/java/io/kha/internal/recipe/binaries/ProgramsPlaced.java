@@ -114,7 +114,10 @@ public final class ProgramsPlaced extends NamedStep {
         places(seen.host(), cluster, files).forEach((name, path) -> {
             if (!CalicoPlugins.has(seen, cluster, name, path)) {
                 ops.addAll(NeededOps.file(
-                        seen, path, "0755", Objects.requireNonNull(files.programs().get(name))));
+                        seen,
+                        path,
+                        "0755",
+                        Objects.requireNonNull(files.programs().get(name))));
             }
         });
         return Decision.of("programs are missing or have another version", ops);
