@@ -44,7 +44,8 @@ public final class Addons {
     }
 
     /**
-     * Sets the Helm program, version 3.13 or later, which kha sends to the masters. Required if the cluster has a chart.
+     * Sets the Helm program, version 3.13 or later, which kha sends to the masters. Charts need it unless the definition
+     * {@linkplain Downloads downloads}.
      *
      * @param program a file on this machine, built for the masters; {@code {arch}} in its path stands for {@code amd64}, {@code arm64} and so on
      */

@@ -164,11 +164,10 @@ public final class Etcd {
 
     /**
      * Sets a folder with etcd and etcdctl on the machine that runs kha, for members that run as units. By default, the programs come from
-     * {@link Cluster#programs()} if they are in there, otherwise from the distribution's packages.
+     * {@link Cluster#programs()} if they are in there, otherwise from a {@linkplain Downloads download} if the definition downloads,
+     * otherwise from the distribution's packages.
      *
-     * <p>A plan refuses to replace the programs of existing members: kha cannot tell their versions, and etcd only starts on data of its
-     * own or the previous minor version. To upgrade, copy the new programs to every member by hand, to the path that the refusal names. kha
-     * then restarts the members one after the other.
+     * <p>Existing members get other programs one after the other. A plan refuses a version that cannot use their data.
      */
     public Etcd programs(Path folder) {
         return new Etcd(

@@ -89,7 +89,7 @@ final class AddonSettings {
                     "helm",
                     "linux-amd64/helm",
                     "The Helm program on the machine that runs kha, which kha sends to the masters; {arch} in its path stands for their"
-                            + " architecture. Required if the cluster has a chart.",
+                            + " architecture. Charts need it unless the definition downloads.",
                     PATH,
                     Addons::helm,
                     Addons::helm)
