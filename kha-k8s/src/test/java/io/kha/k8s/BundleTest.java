@@ -326,6 +326,8 @@ class BundleTest {
             fleet.host("w").machine("aarch64");
             var errors = kha.plan(cluster).errors().toString();
             assertTrue(errors.contains("the hosts need files for arm64, which the bundle does not have"), errors);
+            assertTrue(errors.contains("write it with arm64 in .architectures(..)"), errors);
+            assertFalse(errors.contains("{arch}"), errors);
         }
     }
 

@@ -34,7 +34,7 @@ import java.util.zip.ZipOutputStream;
  * the archive ever becomes a path.
  */
 public final class BundleFile implements AutoCloseable {
-    private static final String AGAIN = "copy the file again, or write it anew";
+    private static final String AGAIN = "copy the file again, or delete it and write it anew";
     private static final int LARGEST_INDEX = 16 << 20;
     private static final int NAME_AT = 30; // in the header of a ZIP archive's first entry
 
@@ -109,6 +109,9 @@ public final class BundleFile implements AutoCloseable {
         try {
             return new ZipFile(path.toFile());
         } catch (ZipException | EOFException e) {
+            if (Files.size(path) == 0) {
+                throw new KhaException("the bundle " + path + " is empty: " + AGAIN, e);
+            }
             throw beginsAsBundle(path) ? damaged(path, "its end is missing or unreadable") : foreign(path);
         }
     }
@@ -147,7 +150,7 @@ public final class BundleFile implements AutoCloseable {
             int format = root.path("format").asInt();
             if (format > Index.FORMAT) {
                 throw new KhaException("the bundle " + path + " has the format " + format + ", but this kha reads only "
-                        + Index.FORMAT + ": use the kha that wrote it, or write it again with this one");
+                        + Index.FORMAT + ": use the kha that wrote it, or delete it and write it with this one");
             }
             if (format != Index.FORMAT) {
                 throw foreign(path);
@@ -183,7 +186,9 @@ public final class BundleFile implements AutoCloseable {
     }
 
     private static KhaException unreadable(Path path, IOException e) {
-        return new KhaException("the bundle " + path + " cannot be read: " + e, e);
+        return new KhaException(
+                "the bundle " + path + " cannot be read (" + e.getMessage() + "): check its permissions, and its disk",
+                e);
     }
 
     public Index index() {

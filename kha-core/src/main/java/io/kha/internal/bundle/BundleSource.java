@@ -102,7 +102,8 @@ public final class BundleSource implements ReleaseSource {
                 .filter(name -> index.find(Entry.Kind.CHART, name, "").isEmpty())
                 .forEach(name -> problems.add("it lacks the chart " + name));
         Problems.requireNone(
-                "the bundle " + file + " does not fit the definition; write a new one, on a machine with Internet",
+                "the bundle " + file
+                        + " does not fit the definition; name a new file in downloads.bundle, and write it on a machine with Internet",
                 problems);
         return files;
     }

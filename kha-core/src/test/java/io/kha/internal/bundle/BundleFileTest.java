@@ -170,10 +170,10 @@ class BundleFileTest {
         }
         zip("README", "");
         refused("is not a bundle");
-        for (var text : List.of("", "<html>")) {
-            Files.writeString(file, text);
-            refused("is not a bundle");
-        }
+        Files.writeString(file, "<html>");
+        refused("is not a bundle");
+        Files.writeString(file, ""); // of a copy that failed
+        refused("is empty", "copy the file again, or delete it");
     }
 
     @Test

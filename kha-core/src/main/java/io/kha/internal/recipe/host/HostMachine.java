@@ -1,10 +1,13 @@
 package io.kha.internal.recipe.host;
 
 import io.kha.Cluster;
+import io.kha.Downloads;
 import io.kha.Host;
 import io.kha.internal.model.Architecture;
+import io.kha.internal.model.Artifacts;
 import io.kha.internal.model.Charts;
 import io.kha.internal.model.Release;
+import io.kha.internal.model.ReleaseFile;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.step.Decision;
@@ -43,6 +46,14 @@ final class HostMachine {
         if (others.isEmpty()) {
             return Optional.empty();
         }
+        var lacking = lackingInBundle(machine, fleet);
+        if (lacking.isPresent()) {
+            return Optional.of(Decision.refused(
+                    seen.host().name(),
+                    "the host is " + machine + ", but the bundle has nothing for " + lacking.get(),
+                    "name a new file in downloads.bundle, and write it with " + lacking.get()
+                            + " in .architectures(..)"));
+        }
         var first = others.firstEntry();
         return Optional.of(Decision.refused(
                 seen.host().name(),
@@ -51,6 +62,18 @@ final class HostMachine {
                 first.getKey().startsWith(IMAGE)
                         ? "give images for " + machine
                         : "give programs for " + machine + placeholder(machine)));
+    }
+
+    /** A processor's architecture, if the definition has a bundle that was written without it. */
+    private static Optional<Architecture> lackingInBundle(String machine, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var marks = fleet.inventory().machines();
+        return cluster.downloads().flatMap(Downloads::bundle).flatMap(bundle -> Artifacts.ARCHITECTURES.stream()
+                .filter(each -> each.machine().equals(machine))
+                .filter(each -> Artifacts.of(cluster).stream()
+                        .noneMatch(
+                                artifact -> marks.containsKey(Artifacts.mark(ReleaseFile.of(cluster, artifact, each)))))
+                .findFirst());
     }
 
     private static String placeholder(String machine) {
