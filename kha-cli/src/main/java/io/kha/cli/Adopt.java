@@ -6,8 +6,10 @@ import io.kha.Kha;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
+import java.util.TreeSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,14 +34,22 @@ final class Adopt extends Subcommand {
         if (Files.exists(file)) {
             throw new FileAlreadyExistsException(file.toString());
         }
+        var secrets = new TreeSet<Path>();
         try (var kha = Kha.over(terminal().hosts().apply(login, terminal().environment()))) {
             var cluster = kha.adopt(Host.of(master).port(port));
             cluster.warnings().forEach(warning -> terminal().err().println(Remedies.inOptions(warning.toString())));
-            // The warnings tell which of a master's files to copy to these names.
-            var text = Definition.toYaml(cluster, where -> Map.of("file", where.replace('/', '_')));
+            var text = Definition.toYaml(cluster, where -> {
+                var name = where.replace('/', '_');
+                secrets.add(file.resolveSibling(name));
+                return Map.of("file", name);
+            });
             Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
         }
         terminal().out().println("Wrote " + file + ". Read it, then run kha plan.");
+        if (!secrets.isEmpty()) { // a warning has told their paths on the master
+            terminal().out().println("kha has not copied its secrets. First copy them from the master to:");
+            secrets.forEach(secret -> terminal().out().println("  " + secret));
+        }
         return Main.DONE;
     }
 }

@@ -21,6 +21,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -193,6 +194,84 @@ class MainTest {
         kha(1, "bundle ./cluster.yaml --check").says("is not a bundle");
         kha(1, "bundle --check --arch arm64").says("writes nothing");
         kha(2, "plan").says("changes on 1 host");
+    }
+
+    @Test
+    void aPlanDownloadsThroughTheProxy_intoTheCache() throws IOException, InterruptedException {
+        var program = "\177ELF\2\1" + "\0".repeat(12) + ">\0";
+        for (var name : List.of("containerd", "containerd-shim-runc-v2", "ctr")) {
+            Files.writeString(Files.createDirectories(folder.resolve("bin")).resolve(name), program);
+        }
+        var tar = new ProcessBuilder("tar", "-cz", "-C", folder.toString(), "bin").start();
+        var archive = tar.getInputStream().readAllBytes();
+        assertEquals(0, tar.waitFor());
+        var login = "Basic " + Base64.getEncoder().encodeToString("ada:p@ss: w%rd".getBytes(UTF_8));
+        var proxy = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        proxy.createContext("/", exchange -> {
+            var address = exchange.getRequestURI(); // which is absolute only in a request to a proxy
+            var file = address.getPath().contains("runc") ? program.getBytes(UTF_8) : archive;
+            var admitted = login.equals(exchange.getRequestHeaders().getFirst("Proxy-Authorization"));
+            exchange.sendResponseHeaders(address.isAbsolute() && admitted ? 200 : 407, 0);
+            try (var out = exchange.getResponseBody()) {
+                out.write(
+                        address.getPath().endsWith("sum") ? Digests.sha256(file).getBytes(UTF_8) : file);
+            }
+        });
+        proxy.start();
+        try {
+            fleet.realDownloads();
+            Files.writeString(folder.resolve("cluster.yaml"), """
+                    name: prod
+                    kubernetes: 1.33.4
+                    masters: [10.0.0.11]
+                    network: {bridge: 10.244.0.0/16}
+                    programs: {apt: {uri: "https://packages.example.org/k8s"}}
+                    etcd: {stacked: true}
+                    downloads:
+                      mirror: http://127.0.0.1:%1$d/files/
+                      proxy: {url: "http://127.0.0.1:%1$d", user: ada, password: {file: password}}
+                      versions: {containerd: 2.90.0, runc: 1.90.0}
+                    """.formatted(
+                            proxy.getAddress().getPort()));
+            Files.writeString(folder.resolve("password"), "forgotten\n");
+            var refused = kha(1, "plan --cache ./cache").says("the proxy refuses the login");
+            assertFalse(refused.toString().contains("forgotten"));
+            Files.writeString(folder.resolve("password"), "p@ss: w%rd\n");
+            kha(1, "plan --cache ./password").says("cannot store", "name another one with --cache");
+            var planned = kha(2, "plan --cache ./cache --json");
+            assertTrue(
+                    planned.err.contains("downloaded runc.amd64")
+                            && planned.json().has("format"),
+                    planned.err);
+            assertFalse(planned.toString().contains("w%rd"));
+        } finally {
+            proxy.stop(0);
+        }
+        assertEquals("", kha(2, "plan --cache ./cache").err);
+    }
+
+    @Test
+    void anAdoptionSaysWhereItsSecretsBelong() throws IOException {
+        Files.writeString(folder.resolve("token"), "opensesame");
+        Files.writeString(folder.resolve("cluster.yaml"), """
+                name: prod
+                kubernetes: 1.33.4
+                masters: [10.0.0.11]
+                network: {bridge: 10.244.0.0/16}
+                system: {files: {/etc/shop/token: {secret: {file: token}}}}
+                """);
+        kha(0, "apply --yes");
+        var copy = folder.resolve("system.files._etc_shop_token.secret");
+        var adopted = kha(0, "adopt 10.0.0.11 -f ./found.yaml").says("/etc/shop/token", copy.getFileName() + "\n");
+        var found = Files.readString(folder.resolve("found.yaml"));
+        assertFalse((adopted + found).contains("opensesame"));
+        Files.writeString(copy, "opensesame");
+        kha(1, "plan -f ./found.yaml").says("remove `existing` or `stacked` from `etcd`");
+        var mended = found.replaceFirst("\netcd:(\n .*)*", "");
+        Files.writeString(folder.resolve("found.yaml"), mended);
+        kha(1, "plan -f ./found.yaml").says("`downloads: {}`");
+        Files.writeString(folder.resolve("found.yaml"), mended + "downloads: {}\n");
+        kha(0, "plan --diff -f ./found.yaml").says("no changes");
     }
 
     @Test

@@ -191,8 +191,8 @@ public final class DownloadCache {
                 + wanted.checksums()
                         .map(list -> Addresses.shown(list) + " says ")
                         .orElse("the pinned one is ")
-                + sha256 + ", so kha has discarded the file: check the digest, and whether the server has the"
-                + " original file");
+                + sha256 + ", so kha has discarded the file: check that the server has the original file; the"
+                + " digest of a build of your own belongs in downloads.digests");
     }
 
     private Path file(Wanted wanted, String sha256) {

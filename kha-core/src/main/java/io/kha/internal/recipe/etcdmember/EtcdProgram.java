@@ -182,7 +182,10 @@ public final class EtcdProgram extends NamedStep {
                         seen.host().name(),
                         "the host has etcd data, and kha would install the distribution's etcd for it; only the same or the next minor version can use the data",
                         "send the etcd that the members have, or a newer one (" + EtcdImage.PATCH_RULES
-                                + "): .etcd(Etcd.external(e -> e.programs(folder)))");
+                                + "): .etcd(Etcd.external(e -> e.programs(folder)))"
+                                + (fleet.cluster().kubernetes().atLeast(1, 24)
+                                        ? "; or let kha download it: `downloads: {}`"
+                                        : ""));
             }
             ops.add(0, new Op.Remove(NextEtcdSent.PATH));
         }
