@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 final class State {
     private static final List<String> PASSING = List.of("leases|", "endpoints|kube-system|kube-");
 
+    private static final String FLAG_NAMES = "/var/lib/kha/settings/kubelet-flag-names";
+
     private State() {}
 
     static Map<String, String> of(SimulatedFleet fleet) {
@@ -19,6 +21,9 @@ final class State {
             host.snapshot()
                     .forEach((path, what) ->
                             all.put(host + " " + withoutTime(path), made(path) ? withoutDigest(what) : what));
+            // A set of names, to which each run of set-kubelet appends its own.
+            all.computeIfPresent(host + " " + FLAG_NAMES, (key, what) -> withoutDigest(what) + " "
+                    + host.text(FLAG_NAMES).lines().distinct().toList());
             host.running()
                     .keySet()
                     .forEach(name ->
