@@ -22,8 +22,10 @@ final class State {
                     .forEach((path, what) ->
                             all.put(host + " " + withoutTime(path), made(path) ? withoutDigest(what) : what));
             // A set of names, to which each run of set-kubelet appends its own.
-            all.computeIfPresent(host + " " + FLAG_NAMES, (key, what) -> withoutDigest(what) + " "
-                    + host.text(FLAG_NAMES).lines().distinct().toList());
+            all.computeIfPresent(
+                    host + " " + FLAG_NAMES,
+                    (key, what) -> withoutDigest(what) + " "
+                            + host.text(FLAG_NAMES).lines().distinct().toList());
             host.running()
                     .keySet()
                     .forEach(name ->
