@@ -189,6 +189,24 @@ class DownloadsTest {
     }
 
     @Test
+    void allThatAMirrorLacks_isNamedAtOnce() {
+        site.missing = ".*(arm64/kubelet.sha256|amd64/kubectl|etcd.*)";
+        try (var kha = kha("cache")) {
+            var said = assertThrows(KhaException.class, () -> kha.plan(cluster)).getMessage();
+            assertEquals(
+                    List.of(
+                            KUBELET + ".sha256, with the checksum of kubelet",
+                            "dl.k8s.io/release/v1.33.90/bin/linux/amd64/kubectl",
+                            "github.com/etcd-io/etcd/releases/download/v3.5.33/etcd-v3.5.33-linux-arm64.tar.gz",
+                            "A digest in downloads.digests takes the place of a checksum file."),
+                    said.replace("  - " + site.address() + "/files/", "")
+                            .lines()
+                            .skip(1)
+                            .toList());
+        }
+    }
+
+    @Test
     void aWrongDigest_stopsThePlan() {
         cluster = cluster.with(c -> c.downloads(d -> d.digest(KUBELET, "a".repeat(64))));
         try (var kha = kha("cache")) {

@@ -26,6 +26,9 @@ final class ReleaseSite implements AutoCloseable {
     /** With another text, Kubernetes' programs and their checksums change. */
     volatile String build = "";
 
+    /** A pattern of the paths that the mirror does not have. */
+    volatile String missing = "";
+
     /** Lines of shell in the place of kubeadm; empty for none. */
     volatile String kubeadm = "";
 
@@ -62,7 +65,7 @@ final class ReleaseSite implements AutoCloseable {
         var body = path.endsWith(".sha256")
                 ? Digests.sha256(file(path.replace(".sha256", ""))).getBytes(ISO_8859_1)
                 : file(path);
-        exchange.sendResponseHeaders(200, body.length);
+        exchange.sendResponseHeaders(path.matches(missing) ? 404 : 200, body.length);
         try (var out = exchange.getResponseBody()) {
             out.write(body);
         }

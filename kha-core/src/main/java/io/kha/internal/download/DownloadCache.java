@@ -4,6 +4,7 @@ import io.kha.KhaException;
 import io.kha.internal.inventory.Tar;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,6 +76,11 @@ public final class DownloadCache {
         } catch (IOException e) {
             throw store.unusable(Addresses.shown(wanted.address()), e);
         }
+    }
+
+    /** The address at which the server has nothing, if that is why {@link #fetch} has failed. */
+    public static Optional<URI> missing(KhaException e) {
+        return e.getCause() instanceof Failed failed ? failed.missing() : Optional.empty();
     }
 
     /** Writes a file's content, and tells whether that had the digest which it is known by. */

@@ -207,6 +207,9 @@ final class Get implements AutoCloseable {
                         who + " answers with the status " + status + ": "
                                 + (status < 500 ? "check the address" : later);
                 };
+        if (status == 404) {
+            return Failed.missing(message, first);
+        }
         var passes = Set.of(408, 429, 500, 502, 503, 504).contains(status) && wait.compareTo(LONGEST_WAIT) <= 0;
         return passes ? Failed.passing(message, wait) : Failed.lasting(message);
     }

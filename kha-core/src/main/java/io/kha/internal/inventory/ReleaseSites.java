@@ -1,6 +1,7 @@
 package io.kha.internal.inventory;
 
 import io.kha.Downloads;
+import io.kha.KhaException;
 import io.kha.RegistryLogin;
 import io.kha.internal.download.DownloadCache;
 import io.kha.internal.download.Fetched;
@@ -11,6 +12,7 @@ import io.kha.internal.model.ReleaseFile;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 
 /** Released files from the projects' sites or the definition's mirrors, by way of a cache. */
 public final class ReleaseSites implements ReleaseSource {
@@ -49,6 +51,33 @@ public final class ReleaseSites implements ReleaseSource {
     /** Returns the file as it was released. */
     public Fetched fetch(ReleaseFile file) throws InterruptedException {
         return cache.fetch(wanted(file));
+    }
+
+    /** Whoever fills a mirror needs the whole list. At a project's site, the first missing file tells of a wrong version. */
+    @Override
+    public void expect(Collection<ReleaseFile> files) throws InterruptedException {
+        var missing = new StringBuilder();
+        var checksums = false;
+        for (var file : files) {
+            try {
+                fetch(file);
+            } catch (KhaException e) {
+                var address = DownloadCache.missing(e)
+                        .filter(any -> file.mirror().isPresent())
+                        .orElseThrow(() -> e);
+                missing.append("\n  - ").append(address);
+                if (!address.equals(file.address())) {
+                    missing.append(", with the checksum of ").append(file.name());
+                    checksums = true;
+                }
+            }
+        }
+        if (!missing.isEmpty()) {
+            throw new KhaException(
+                    "the mirror lacks these files (status 404); check its address and the versions, or add them to it:"
+                            + missing
+                            + (checksums ? "\nA digest in downloads.digests takes the place of a checksum file." : ""));
+        }
     }
 
     @Override

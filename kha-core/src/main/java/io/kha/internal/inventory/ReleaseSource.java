@@ -2,6 +2,7 @@ package io.kha.internal.inventory;
 
 import io.kha.internal.model.ReleaseFile;
 import java.nio.file.Path;
+import java.util.Collection;
 
 /** Where the released files of a definition come from. */
 public interface ReleaseSource {
@@ -15,6 +16,9 @@ public interface ReleaseSource {
 
     /** Whether {@link #get} needs no network for a file. */
     boolean has(ReleaseFile file);
+
+    /** Announces the files that {@link #get} will be asked for, so that one failure can name all that are missing. */
+    default void expect(Collection<ReleaseFile> files) throws InterruptedException {}
 
     /** Returns a file whose digest was compared. */
     Got get(ReleaseFile file) throws InterruptedException;

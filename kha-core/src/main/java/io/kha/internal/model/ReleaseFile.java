@@ -61,7 +61,8 @@ public record ReleaseFile(Artifact artifact, String version, Architecture archit
         return id().substring(0, id().indexOf('/'));
     }
 
-    private Optional<String> mirror() {
+    /** The address that takes the place of its site; empty if it comes from the site itself. */
+    public Optional<String> mirror() {
         return Optional.ofNullable(downloads.sites().get(site()))
                 .or(() -> downloads.mirror().map(all -> all + "/" + site()));
     }

@@ -105,7 +105,9 @@ public final class Inventories implements AutoCloseable {
     private Inventory fetched(Cluster cluster, DownloadedPrograms programs, ReleaseSource source)
             throws InterruptedException {
         var fleet = engine.read(cluster, cluster.hosts(), host -> NeededFiles.reads(host, cluster));
-        return programs.with(NeededFiles.of(fleet, programs.artifacts()), source);
+        var files = NeededFiles.of(fleet, programs.artifacts());
+        source.expect(files);
+        return programs.with(files, source);
     }
 
     /** Plans with the files that are on this machine, which spares the hosts a question. If these are not enough, downloads and plans again. */
