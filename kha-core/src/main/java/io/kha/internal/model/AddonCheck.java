@@ -99,7 +99,7 @@ final class AddonCheck implements Check {
         if (!manifests.trouble().isEmpty()) {
             findings.error(
                     where + ".manifests",
-                    Shown.plain(manifests.trouble()),
+                    Shown.reason(manifests.trouble()),
                     "give a file, a folder, a URL or a text with Kubernetes objects");
         }
     }

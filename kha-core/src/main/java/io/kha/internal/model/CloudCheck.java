@@ -31,7 +31,7 @@ final class CloudCheck implements Check {
         if (!cloud.trouble().isEmpty()) {
             findings.error(
                     WHERE + ".controller",
-                    Shown.plain(cloud.trouble()),
+                    Shown.reason(cloud.trouble()),
                     "give the file, the URL or the text of the cloud-controller-manager's manifest");
         }
         for (var flag : FLAGS) {

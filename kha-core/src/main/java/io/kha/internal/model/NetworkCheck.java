@@ -144,7 +144,7 @@ final class NetworkCheck implements Check {
         if (!cni.trouble().isEmpty()) {
             findings.error(
                     "network.manifest",
-                    Shown.plain(cni.trouble()),
+                    Shown.reason(cni.trouble()),
                     "give the file, the URL or the text of a network's manifest, such as Calico's");
         } else if (cni.manifest().isPresent()
                 && !PodSubnetPlaced.in(cni.manifest().get(), cni).found()) {

@@ -18,11 +18,20 @@ public final class Shown {
 
     /** A value without quotes, and without the password of {@code user:password@host}. */
     public static String plain(String given) {
+        return cut(given, LIMIT);
+    }
+
+    /** The same for the reason why a file cannot be had, which may name a long address and end with a remedy. */
+    static String reason(String given) {
+        return cut(given, 5 * LIMIT);
+    }
+
+    private static String cut(String given, int limit) {
         var value = given.indexOf('@') < 0 ? given : withoutPassword(given);
-        if (value.codePointCount(0, value.length()) <= LIMIT) {
+        if (value.codePointCount(0, value.length()) <= limit) {
             return visible(value);
         }
-        return visible(value.substring(0, value.offsetByCodePoints(0, LIMIT))) + "...";
+        return visible(value.substring(0, value.offsetByCodePoints(0, limit))) + "...";
     }
 
     /** People put a login in front of any address. Only the part that is shown is searched, with room for a long password. */
