@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.host;
 
 import io.kha.Cluster;
+import io.kha.Downloads;
 import io.kha.Host;
 import io.kha.internal.recipe.etcdmember.EtcdImage;
 import java.util.Set;
@@ -16,11 +17,13 @@ public final class ImageNames {
         return cluster.masters().contains(host) || cluster.etcdMembers().contains(host) || !mastersAlone(name, cluster);
     }
 
-    /** Whether only masters or etcd members need an image. Other images of nginx or etcd may belong to workloads. */
+    /** Whether only masters or etcd members need an image. Other images of nginx or etcd may belong to workloads, and so may the endpoint's nginx in a bundle. */
     private static boolean mastersAlone(String name, Cluster cluster) {
         if (EtcdImage.differOnlyInPatch(full(name), full(cluster.etcd().image(cluster.kubernetes())))
                 || cluster.endpoint()
                         .vip()
+                        .filter(v ->
+                                cluster.downloads().flatMap(Downloads::bundle).isEmpty())
                         .filter(v -> full(v.loadBalancer().image()).equals(full(name)))
                         .isPresent()) {
             return true;
