@@ -1,7 +1,6 @@
 package io.kha.internal.recipe.host;
 
 import io.kha.Cluster;
-import io.kha.Downloads;
 import io.kha.Host;
 import io.kha.internal.recipe.etcdmember.EtcdImage;
 import java.util.Set;
@@ -17,13 +16,12 @@ public final class ImageNames {
         return cluster.masters().contains(host) || cluster.etcdMembers().contains(host) || !mastersAlone(name, cluster);
     }
 
-    /** Whether only masters or etcd members need an image. Other images of nginx or etcd may belong to workloads, and so may the endpoint's nginx in a bundle. */
+    /** Whether only masters or etcd members need an image. Other images of nginx or etcd may belong to workloads. */
     private static boolean mastersAlone(String name, Cluster cluster) {
         if (EtcdImage.differOnlyInPatch(full(name), full(cluster.etcd().image(cluster.kubernetes())))
                 || cluster.endpoint()
                         .vip()
-                        .filter(v ->
-                                cluster.downloads().flatMap(Downloads::bundle).isEmpty())
+                        .filter(v -> v.loadBalancer().containers(cluster.runtime()))
                         .filter(v -> full(v.loadBalancer().image()).equals(full(name)))
                         .isPresent()) {
             return true;
