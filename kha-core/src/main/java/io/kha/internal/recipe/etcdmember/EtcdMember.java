@@ -25,6 +25,7 @@ import io.kha.transport.Digests;
 import io.kha.transport.Engine;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
+import io.kha.transport.UnitState;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -184,6 +185,14 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
         }
         var unit = seen.unit(EtcdUnit.NAME);
         return unit.digest().equals(digest(seen)) && unit.enabled().equals("enabled") && hasWantedUnit(seen);
+    }
+
+    /** Whether the member's unit has no process, and systemd will start the next with the wanted configuration. */
+    public boolean isAboutToStart(Seen seen) {
+        var unit = seen.unit(EtcdUnit.NAME);
+        return !container()
+                && unit.equals(new UnitState(true, "enabled", "activating", "", false))
+                && hasWantedUnit(seen);
     }
 
     /** Whether the unit file on the host has the wanted text, which includes the program's digest. */
