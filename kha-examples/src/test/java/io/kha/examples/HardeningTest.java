@@ -1,5 +1,6 @@
 package io.kha.examples;
 
+import io.kha.Kha;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -85,11 +86,16 @@ class HardeningTest extends OnTheLab {
             become(wanted);
             return;
         }
-        try (var load = Load.onApi(wanted, script.ssh("master-1", "cat /etc/kubernetes/pki/ca.crt"))) {
-            become(wanted);
+        // The hosts share two cores: if all reload systemd at once, the apiservers get none. Two at once would still break a quorum.
+        try (var twoAtOnce = Kha.over(lab.ssh(), o -> o.parallelism(2));
+                var load = Load.onApi(wanted, script.ssh("master-1", "cat /etc/kubernetes/pki/ca.crt"))) {
+            twoAtOnce.apply(twoAtOnce.plan(wanted), Progress.console()).orThrow();
+            clean(wanted, "healthy", Duration.ofMinutes(3));
             loads.add(load);
             System.out.println("  through the endpoint: " + load);
         }
+        var second = kha.plan(wanted);
+        assertTrue(second.isEmpty() && second.errors().isEmpty(), second::diff);
     }
 
     private void isHardened() {

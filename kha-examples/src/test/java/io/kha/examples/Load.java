@@ -32,6 +32,10 @@ final class Load implements AutoCloseable {
 
     /** Begins to ask for paths in turn; an answer counts if it has the status 200 and comes within two seconds. */
     Load(SocketFactory sockets, InetSocketAddress server, String... paths) {
+        // One at a time at first: a JVM's first handshakes are so slow that ten a second would wait for each other.
+        for (int i = 0; i < 30; i++) {
+            ask(sockets, server, paths[0]);
+        }
         var turn = new AtomicInteger();
         var unused = threads.scheduleAtFixedRate(
                 () -> threads.execute(() -> ask(sockets, server, paths[turn.getAndIncrement() % paths.length])),
@@ -123,7 +127,7 @@ final class Load implements AutoCloseable {
     @Override
     public String toString() {
         return failed.size() + " of " + sent + " requests failed "
-                + failed.stream().limit(40).toList();
+                + failed.stream().limit(200).toList();
     }
 
     @Override
