@@ -1,6 +1,5 @@
 package io.kha.examples;
 
-import io.kha.Kha;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Hardening;
+import io.kha.Kha;
 import io.kha.Progress;
 import io.kha.Version;
 import java.time.Duration;
@@ -86,7 +86,8 @@ class HardeningTest extends OnTheLab {
             become(wanted);
             return;
         }
-        // The hosts share two cores: if all reload systemd at once, the apiservers get none. Two at once would still break a quorum.
+        // The hosts share two cores: if all reload systemd at once, the apiservers get none. Two at once would still
+        // break a quorum.
         try (var twoAtOnce = Kha.over(lab.ssh(), o -> o.parallelism(2));
                 var load = Load.onApi(wanted, script.ssh("master-1", "cat /etc/kubernetes/pki/ca.crt"))) {
             twoAtOnce.apply(twoAtOnce.plan(wanted), Progress.console()).orThrow();
