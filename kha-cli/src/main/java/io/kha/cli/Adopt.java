@@ -37,7 +37,8 @@ final class Adopt extends Subcommand {
         var secrets = new TreeSet<Path>();
         try (var kha = Kha.over(terminal().hosts().apply(login, terminal().environment()))) {
             var cluster = kha.adopt(Host.of(master).port(port));
-            cluster.warnings().forEach(warning -> terminal().err().println(Remedies.inOptions(warning.toString())));
+            cluster.warnings()
+                    .forEach(warning -> terminal().err().println(terminal().shown(warning)));
             var text = Definition.toYaml(cluster, where -> {
                 var name = where.replace('/', '_');
                 secrets.add(file.resolveSibling(name));

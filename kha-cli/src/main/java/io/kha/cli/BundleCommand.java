@@ -64,7 +64,7 @@ final class BundleCommand extends Subcommand {
     @Override
     public Integer call() {
         var bundle = check ? checked() : written();
-        terminal().out().println((json ? bundle.toJson() : Remedies.inOptions(bundle.toString())).stripTrailing());
+        terminal().out().println((json ? bundle.toJson() : terminal().shown(bundle)).stripTrailing());
         return Main.DONE;
     }
 

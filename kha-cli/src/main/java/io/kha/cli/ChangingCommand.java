@@ -36,7 +36,7 @@ abstract class ChangingCommand extends ClusterCommand {
             result(done ? plan.summary() : outcome, () -> document(fields(outcome)));
             return done ? Main.DONE : Main.FAILED;
         }
-        people().print(Remedies.inOptions(diff ? plan.diff() : plan.summary()));
+        people().print(shown(plan, diff));
         approval.require(terminal(), cluster.name(), plan.isDestructive());
         return Interruption.cancels(terminal().err(), cancellation -> {
             var progress = json || !System.out.equals(people()) ? Progress.to(people()) : Progress.console();

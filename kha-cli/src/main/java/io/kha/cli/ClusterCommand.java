@@ -3,6 +3,7 @@ package io.kha.cli;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Cluster;
 import io.kha.Kha;
+import io.kha.Plan;
 import io.kha.RunEvent;
 import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
@@ -101,7 +102,17 @@ abstract class ClusterCommand extends Subcommand {
     }
 
     final void result(Object text, Supplier<String> document) {
-        terminal().out().println((json ? document.get() : Remedies.inOptions(text.toString())).stripTrailing());
+        verbatim(terminal().shown(text), document);
+    }
+
+    /** For a result with lines that must stay whole. */
+    final void verbatim(String text, Supplier<String> document) {
+        terminal().out().println((json ? document.get() : text).stripTrailing());
+    }
+
+    /** A diff has the lines of files and commands, which a break would falsify. */
+    final String shown(Plan plan, boolean diff) {
+        return diff ? Remedies.inOptions(plan.diff()) : terminal().shown(plan.summary());
     }
 
     /** Takes maps, lists and records. */

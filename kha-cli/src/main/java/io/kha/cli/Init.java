@@ -33,7 +33,8 @@ final class Init extends Subcommand {
         var text = resource("cluster.yaml");
         if (inventory != null) {
             var found = Inventory.read(inventory);
-            found.warnings().forEach(warning -> terminal().err().println(Remedies.inOptions(warning.toString())));
+            found.warnings()
+                    .forEach(warning -> terminal().err().println(terminal().shown(warning)));
             var cluster = Definition.parse(text).with(c -> found.addTo(c.etcd(Etcd.external())));
             var onMasters = cluster.etcd().members().isEmpty();
             text = resource("from-inventory.yaml")

@@ -56,7 +56,7 @@ final class Kubeconfig extends ClusterCommand {
                 : kha.access(
                         cluster, person.name, Duration.ofHours(person.hours), person.groups.toArray(String[]::new));
         var context = access.writeTo(target);
-        result(
+        verbatim(
                 "Wrote " + target + ". Try:\n  kubectl --kubeconfig " + target + " --context " + context + " get nodes",
                 () -> document(Map.of("file", target.toString(), "context", context)));
         return Main.DONE;

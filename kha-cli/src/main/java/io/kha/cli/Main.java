@@ -45,7 +45,7 @@ public final class Main {
     public static void main(String[] args) {
         System.getProperties().putIfAbsent("org.slf4j.simpleLogger.defaultLogLevel", "off");
         var in = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
-        System.exit(run(new Terminal(in, System.out, System.err, System.getenv(), Login::ssh), args));
+        System.exit(run(new Terminal(in, System.out, System.err, Window.open(), System.getenv(), Login::ssh), args));
     }
 
     static int run(Terminal terminal, String... args) {
@@ -111,7 +111,9 @@ public final class Main {
 
     private static int failed(Exception e, Terminal terminal) {
         if (e instanceof FileAlreadyExistsException) {
-            terminal.err().println(e.getMessage() + " exists, and kha does not overwrite it: name another file");
+            terminal.err()
+                    .println(terminal.window()
+                            .fit(e.getMessage() + " exists, and kha does not overwrite it: name another file"));
         } else if (e instanceof NoSuchFileException) {
             terminal.err().println("no such file or folder: " + e.getMessage());
         } else if (e instanceof AccessDeniedException) {
@@ -121,7 +123,7 @@ public final class Main {
                 || e instanceof IllegalArgumentException
                 || e instanceof NoSuchElementException
                 || e instanceof IOException) {
-            terminal.err().println(Remedies.inOptions(String.valueOf(e.getMessage())));
+            terminal.err().println(terminal.shown(String.valueOf(e.getMessage())));
         } else {
             e.printStackTrace(terminal.err()); // a defect of kha
         }

@@ -42,7 +42,7 @@ final class PlanCommand extends ClusterCommand {
     @Override
     int run(Kha kha, Cluster cluster) throws IOException {
         var plan = kha.plan(cluster, absent.names());
-        result(diff ? plan.diff() : plan.summary(), plan::toJson);
+        verbatim(shown(plan, diff), plan::toJson);
         if (out != null) { // also one with errors, so that no earlier plan stays in its place
             Files.writeString(out, plan.toJson());
         }

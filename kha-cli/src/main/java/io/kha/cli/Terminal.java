@@ -15,5 +15,11 @@ record Terminal(
         BufferedReader in,
         PrintStream out,
         PrintStream err,
+        Window window,
         Map<String, String> environment,
-        BiFunction<Login, Map<String, String>, ? extends Transport> hosts) {}
+        BiFunction<Login, Map<String, String>, ? extends Transport> hosts) {
+    /** A text of the library as the command shows it. */
+    String shown(Object text) {
+        return window.fit(Remedies.inOptions(text.toString()));
+    }
+}

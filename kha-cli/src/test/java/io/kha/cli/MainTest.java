@@ -30,10 +30,24 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands as a user types them, on simulated hosts that outlast each command. bin/test also starts the jar. */
 class MainTest {
+    /** Ends within {@code downloads}, so that a test can add keys. */
+    private static final String DOWNLOADS_ONLY_THE_RUNTIME = """
+            name: prod
+            kubernetes: 1.33.4
+            masters: [10.0.0.11]
+            network: {bridge: 10.244.0.0/16}
+            programs: {apt: {uri: "https://packages.example.org/k8s"}}
+            etcd: {stacked: true}
+            downloads:
+              versions: {containerd: 2.90.0, runc: 1.90.0}
+            """;
+
     private final SimulatedFleet fleet = SimulatedFleet.of(Hosts.range("10.0.0.11", 12));
 
     @TempDir
     private Path folder;
+
+    private Window window = Window.NONE;
 
     private record Ran(String out, String err) {
         Ran says(String... words) {
@@ -63,6 +77,7 @@ class MainTest {
                         new BufferedReader(new StringReader(typed)),
                         new PrintStream(out, true, UTF_8),
                         new PrintStream(err, true, UTF_8),
+                        window,
                         Map.of(),
                         (login, environment) -> fleet),
                 words.toArray(String[]::new));
@@ -167,19 +182,12 @@ class MainTest {
                 });
         site.start();
         try {
-            Files.writeString(folder.resolve("cluster.yaml"), """
-                    name: prod
-                    kubernetes: 1.33.4
-                    masters: [10.0.0.11]
-                    network: {bridge: 10.244.0.0/16}
-                    programs: {apt: {uri: "https://packages.example.org/k8s"}}
-                    etcd: {stacked: true}
-                    downloads:
+            Files.writeString(
+                    folder.resolve("cluster.yaml"),
+                    DOWNLOADS_ONLY_THE_RUNTIME + """
                       bundle: prod.bundle
                       mirror: http://127.0.0.1:%d
-                      versions: {containerd: 2.90.0, runc: 1.90.0}
-                    """.formatted(
-                            site.getAddress().getPort()));
+                    """.formatted(site.getAddress().getPort()));
             kha(1, "plan").says("prod.bundle does not exist");
             kha(1, "bundle --arch x86 --cache ./cache").says("not an architecture");
             var written = kha(0, "bundle --arch amd64,arm64 --without-image * --cache ./cache --json")
@@ -220,19 +228,13 @@ class MainTest {
         proxy.start();
         try {
             fleet.realDownloads();
-            Files.writeString(folder.resolve("cluster.yaml"), """
-                    name: prod
-                    kubernetes: 1.33.4
-                    masters: [10.0.0.11]
-                    network: {bridge: 10.244.0.0/16}
-                    programs: {apt: {uri: "https://packages.example.org/k8s"}}
-                    etcd: {stacked: true}
-                    downloads:
+            Files.writeString(
+                    folder.resolve("cluster.yaml"),
+                    DOWNLOADS_ONLY_THE_RUNTIME
+                            + """
                       mirror: http://127.0.0.1:%1$d/files/
                       proxy: {url: "http://127.0.0.1:%1$d", user: ada, password: {file: password}}
-                      versions: {containerd: 2.90.0, runc: 1.90.0}
-                    """.formatted(
-                            proxy.getAddress().getPort()));
+                    """.formatted(proxy.getAddress().getPort()));
             Files.writeString(folder.resolve("password"), "forgotten\n");
             var refused = kha(1, "plan --cache ./cache").says("the proxy refuses the login");
             assertFalse(refused.toString().contains("forgotten"));
@@ -272,6 +274,22 @@ class MainTest {
         kha(1, "plan -f ./found.yaml").says("`downloads: {}`");
         Files.writeString(folder.resolve("found.yaml"), mended + "downloads: {}\n");
         kha(0, "plan --diff -f ./found.yaml").says("no changes");
+    }
+
+    @Test
+    void onATerminalLinesBreakBetweenWords() throws IOException {
+        var whole = kha(1, "plan").err;
+        window = new Window(40);
+        var broken = kha(1, "plan").err;
+        assertEquals(whole, broken.replace("\n  ", " "));
+        broken.lines()
+                .forEach(line -> assertTrue(line.length() <= 40 || !line.strip().contains(" "), broken));
+        kha(0, "init");
+        assertTrue(kha(2, "plan --json").json().has("format"));
+        assertEquals(
+                "short\n\n  - to go on, run\n    `systemctl restart containerd`,\n    or give\n    --pin a=SHA256:b\n",
+                new Window(20)
+                        .fit("short\n\n  - to go on, run `systemctl restart containerd`, or give --pin a=SHA256:b\n"));
     }
 
     @Test
