@@ -110,6 +110,31 @@ class SentContainerdTest extends WithSnapshots {
     }
 
     @Test
+    void thePlanTellsWhatIsWrongWithAConfigurationThatStays() {
+        startOnThreeKindsOfHosts();
+        var file = "/etc/containerd/config.toml";
+        var debians = "version = 2\n[plugins.\"io.containerd.grpc.v1.cri\".cni]\n  bin_dir = \"/usr/lib/cni\"\n";
+        var cri = "version = 2\n[plugins.\"io.containerd.grpc.v1.cri\"]\n";
+        cluster = sixLines("1.38.0", 2).with(c -> c.images(i -> i.repository("registry.example.org/k8s")));
+        host(DEBIAN).write(file, debians);
+        says("delete " + file + ", and kha writes its own", kha.plan(cluster).errors());
+
+        // One host has no containerd, the other's is too old.
+        List.of(DEBIAN, PACKAGED).forEach(index -> host(index).write(file, cri));
+        says(
+                hosts.get(DEBIAN).name() + ", " + hosts.get(PACKAGED).name() + ": " + file + " names no pause image",
+                kha.plan(cluster).problems());
+
+        host(DEBIAN).write(file, cri + "  sandbox_image = \"registry.k8s.io/pause:3.8\"\n");
+        host(PACKAGED).write(file, cri + "  sandbox_image = \"registry.example.org/k8s/pause:3.8\"\n");
+        var problems = kha.plan(cluster).problems();
+        says(
+                hosts.get(DEBIAN).name() + ": containerd starts every pod with the image registry.k8s.io/pause:3.8",
+                problems);
+        assertFalse(problems.toString().contains("names no pause image"), problems::toString);
+    }
+
+    @Test
     void aClusterFromBinariesGetsANewerVersionNodeByNode() {
         startOnThreeKindsOfHosts();
         cluster = sixLines("1.36.2", 1).with(c -> c.binaries(Binaries.units()));

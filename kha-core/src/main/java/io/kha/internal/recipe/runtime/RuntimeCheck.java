@@ -12,6 +12,7 @@ import io.kha.internal.render.KubeadmDocuments;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
+import io.kha.transport.CommandAnswer;
 import io.kha.transport.Engine;
 import io.kha.transport.Read;
 import java.util.Optional;
@@ -81,7 +82,7 @@ public final class RuntimeCheck {
         return Optional.of(Decision.refused(
                 seen.host().name(),
                 "containerd's plugin cri is disabled (" + where + "), but the kubelet needs it",
-                "remove \"cri\" from disabled_plugins there, run `systemctl restart containerd`, and plan again"));
+                remedy(seen, "remove \"cri\" from disabled_plugins there")));
     }
 
     /**
@@ -156,16 +157,34 @@ public final class RuntimeCheck {
 
     /**
      * The text with containerd's effective setting. From 2.0 on the dump can show a default although a file in an older format says
-     * something else (containerd#11747), so then the file counts.
+     * something else (containerd#11747), so then the file counts. So it does where containerd is still to be installed.
      */
     static String configured(Seen seen, Pattern what) {
         var file = seen.text(ContainerdConfig.PATH);
-        return isVersion2(seen) && what.matcher(file).find()
+        return isAbsent(seen) || (isVersion2(seen) && what.matcher(file).find())
                 ? file
                 : seen.get(CONTAINERD).out();
     }
 
-    /** The image with which containerd starts the sandbox of every pod; empty if containerd is not installed. */
+    private static boolean isAbsent(Seen seen) {
+        return seen.get(CONTAINERD).exit() == CommandAnswer.NO_PROGRAM;
+    }
+
+    /** A removed package leaves its configuration behind, and there is nothing to restart then. */
+    private static String remedy(Seen seen, String edit) {
+        return isAbsent(seen)
+                ? "containerd is not installed, so delete " + ContainerdConfig.PATH
+                        + ", and kha writes its own; or, to keep the file, " + edit + "; then plan again"
+                : edit + ", run `systemctl restart containerd`, and plan again";
+    }
+
+    /** Whether the host is to get a containerd, and keeps a configuration that leaves the sandbox's image to that one's default. */
+    public static boolean getsDefaultSandbox(Seen seen, Cluster cluster) {
+        return !SANDBOX.matcher(seen.text(ContainerdConfig.PATH)).find()
+                && (isAbsent(seen) || ContainerdNeed.of(seen, cluster).contains(RuntimeProject.CONTAINERD));
+    }
+
+    /** The image with which containerd starts the sandbox of every pod; empty if neither containerd nor its configuration tells. */
     public static Optional<String> sandboxImage(Seen seen) {
         return SANDBOX.matcher(configured(seen, SANDBOX)).results().findFirst().map(found -> found.group(1));
     }
@@ -188,8 +207,10 @@ public final class RuntimeCheck {
                         seen.host().name(),
                         "containerd looks for CNI plugins only in " + String.join(", ", all) + ", but they are in "
                                 + PLUGINS + ", so no pod would start",
-                        "set bin_dir = \"" + PLUGINS + "\" in the cni section of the CRI plugin in "
-                                + ContainerdConfig.PATH
-                                + " (Debian's file has another folder), restart containerd, and plan again"));
+                        remedy(
+                                seen,
+                                "set bin_dir = \"" + PLUGINS + "\" in the cni section of the CRI plugin in "
+                                        + ContainerdConfig.PATH
+                                        + " (Debian's file has another folder)")));
     }
 }
