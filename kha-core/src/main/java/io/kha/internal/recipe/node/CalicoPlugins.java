@@ -2,7 +2,6 @@ package io.kha.internal.recipe.node;
 
 import io.kha.Cluster;
 import io.kha.Cni;
-import io.kha.internal.model.Artifacts;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;
@@ -12,13 +11,12 @@ import java.util.Set;
 public final class CalicoPlugins {
     private static final Read.File CALICO = Read.file("/opt/cni/bin/calico");
     private static final Set<String> NAMES =
-            Set.of("cni/bandwidth", "cni/host-local", "cni/loopback", "cni/portmap", "cni/tuning");
+            Set.of("cni/bandwidth", "cni/flannel", "cni/host-local", "cni/loopback", "cni/portmap", "cni/tuning");
 
     private CalicoPlugins() {}
 
-    /** Plugins that the definition names itself are always sent. */
     private static boolean applies(Cluster cluster) {
-        return Artifacts.includeKubernetes(cluster) && cluster.network().kind() == Cni.Kind.NONE;
+        return cluster.network().kind() == Cni.Kind.NONE;
     }
 
     public static List<Read<?>> reads(Cluster cluster) {
