@@ -18,10 +18,11 @@ import java.util.Map;
 
 /** Kubernetes 1.7 on three masters with Docker, etcd in containers, keepalived and nginx, and an application on top. */
 final class ThreeMasters {
+    /** Not the load balancer's tag, which archives give only to the masters. */
     private static final String NGINX = """
             {apiVersion: apps/v1beta1, kind: Deployment, metadata: {name: nginx}, spec: {replicas: 2,
               selector: {matchLabels: {app: nginx}}, template: {metadata: {labels: {app: nginx}}, spec: {
-                containers: [{name: nginx, image: 'nginx:1.28', ports: [{containerPort: 80}]}]}}}}
+                containers: [{name: nginx, image: 'nginx:1.29', ports: [{containerPort: 80}]}]}}}}
             """;
 
     private ThreeMasters() {}

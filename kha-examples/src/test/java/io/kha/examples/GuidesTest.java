@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Kha;
 import io.kha.testing.SimulatedFleet;
+import io.kha.transport.Engine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,8 @@ class GuidesTest {
 
     @Test
     void threeMastersWithAnApplication(@TempDir Path folder) throws IOException {
-        Files.writeString(folder.resolve("manifest.json"), "[{\"RepoTags\": [\"nginx:1.28\"], \"Layers\": []}]");
+        Files.writeString(
+                folder.resolve("manifest.json"), "[{\"RepoTags\": [\"nginx:1.28\", \"nginx:1.29\"], \"Layers\": []}]");
         var images = folder.resolve("images.tar");
         Command.run(List.of("tar", "-cf", images.toString(), "-C", folder.toString(), "manifest.json"))
                 .orFail("tar");
@@ -34,6 +36,8 @@ class GuidesTest {
         fleet.hosts().forEach(host -> host.write("/etc/os-release", ROCKY));
         var port = ThreeMasters.run(fleet, cluster);
         assertEquals(11, port.addresses().size());
+        cluster.workers()
+                .forEach(worker -> assertTrue(fleet.host(worker.name()).hasImage(Engine.DOCKER, "nginx:1.29")));
     }
 
     @Test

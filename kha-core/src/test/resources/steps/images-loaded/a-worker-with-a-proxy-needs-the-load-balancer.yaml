@@ -1,0 +1,6 @@
+cluster: {images: archives, kubernetes: 1.19.16, runtime: docker, proxy: 8443}
+inventory: {archives: [["registry.example.org/shop/nginx:2"], ["registry.example.org/shop/etcd:v3.5.24"], ["nginx:1.28"]]}
+on: w1
+expect:
+  change: images are missing
+  ops: ["load registry.example.org/shop/nginx:2", "load registry.example.org/shop/etcd:v3.5.24", "load nginx:1.28"]
