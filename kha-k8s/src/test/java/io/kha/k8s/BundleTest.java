@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.kha.Addons;
 import io.kha.Binaries;
@@ -186,6 +187,10 @@ class BundleTest {
         fleet.host("m").machine("aarch64");
         var sent = operations(fleet, "m");
         try (var kha = kha(fleet)) {
+            var told = new ArrayList<String>();
+            kha.plan(first, event -> told.add(event.toString()));
+            assertTrue(told.contains("unpacking kube-proxy-v1.33.90-arm64.tar from the bundle, 0 MB"), told::toString);
+            kha.plan(first, event -> fail("nothing is left to unpack: " + event));
             Converged.to(kha, first);
             assertTrue(fleet.host("m").text("/usr/bin/kubelet").endsWith("1.33.90/arm64\n"));
             assertTrue(fleet.host("w").text("/usr/local/bin/containerd").endsWith("/amd64\n"));

@@ -60,7 +60,7 @@ public final class DownloadCache {
                     ? known.get()
                     : listed(wanted);
             var file = file(wanted, sha256);
-            try (var lock = store.lock(sha256)) {
+            try (var lock = store.lock(sha256, wanted.name())) {
                 if (!store.isUntouched(file)) {
                     if (!Files.isRegularFile(file) || !Disk.sha256(file).equals(sha256)) {
                         Disk.delete(file);
@@ -94,9 +94,12 @@ public final class DownloadCache {
         try {
             Stop.check(watcher);
             if (!store.isUntouched(file)) {
-                try (var lock = store.lock(sha256)) {
-                    if (!store.isUntouched(file) && !copied(origin, sha256, size, file)) {
-                        return Optional.empty();
+                try (var lock = store.lock(sha256, name)) {
+                    if (!store.isUntouched(file)) {
+                        watcher.unpacking(name, size);
+                        if (!copied(origin, sha256, size, file)) {
+                            return Optional.empty();
+                        }
                     }
                 }
             }
@@ -130,7 +133,8 @@ public final class DownloadCache {
             if (store.isUntouched(into)) {
                 return into;
             }
-            try (var lock = store.lock(archive.sha256())) {
+            try (var lock =
+                    store.lock(archive.sha256(), String.valueOf(archive.file().getFileName()))) {
                 if (!store.isUntouched(into)) {
                     var part = store.partial(archive.sha256() + ".unpacked");
                     try {

@@ -25,14 +25,21 @@ final class Lock implements AutoCloseable {
         this.channel = channel;
     }
 
-    /** Waits for the lock. Its file is never deleted: another process may be waiting on it. */
-    static Lock take(Path folder, String name, Watcher watcher) throws IOException, InterruptedException {
+    /**
+     * Waits for the lock. Its file is never deleted: another process may be waiting on it.
+     *
+     * @param guarded the name by which the watcher is told of a wait
+     */
+    static Lock take(Path folder, String name, String guarded, Watcher watcher)
+            throws IOException, InterruptedException {
         if (!Files.isDirectory(folder)) {
             Files.createDirectories(folder);
         }
         var path = folder.toRealPath().resolve(name);
+        var waited = false;
         while (!OPEN.add(path)) {
-            Stop.pause(AGAIN, watcher);
+            pause(waited, guarded, watcher);
+            waited = true;
         }
         Lock lock;
         try {
@@ -43,13 +50,21 @@ final class Lock implements AutoCloseable {
         }
         try {
             while (!lock.isTaken()) {
-                Stop.pause(AGAIN, watcher);
+                pause(waited, guarded, watcher);
+                waited = true;
             }
             return lock;
         } catch (IOException | InterruptedException | RuntimeException e) {
             lock.close();
             throw e;
         }
+    }
+
+    private static void pause(boolean again, String guarded, Watcher watcher) throws InterruptedException {
+        if (!again) {
+            watcher.waiting(guarded);
+        }
+        Stop.pause(AGAIN, watcher);
     }
 
     private boolean isTaken() throws IOException {

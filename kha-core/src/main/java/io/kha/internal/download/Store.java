@@ -23,8 +23,8 @@ final class Store {
         return top.resolve(name);
     }
 
-    Lock lock(String key) throws IOException, InterruptedException {
-        return Lock.take(folder("locks"), key, watcher);
+    Lock lock(String key, String guarded) throws IOException, InterruptedException {
+        return Lock.take(folder("locks"), key, guarded, watcher);
     }
 
     /** A place for unfinished work. Its name begins with the key of the lock that its user holds. */

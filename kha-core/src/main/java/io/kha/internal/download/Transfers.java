@@ -1,5 +1,6 @@
 package io.kha.internal.download;
 
+import io.kha.DownloadFailedException;
 import io.kha.KhaException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -151,7 +152,8 @@ public final class Transfers {
     private void awaitNext(URI address, int attempt, Failed e) throws InterruptedException {
         Stop.check(watcher);
         if (!e.isPassing() || attempt == Network.ATTEMPTS) {
-            throw new KhaException("cannot download " + Addresses.shown(address) + ": " + e.getMessage(), e);
+            var message = "cannot download " + Addresses.shown(address) + ": " + e.getMessage();
+            throw e.isPassing() ? new DownloadFailedException(message, e) : new KhaException(message, e);
         }
         LOG.debug("attempt {} at {}: {}", attempt, Addresses.shown(address), e.getMessage());
         var pause = network.pauseAfter(attempt);

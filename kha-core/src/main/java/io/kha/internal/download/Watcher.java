@@ -15,6 +15,12 @@ public interface Watcher {
      */
     default void progress(String name, long done, long total) {}
 
+    /** Called once when a file begins to be taken from a bundle. */
+    default void unpacking(String name, long size) {}
+
+    /** Called once when a call begins to wait for another thread or process that works on the same file or image. */
+    default void waiting(String name) {}
+
     /** Asked about ten times a second, also while kha waits for a server or for another process. */
     default boolean isCancelled() {
         return false;

@@ -71,10 +71,11 @@ public final class Inventories implements AutoCloseable {
         if (programs.artifacts().isEmpty()) {
             return programs.named();
         }
+        var watcher = watcher(cluster, event -> {}, Cancellation.create());
         if (bundle(cluster).isPresent()) {
-            return bundled(cluster, programs, Watcher.NONE);
+            return bundled(cluster, programs, watcher);
         }
-        var source = source(cluster, Watcher.NONE);
+        var source = source(cluster, watcher);
         return programs.with(atHand(cluster, programs, source), source);
     }
 
@@ -116,10 +117,11 @@ public final class Inventories implements AutoCloseable {
         if (programs.artifacts().isEmpty()) {
             return planning.plan(programs.named());
         }
+        var watcher = watcher(cluster, progress, Cancellation.create());
         if (bundle(cluster).isPresent()) {
-            return planning.plan(bundled(cluster, programs, Watcher.NONE));
+            return planning.plan(bundled(cluster, programs, watcher));
         }
-        var source = source(cluster, watcher(cluster, progress, Cancellation.create()));
+        var source = source(cluster, watcher);
         var files = atHand(cluster, programs, source);
         if (programs.artifacts().stream()
                 .allMatch(each -> each.isRuntime() || files.stream().anyMatch(file -> file.artifact() == each))) {

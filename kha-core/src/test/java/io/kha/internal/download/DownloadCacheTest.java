@@ -8,6 +8,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.*;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.kha.DownloadFailedException;
+import io.kha.KhaException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -18,7 +20,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -172,6 +176,16 @@ class DownloadCacheTest {
     }
 
     @Test
+    void onlyAFailureThatMayPassIsOneToTryAgain() throws Exception {
+        for (var status : List.of(503, 404)) {
+            try (var site = Site.http(request -> request.send(status, new byte[0]))) {
+                var thrown = assertThrows(KhaException.class, () -> cache().fetch(pinned(site)));
+                assertEquals(status == 503, thrown instanceof DownloadFailedException, thrown::toString);
+            }
+        }
+    }
+
+    @Test
     void aSilentServerIsGivenUp() throws Exception {
         try (var site = Site.http(Site.Request::stall)) {
             var cache = new DownloadCache(folder, QUICK.waiting(Duration.ofMillis(90), Duration.ZERO), Watcher.NONE);
@@ -216,7 +230,13 @@ class DownloadCacheTest {
     @Test
     void threadsWaitForAnotherProcess_andOneGoesOnWhereThatWasKilled() throws Exception {
         var waiting = new CountDownLatch(12);
+        var told = new ConcurrentLinkedQueue<String>();
         var cache = new DownloadCache(folder, QUICK, new Watcher() {
+            @Override
+            public void waiting(String name) {
+                told.add(name);
+            }
+
             @Override
             public boolean isCancelled() {
                 waiting.countDown();
@@ -254,6 +274,8 @@ class DownloadCacheTest {
                 other.destroyForcibly();
             }
             assertEquals(List.of("", "bytes=30000-"), site.headers("range"));
+            assertEquals(Set.of(pinned(site).name()), Set.copyOf(told));
+            assertTrue(told.size() <= 3, "once for each thread");
         } finally {
             pool.shutdownNow();
         }
