@@ -10,6 +10,7 @@ import io.kha.Secret;
 import io.kha.examples.Lab;
 import io.kha.examples.temporal.ClusterSpec;
 import io.kha.transport.Transport;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -18,6 +19,9 @@ import java.util.stream.IntStream;
 /** The clusters of the simulation. A cluster's name is also the name of its login. */
 final class Definitions {
     static final String LAB = "lab";
+
+    /** Stays empty, because these definitions name their programs. */
+    static final Path DOWNLOADS = Path.of("target", "downloads");
 
     private Definitions() {}
 

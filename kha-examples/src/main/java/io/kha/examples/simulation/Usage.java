@@ -9,6 +9,7 @@ import io.kha.examples.temporal.UpgradeState;
 import io.kha.transport.Transport;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowStub;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -21,7 +22,7 @@ final class Usage {
     static FleetWorker worker(
             WorkflowClient temporal, Function<String, Transport> logins, Function<String, Secret> secrets) {
         // tag::fleetWorker[]
-        var worker = new FleetWorker(temporal, logins, secrets, 8); // eight clusters at once
+        var worker = new FleetWorker(temporal, logins, secrets, Path.of("/var/cache/kha"), 8); // eight at once
         // end::fleetWorker[]
         return worker;
     }

@@ -7,6 +7,7 @@ import io.temporal.client.WorkflowClient;
 import io.temporal.worker.WorkerFactory;
 import io.temporal.worker.WorkerFactoryOptions;
 import io.temporal.worker.WorkerOptions;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -23,10 +24,15 @@ public final class FleetWorker implements AutoCloseable {
      *
      * @param logins returns the transport for {@link ClusterSpec#login()}, or null if there is none; the activity closes the transport
      * @param secrets returns the secret that a definition names, or null if there is none
+     * @param downloads the folder that keeps downloaded programs for all clusters; workers can share it
      * @param atOnce how many clusters the worker works on at the same time
      */
     public FleetWorker(
-            WorkflowClient temporal, Function<String, Transport> logins, Function<String, Secret> secrets, int atOnce) {
+            WorkflowClient temporal,
+            Function<String, Transport> logins,
+            Function<String, Secret> secrets,
+            Path downloads,
+            int atOnce) {
         if (atOnce < 1) {
             throw new IllegalArgumentException("atOnce must be at least 1, not " + atOnce);
         }
@@ -43,7 +49,7 @@ public final class FleetWorker implements AutoCloseable {
         factory = WorkerFactory.newInstance(temporal, cache.build());
         var worker = factory.newWorker(QUEUE, options.build());
         worker.registerWorkflowImplementationTypes(ClusterWorkflowImpl.class, UpgradeWorkflowImpl.class);
-        worker.registerActivitiesImplementations(new KhaActivities(logins, secrets, files));
+        worker.registerActivitiesImplementations(new KhaActivities(logins, secrets, files, downloads));
         factory.start();
     }
 

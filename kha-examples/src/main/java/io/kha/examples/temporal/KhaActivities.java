@@ -2,6 +2,7 @@ package io.kha.examples.temporal;
 
 import io.kha.Cluster;
 import io.kha.Definition;
+import io.kha.DownloadFailedException;
 import io.kha.FileCache;
 import io.kha.InterruptedRunException;
 import io.kha.InvalidClusterException;
@@ -14,6 +15,7 @@ import io.kha.Secret;
 import io.kha.transport.Transport;
 import io.temporal.activity.Activity;
 import io.temporal.failure.ApplicationFailure;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -23,20 +25,23 @@ final class KhaActivities implements ClusterActivities {
     private final Function<String, Transport> logins;
     private final Function<String, Secret> secrets;
     private final FileCache files;
+    private final Path downloads;
 
-    KhaActivities(Function<String, Transport> logins, Function<String, Secret> secrets, FileCache files) {
+    KhaActivities(
+            Function<String, Transport> logins, Function<String, Secret> secrets, FileCache files, Path downloads) {
         this.logins = logins;
         this.secrets = secrets;
         this.files = files;
+        this.downloads = downloads;
     }
 
     @Override
     public Proposal plan(ClusterSpec spec) {
-        return call(spec, (kha, heartbeat) -> propose(kha, spec));
+        return call(spec, (kha, heartbeat) -> propose(kha, spec, heartbeat));
     }
 
-    private Proposal propose(Kha kha, ClusterSpec spec) {
-        var plan = kha.plan(cluster(spec));
+    private Proposal propose(Kha kha, ClusterSpec spec, Heartbeat heartbeat) {
+        var plan = kha.plan(cluster(spec), heartbeat::progress);
         if (!plan.errors().isEmpty()) {
             throw new KhaException(plan.summary());
         }
@@ -47,7 +52,7 @@ final class KhaActivities implements ClusterActivities {
     public PlannedUpgrade planUpgrade(ClusterSpec spec, String change, boolean unfinished) {
         return call(spec, (kha, heartbeat) -> {
             if (!unfinished) {
-                var pending = propose(kha, spec);
+                var pending = propose(kha, spec, heartbeat);
                 if (pending.kind() == Proposal.Kind.CHANGE || pending.kind() == Proposal.Kind.DESTRUCTIVE) {
                     throw new KhaException(
                             "the cluster has pending changes: approve the plan of its nightly run first\n"
@@ -55,7 +60,7 @@ final class KhaActivities implements ClusterActivities {
                 }
             }
             var changed = spec.withDefinition(DefinitionChange.apply(change, spec.definition()));
-            return new PlannedUpgrade(changed, propose(kha, changed));
+            return new PlannedUpgrade(changed, propose(kha, changed, heartbeat));
         });
     }
 
@@ -99,21 +104,31 @@ final class KhaActivities implements ClusterActivities {
 
     private <T> T call(ClusterSpec spec, BiFunction<Kha, Heartbeat, T> work) {
         try (var heartbeat = new Heartbeat(Activity.getExecutionContext());
-                var kha = Kha.over(transport(spec), o -> o.fileCache(files).listener(Progress.logged()))) {
+                var kha = Kha.over(
+                        transport(spec),
+                        o -> o.fileCache(files).downloadCache(downloads).listener(Progress.logged()))) {
             var result = work.apply(kha, heartbeat);
             heartbeat.throwIfCancelled();
             return result;
         } catch (InterruptedRunException e) {
             throw e; // this worker shuts down, and another goes on
         } catch (KhaException e) {
-            if (e instanceof InvalidClusterException invalid
-                    && invalid.problems().stream()
-                            .anyMatch(problem -> problem.where().endsWith("network.manifest"))) {
-                // The manifest was good when the cluster was defined, so its server may answer next time.
-                throw ApplicationFailure.newFailure(e.getMessage(), "ManifestUnavailable");
-            }
-            throw ApplicationFailure.newNonRetryableFailure(
-                    e.getMessage(), e.getClass().getSimpleName());
+            throw failure(e);
         }
+    }
+
+    /** Temporal tries again only where a server may answer next time. */
+    static ApplicationFailure failure(KhaException e) {
+        if (e instanceof DownloadFailedException) {
+            return ApplicationFailure.newFailure(e.getMessage(), "DownloadFailed");
+        }
+        if (e instanceof InvalidClusterException invalid
+                && invalid.problems().stream()
+                        .anyMatch(problem -> problem.where().endsWith("network.manifest"))) {
+            // The manifest was good when the cluster was defined.
+            return ApplicationFailure.newFailure(e.getMessage(), "ManifestUnavailable");
+        }
+        return ApplicationFailure.newNonRetryableFailure(
+                e.getMessage(), e.getClass().getSimpleName());
     }
 }
