@@ -72,7 +72,9 @@ final class BundleCommand extends Subcommand {
         if (helm != null || !architectures.isEmpty() || !images.isEmpty() || !leftOut.isEmpty()) {
             throw new KhaException("--check writes nothing: leave out --arch, --image, --without-image and --helm");
         }
-        return Bundle.read(target != null ? target : named(definition()));
+        var bundle = target != null ? target : named(definition());
+        terminal().err().println("checking the digests in " + bundle);
+        return Bundle.read(bundle);
     }
 
     private Bundle written() {

@@ -198,6 +198,7 @@ class MainTest {
         }
         kha(1, "bundle --cache ./cache").says("overwrites no bundle");
         kha(0, "bundle --check")
+                .says("checking the digests in")
                 .says("on amd64 and arm64", "runc 1.90.0", "conntrack-tools", "kubeadm kubectl kubelet");
         kha(1, "bundle ./cluster.yaml --check").says("is not a bundle");
         kha(1, "bundle --check --arch arm64").says("writes nothing");
