@@ -5,7 +5,7 @@ import io.kha.internal.inventory.LocalFiles;
 
 /**
  * Digests of programs and images, and unpacked archives of programs, for {@link Kha.Builder#fileCache several instances of Kha}. A file is
- * read again when it was replaced, or when its size or time has changed. The cache holds nothing of any cluster. Thread-safe.
+ * read again when it was replaced, or changed, also if its size and time of modification were kept. The cache holds nothing of any cluster. Thread-safe.
  */
 public final class FileCache implements AutoCloseable {
     private final LocalFiles files = new LocalFiles();

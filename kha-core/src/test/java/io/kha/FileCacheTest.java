@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -71,6 +72,19 @@ class FileCacheTest {
             assertTrue(Files.exists(first.path()));
         }
         assertFalse(Files.exists(first.path()));
+    }
+
+    @Test
+    void aProgramThatWasChangedInPlaceWithItsSizeAndTimeKeptIsDigestedAgain() throws IOException {
+        try (var cache = FileCache.create();
+                var reader = cache.reader()) {
+            var program = folder.resolve("kubelet");
+            var digests = new HashSet<String>();
+            for (var text : List.of("one", "two", "six")) {
+                Files.setLastModifiedTime(Files.writeString(program, text), FileTime.fromMillis(0));
+                assertTrue(digests.add(reader.content(program).sha256()), text);
+            }
+        }
     }
 
     @Test

@@ -81,6 +81,18 @@ final class Questions {
         return items;
     }
 
+    private List<String> paths() {
+        return of(Read.File.class).stream().map(Read.File::path).distinct().toList();
+    }
+
+    /** Has a script that writes note the digests of the programs that it is about to read. */
+    void remember(Script script) {
+        var programs = paths().stream().filter(path -> path.contains("/bin/")).toList();
+        if (!programs.isEmpty()) {
+            script.include("remember").call("remember", programs);
+        }
+    }
+
     /** Adds the questions to a script. */
     void ask(Script script) {
         if (reads.isEmpty()) {
@@ -98,10 +110,8 @@ final class Questions {
                 script.line("wait");
             }
         }
-        List<String> paths =
-                of(Read.File.class).stream().map(Read.File::path).distinct().toList();
-        call(script, "stats", paths);
-        call(script, "digests", paths);
+        call(script, "stats", paths());
+        call(script, "digests", paths());
         call(
                 script,
                 "settings",

@@ -64,6 +64,7 @@ public final class ShellConnection implements Connection {
         script.line("sec begin");
         if (!batch.ops().isEmpty()) {
             new OpScript(script, batch.epoch()).add(batch.ops());
+            questions.remember(script);
         }
         questions.ask(script);
         script.line("sec end");

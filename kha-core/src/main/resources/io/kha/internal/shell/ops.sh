@@ -526,7 +526,7 @@ joined() {
             break
         fi
         n=$((n + 1))
-        if [ "$((n % 10))" = 0 ]; then
+        if [ "$n" = 10 ] || [ "$((n % 50))" = 20 ]; then # after 2 s, after 4 s, and then every 10 s
             sec t >&5
             s=$(tool systemctl show -p ActiveState -- "$2" </dev/null)
             case $s in
@@ -539,7 +539,7 @@ joined() {
                 ;;
             esac
         fi
-        if [ "$n" -lt 20 ]; then sleep 0.2; else sleep 1; fi
+        sleep 0.2
     done
     read -r r <"$1/result"
     tail -c 4096 "$1/output"

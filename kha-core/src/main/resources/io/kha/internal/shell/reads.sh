@@ -1,4 +1,6 @@
 # Reads. Nothing here changes the host.
+NL='
+'
 
 # A question to one program: its answer, then its exit status and what it complained of, which are written with what comes next.
 ask() {
@@ -89,24 +91,42 @@ digests() {
 # files: their digests. Programs are large, and where the processor helps it openssl takes an eighth of the time of coreutils. What
 # sha256sum says is kept until it ends: it writes a line at a time, each of which would go over the network by itself.
 sums() {
-    p=
-    if command -v openssl >/dev/null; then
-        for f; do
-            shift
-            case $f in
-            *[!A-Za-z0-9/._+-]*) set -- "$@" "$f" ;;
-            */bin/*) p="$p $f" ;;
-            *) set -- "$@" "$f" ;;
-            esac
-        done
-    fi
     r=0
-    [ -z "$p" ] || openssl dgst -sha256 -r $p 2>/dev/null || sha256sum -- $p || r=$?
-    [ "$#" = 0 ] || {
-        t=$(sha256sum -- "$@") || r=$?
-        [ -z "$t" ] || printf '%s\n' "$t"
-    }
+    recall "$@"
+    for f; do
+        shift
+        case "$programs " in *" $f "*) ;; *) set -- "$@" "$f" ;; esac
+    done
+    t=$known$(
+        [ -z "$others" ] || openssl dgst -sha256 -r $others 2>/dev/null || sha256sum -- $others || r=$?
+        [ "$#" = 0 ] || sha256sum -- "$@" || r=$?
+        exit "$r"
+    ) || r=$?
+    [ -z "$t" ] || printf '%s\n' "$t"
     return "$r"
+}
+
+# files: a line for each, which differs after any change of it. Nobody can set the ctime, with which it begins.
+stamps() { TZ=UTC0 stat -c '%Z %z %y %i %s %n' -- "$@" 2>/dev/null; }
+
+# paths: sets programs to those that are programs with plain names, and stamped to their stamps. known has the digests of those that are
+# as $S/digests remembers them, and others the names of the rest.
+recall() {
+    programs= stamped= known= others=
+    for f; do
+        case $f in
+        *[!A-Za-z0-9/._+-]*) ;;
+        */bin/*) [ -h "$f" ] || [ ! -f "$f" ] || programs="$programs $f" ;;
+        esac
+    done
+    [ -n "$programs" ] || return 0
+    stamped="$NL$(stamps $programs)$NL"
+    [ ! -f "$S/digests" ] || [ ! -r "$S/digests" ] || while read -r sum stamp; do
+        case $stamped in *"$NL$stamp$NL"*) [ "${#sum}" != 64 ] || known="$known$sum  ${stamp##* }$NL" ;; esac
+    done <"$S/digests"
+    for f in $programs; do
+        case $known in *" $f$NL"*) ;; *) others="$others $f" ;; esac
+    done
 }
 
 # files below /proc/sys: their lines, each behind its file's name
