@@ -36,17 +36,24 @@ final class OpScript {
     /** Adds operations. Consecutive small files become one call. */
     void add(List<Op> ops) {
         var files = new SmallFiles();
-        for (Op op : ops) {
+        for (int at = 0; at < ops.size(); at++) {
+            Op op = ops.get(at);
             if (op instanceof Op.WriteFile w && files.take(w)) {
                 continue;
             }
             flush(files);
             files = new SmallFiles();
-            if (!(op instanceof Op.WriteFile w && files.take(w))) {
+            if (is(op, Op.Unit.Action.RELOAD) && at + 1 < ops.size() && is(ops.get(at + 1), Op.Unit.Action.ENABLE)) {
+                call(op, null, "true"); // `systemctl enable` ends with a reload, and each takes long
+            } else if (!(op instanceof Op.WriteFile w && files.take(w))) {
                 add(op);
             }
         }
         flush(files);
+    }
+
+    private static boolean is(Op op, Op.Unit.Action action) {
+        return op instanceof Op.Unit unit && unit.action() == action;
     }
 
     private void flush(SmallFiles files) {

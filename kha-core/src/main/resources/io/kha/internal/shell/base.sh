@@ -41,6 +41,9 @@ syncing() {
     eval "$Y"
 }
 
+# files: a line for each, which differs after any change of it. Nobody can set the ctime, with which it begins.
+stamps() { TZ=UTC0 stat -c '%Z %z %y %i %s %n' -- "$@" 2>/dev/null; }
+
 # Puts text in place of a file: written beside it, flushed, renamed, and the folder flushed.
 replace() {
     printf '%s\n' "$2" >"$1.new" && sync -d "$1.new" && mv -f -- "$1.new" "$1" && sync -f "${1%/*}"

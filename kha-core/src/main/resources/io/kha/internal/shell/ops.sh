@@ -179,6 +179,18 @@ put() {
         rm -f -- "$f"
         return "$r"
     }
+    case $1 in
+    *[!A-Za-z0-9/._+-]*) ;;
+    */bin/*) arrived "$5" "$1" $(stamps "$1") 2>/dev/null || : ;; # without the note, reads are only slower
+    esac
+}
+
+# sha256, path and stamp of a program that has just been checked: notes it, so that the next read need not digest it again. A write since
+# its renaming would have made the mtime equal to the ctime, and a later one changes the mtime.
+arrived() {
+    sum=$1 f=$2
+    shift 2
+    [ "$2 $3" != "$5 $6" ] && { grep -s -a -v -e " $f\$" "$S/digests"; echo "$sum $*"; } >"$S/digests.new" && mv -f -- "$S/digests.new" "$S/digests"
 }
 
 # Paths, modes, owners and sha256 of small files, each a list of plain words (SmallFiles), then their texts. Files that follow one another

@@ -106,9 +106,6 @@ sums() {
     return "$r"
 }
 
-# files: a line for each, which differs after any change of it. Nobody can set the ctime, with which it begins.
-stamps() { TZ=UTC0 stat -c '%Z %z %y %i %s %n' -- "$@" 2>/dev/null; }
-
 # paths: sets programs to those that are programs with plain names, and stamped to their stamps. known has the digests of those that are
 # as $S/digests remembers them, and others the names of the rest.
 recall() {

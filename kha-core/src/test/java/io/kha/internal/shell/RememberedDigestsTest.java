@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.transport.Batch;
+import io.kha.transport.Content;
 import io.kha.transport.Digests;
 import io.kha.transport.FileState;
 import io.kha.transport.Op;
@@ -85,6 +86,28 @@ class RememberedDigestsTest {
             assertTrue(text.contains(sha("eno")) && text.contains(sha("two")) && !text.contains(FORGED), text);
             Files.writeString(note, "\0\0\n\n" + text.replace(sha("two"), "torn"));
             assertEquals(sha("two"), digest(host, kubeadm));
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("shells")
+    void aProgramIsNotedAsItArrives(List<String> shell) throws Exception {
+        var ids = Files.readAttributes(folder, "unix:uid,gid");
+        try (var host = new ShellConnection(Shells.host(shell), Elevation.NONE, folder + "/state");
+                var lease = host.lease("test", false)) {
+            for (var word : List.of("one", "two")) {
+                var text = word.repeat(1 << 22); // takes more than a tick of the clock
+                var file = Files.writeString(folder.resolve("program"), text);
+                var write = new Op.WriteFile(
+                        kubelet.toString(),
+                        "0755",
+                        ids.get("uid") + ":" + ids.get("gid"),
+                        new Content.Local(file, text.length(), sha(text)));
+                host.execute(new Batch(List.of(write), List.of(), lease.epoch()), Watch.NONE);
+                assertEquals(1, Files.readAllLines(note).size());
+                Files.writeString(note, Files.readString(note).replace(sha(text), FORGED));
+                assertEquals(FORGED, digest(host, kubelet));
+            }
         }
     }
 
