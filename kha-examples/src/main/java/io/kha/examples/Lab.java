@@ -16,6 +16,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -44,6 +45,14 @@ public record Lab(Map<String, String> env) {
 
     Version version() {
         return Version.parse(get("LAB_VERSION"));
+    }
+
+    /** The same hosts with the programs, images and packages of another release in the lab's cache. */
+    public Lab at(Version other) {
+        var changed = new HashMap<>(env);
+        changed.replaceAll((name, value) -> value.replace(version().toString(), other.toString())
+                .replace("1." + version().minor() + "/", "1." + other.minor() + "/"));
+        return new Lab(changed);
     }
 
     List<Host> hosts(String role) {

@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
@@ -65,11 +64,7 @@ abstract class OnTheLab {
 
     /** This lab with the programs, images and packages of another release, which its cache must have. */
     static Lab labAt(Version version) {
-        var first = Lab.ofThisProcess();
-        var env = new HashMap<>(first.env());
-        env.replaceAll((name, value) -> value.replace(first.version().toString(), version.toString())
-                .replace("1." + first.version().minor() + "/", "1." + version.minor() + "/"));
-        return new Lab(env);
+        return Lab.ofThisProcess().at(version);
     }
 
     /** Brings the cluster to where it should be, from wherever it is. */

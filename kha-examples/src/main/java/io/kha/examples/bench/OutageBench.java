@@ -46,7 +46,7 @@ final class OutageBench {
     private void outage(String what, String begin, String end) throws IOException {
         healthy();
         var master = leading();
-        try (var requests = new Requests(kha.access(cluster).kubeconfig().reveal())) {
+        try (var requests = Requests.toApi(kha.access(cluster).kubeconfig().reveal())) {
             Pause.of(Duration.ofSeconds(5)); // classes are loaded
             var from = requests.now();
             Pause.of(WHOLE);

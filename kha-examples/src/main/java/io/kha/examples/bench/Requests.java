@@ -12,7 +12,7 @@ import okhttp3.OkHttpClient;
 import okhttp3.Protocol;
 import okhttp3.Request;
 
-/** Reads of one object through the cluster's endpoint, one after the other, each over a new connection; apiservers ask etcd for it. */
+/** Requests to one address, one after the other, each over a new connection. */
 final class Requests implements AutoCloseable {
     /** What one came to: when it began, in seconds since the first, and how long it took; the reason is empty when it was answered. */
     record Answer(double at, double took, String failure) {
@@ -31,18 +31,22 @@ final class Requests implements AutoCloseable {
     private final Thread thread = new Thread(this::ask, "requests");
     private volatile boolean done;
 
-    /** Begins to ask. */
-    Requests(byte[] kubeconfig) throws IOException {
+    /** Begins to read an object through the cluster's endpoint; apiservers ask etcd for it. */
+    static Requests toApi(byte[] kubeconfig) throws IOException {
         var api = Config.fromConfig(new ByteArrayInputStream(kubeconfig));
-        client = api.getHttpClient()
-                .newBuilder()
+        return new Requests(api.getHttpClient(), api.getBasePath() + "/api/v1/namespaces/default");
+    }
+
+    /** Begins to ask. */
+    Requests(OkHttpClient base, String url) {
+        client = base.newBuilder()
                 .protocols(List.of(Protocol.HTTP_1_1))
                 .connectionPool(new ConnectionPool(0, 1, TimeUnit.MILLISECONDS))
                 .retryOnConnectionFailure(false)
                 .callTimeout(LIMIT)
                 .build();
         request = new Request.Builder()
-                .url(api.getBasePath() + "/api/v1/namespaces/default")
+                .url(url)
                 .header("Connection", "close")
                 .build();
         thread.start();
