@@ -15,7 +15,17 @@ nodes_ready() {
 }
 upgrade() {
   [ ! -e /etc/kubernetes/admin.conf ] || within 240 'not all masters are Ready' nodes_ready
-  { said=$("$@" 2>&1 >&3); } 3>&1 || fail "$said$(advice)"
+  local old
+  old=$(process kube-apiserver) || old=''
+  { said=$({ "$@" | follow "$old" >&3; } 2>&1); } 3>&1 || fail "$said$(advice)"
+}
+# follow APISERVER: passes kubeadm's output on. Watches would keep the former apiserver, and the new one from starting, for half a minute.
+follow() {
+  local line
+  while IFS= read -r line || [ -n "$line" ]; do
+    printf '%s\n' "$line"
+    [[ -z $1 || $line != *'new manifest to "/etc/kubernetes/manifests/kube-apiserver.yaml"'* ]] || ended "$1" 12
+  done
 }
 # kubeadm names a flag of its own, which the user cannot pass.
 advice() {

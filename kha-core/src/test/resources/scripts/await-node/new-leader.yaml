@@ -1,0 +1,6 @@
+# The leader has only just begun.
+use: master-answers
+helpers: |
+  lease() { echo 2026-01-01T00:00:00.000000Z "2026-01-01T00:00:09.${now}Z"; }
+calls: [kubelet --version, ...]
+after: {/state/waited: ''}
