@@ -122,7 +122,9 @@ class RememberedDigestsTest {
         "101, 100000000, false"
     })
     void aProgramAsYoungAsTheNoteIsNotNoted(int second, String fraction, boolean noted) throws Exception {
-        var said = Functions.said(Script.text("reads") + Script.text("remember") + """
+        var said = Functions.said(Script.text("reads")
+                + Script.text("remember")
+                + """
                 S=%s W=$S
                 fenced() { end=99999999999; "$@"; }
                 stamps() { case $1 in *.new) echo 100 day 00:00:00.500000000 "$1" ;; *) echo %d day 00:00:00.%s "$1" ;; esac; }

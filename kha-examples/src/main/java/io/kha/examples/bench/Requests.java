@@ -45,10 +45,7 @@ final class Requests implements AutoCloseable {
                 .retryOnConnectionFailure(false)
                 .callTimeout(LIMIT)
                 .build();
-        request = new Request.Builder()
-                .url(url)
-                .header("Connection", "close")
-                .build();
+        request = new Request.Builder().url(url).header("Connection", "close").build();
         thread.start();
     }
 
