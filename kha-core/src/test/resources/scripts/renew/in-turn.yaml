@@ -5,9 +5,6 @@ calls:
   - kubeadm certs renew apiserver
   - kubeadm certs renew admin.conf
   - as_master get --raw /readyz
-  - as_master -n kube-system get pod kube-apiserver-m1 *
-  - as_master -n kube-system get pod kube-controller-manager-m1 *
-  - as_master -n kube-system get pod kube-scheduler-m1 *
 after:
   /etc/kubernetes/pki/apiserver.*: new
   /etc/kubernetes/admin.conf: {has: 'client: new'}

@@ -17,9 +17,6 @@ calls:
   - kubeadm init phase control-plane scheduler *
   - as_master * get configmap kubeadm-config *
   - kubeadm init phase upload-config kubeadm *
-  - as_master -n kube-system get pod kube-apiserver-m1 *
-  - as_master -n kube-system get pod kube-controller-manager-m1 *
-  - as_master -n kube-system get pod kube-scheduler-m1 *
 output: ''
 after:
   /etc/kubernetes/manifests/kube-apiserver.yaml: {has: --v=4}

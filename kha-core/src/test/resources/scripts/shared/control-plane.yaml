@@ -64,8 +64,3 @@ answers:
   as_master get --raw /readyz: |
     running kube-apiserver || { echo 'The connection to the server 10.0.0.11:6443 was refused' >&2; exit 1; }
     echo ok
-  as_master -n kube-system get pod kube-*-m1 *: |
-    [ ! -e /state/unreported ] || { echo '{"kubernetes.io/config.hash":"former"} True'; exit; }
-    program=${call#* get pod }
-    running "${program%%-m1 *}"
-    echo "$(grep -om 1 'pods/[0-9a-f]*/' "/proc/$pid/mountinfo") True"

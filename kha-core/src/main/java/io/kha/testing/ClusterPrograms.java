@@ -1,5 +1,6 @@
 package io.kha.testing;
 
+import io.kha.internal.nodes.RunningPods;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.RunState;
 import java.util.List;
@@ -64,6 +65,7 @@ final class ClusterPrograms {
         return switch (argv.size() > 3 ? argv.get(3) : "") {
             case "helm-ended" ->
                 new CommandAnswer(host.parts().runs.state("helm").status() == RunState.Status.RUNNING ? 1 : 0, "", "");
+            case RunningPods.NAME -> Program.ok(host.parts().pods.running(host));
             case "etcd-pod" -> KubeadmEtcd.etcdctl(host, argv, input);
             case "etcd-log" -> Snapshots.log(host, argv.get(4));
             case "etcd-v2" -> EtcdReleases.v2(host, argv.get(4));

@@ -217,7 +217,7 @@ final class Controllers {
                 var pod = Json.object().put("apiVersion", "v1").put("kind", "Pod");
                 pod.withObject("/metadata").put("name", name + "-" + node).put("namespace", "kube-system");
                 pod.withObject("/metadata/labels").put("component", name).put("tier", "control-plane");
-                pod.withObject("/metadata/annotations").put(MIRROR, digest(name + node, 32));
+                pod.withObject("/metadata/annotations").put(MIRROR, StaticPods.hash(name, node));
                 pods.put(key(pod), running(pod, node, up && alive(node)));
             }
         }

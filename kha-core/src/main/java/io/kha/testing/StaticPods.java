@@ -5,12 +5,14 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.kha.internal.nodes.RunningPods;
 import io.kha.internal.render.EtcdUser;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The static pods of one host: manifests that its kubelet runs. Guarded by the fleet's lock. */
 final class StaticPods {
@@ -27,6 +29,19 @@ final class StaticPods {
     List<Launch> launches(SimulatedHost host) {
         var all = defined(host);
         return all.isEmpty() || host.parts().units.active("kubelet.service", Daemon.State.ACTIVE) ? all : List.of();
+    }
+
+    /** The hash that names a pod. It stays when the manifest changes, because the API here never lags behind a kubelet. */
+    static String hash(String pod, String node) {
+        return Controllers.digest(pod + node, 32);
+    }
+
+    /** The programs of the control plane that run, each with its pod's folder. */
+    String running(SimulatedHost host) {
+        return launches(host).stream()
+                .filter(pod -> CONTROL_PLANE.contains(pod.name()))
+                .map(pod -> RunningPods.processName(pod.name()) + " pods/" + hash(pod.name(), host.name()) + "/\n")
+                .collect(Collectors.joining());
     }
 
     List<Launch> defined(SimulatedHost host) {

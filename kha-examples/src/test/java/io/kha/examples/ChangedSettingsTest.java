@@ -91,7 +91,7 @@ class ChangedSettingsTest extends OnTheLab {
     void oneFlagRestartsOneProgram() {
         Consumer<Cluster.Builder> flag = c -> c.kubeadm(k -> k.extraArgs(Component.SCHEDULER, Map.of("v", "2")));
         assertEquals(
-                Set.of("settings/control-plane"),
+                Set.of("settings/control-plane", "control-plane/ready"),
                 kha.plan(now.with(flag)).steps().stream().map(PlannedStep::id).collect(Collectors.toSet()));
         assertEquals(Set.of("kube-scheduler"), change(flag));
         masters()

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Host;
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.nodes.NodeRoles;
+import io.kha.internal.nodes.RunningPods;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
@@ -30,11 +31,18 @@ public final class ApiLists {
             new Read.Api("/api/v1/namespaces/kube-system/pods"),
             Op.Unsettled.UNSETTLED,
             new Read.Api("/api/v1/namespaces/kube-flannel/pods"),
+            Op.Unsettled.UNSETTLED,
+            RunningPods.READ,
             Op.Unsettled.UNSETTLED);
 
-    /** What a restart of a static pod changes. The apply reads the API again and waits for the pod, but the plan needs no steps for nodes and add-ons. */
-    public static final Map<Read<?>, Object> LEASES =
-            Map.of(new Read.Api("/apis/coordination.k8s.io/v1/namespaces/kube-system/leases"), Op.Unsettled.UNSETTLED);
+    private static final Read.Api LEADERS = new Read.Api("/apis/coordination.k8s.io/v1/namespaces/kube-system/leases");
+
+    /** Makes the apply read the API again, while the plan needs no steps for nodes and add-ons. */
+    public static final Map<Read<?>, Object> LEASES = Map.of(LEADERS, Op.Unsettled.UNSETTLED);
+
+    /** What a restart of the control plane's static pods changes. Of the steps on the API, the plan needs only the wait for these pods. */
+    public static final Map<Read<?>, Object> REPLACED =
+            Map.of(LEADERS, Op.Unsettled.UNSETTLED, RunningPods.READ, Op.Unsettled.UNSETTLED);
 
     private ApiLists() {}
 

@@ -46,7 +46,7 @@ public record StaticPods(Cluster cluster) implements Components {
     public Op restartApiserver(Host master) {
         return HostScript.of("restart-pod", "kube-apiserver")
                 .restarting(master, cluster)
-                .detached(Duration.ofMinutes(10), ApiLists.LEASES);
+                .detached(Duration.ofMinutes(10), ApiLists.REPLACED);
     }
 
     /** Restarts a master's kubelet. One of another minor version replaces the static pods with two seconds of grace, which would cut requests off. */

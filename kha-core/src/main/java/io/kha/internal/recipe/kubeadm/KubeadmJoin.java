@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.kubeadm;
 
 import io.kha.internal.model.Release;
+import io.kha.internal.nodes.RunningPods;
 import io.kha.internal.pki.Issuer;
 import io.kha.internal.pki.Leaf;
 import io.kha.internal.pki.LeafRequest;
@@ -58,7 +59,8 @@ public final class KubeadmJoin extends NamedStep {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return Lists.with(run.reads(), Read.file(DISCOVERY));
+        var reads = Lists.with(run.reads(), Read.file(DISCOVERY));
+        return controlPlane ? Lists.with(reads, RunningPods.READ) : reads; // for the wait on the API that follows
     }
 
     @Override

@@ -178,7 +178,7 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive {
                 : StaticPod.of(seen, "kube-apiserver").flags()::containsKey;
         var script = AddonScripts.of(script("set-control-plane", seen, fleet.cluster(), running));
         Function<List<String>, Op.Exec> call =
-                some -> script.with(some).detached(Duration.ofMinutes(30), ApiLists.LEASES);
+                some -> script.with(some).detached(Duration.ofMinutes(30), ApiLists.REPLACED);
         // A run that stopped between the removals of two markers leaves fewer programs than its plan shows.
         ops.add(call.apply(programs)
                 .partOf(call.apply(List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler"))));

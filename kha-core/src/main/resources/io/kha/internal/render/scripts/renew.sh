@@ -7,7 +7,6 @@ guarded renew_each "$names" "$@"
 programs=(kube-apiserver kube-controller-manager kube-scheduler)
 if [ "$how" = in-turn ]; then
   for program in "${programs[@]}"; do replace_pod "$program"; done
-  await_shown_ready
 else
   # With expired certificates the kubelet may be down, and a stacked etcd has no quorum before most masters are done. So nothing waits.
   for program in "${programs[@]}"; do end "$program"; done

@@ -65,19 +65,6 @@ replace_pod() {
   within 240 "$1 does not work after its restart" replaced "$1" "$pod"
 }
 
-# shown_ready: whether the API shows the control plane's present pods as Ready. Until the kubelet reports, it shows the former ones.
-shown_ready() {
-  local program pod shown
-  for program in kube-apiserver kube-controller-manager kube-scheduler; do
-    pod=$(pod_of "$program") &&
-      shown=$(as_master -n kube-system get pod "$program-$node" -o 'jsonpath={.metadata.annotations} {.status.conditions[?(@.type=="Ready")].status}') &&
-      [[ $shown = *"${pod:5:32}"*' True' ]] || { echo "$program"; return 1; }
-  done
-}
-
-# await_shown_ready: is no condition, because a later step may be what lets the kubelet reach the API.
-await_shown_ready() { (within 90 'The work is done, but the API does not show this pod as Ready yet' shown_ready) || true; }
-
 lease() { as_node -n kube-node-lease get lease "$node" -o 'jsonpath={.spec.renewTime}'; }
 
 # reports: whether one process of the kubelet renews the node's lease, and lives on.

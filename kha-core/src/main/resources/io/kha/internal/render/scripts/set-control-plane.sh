@@ -3,4 +3,3 @@ change() { for program; do replace_pod "$program" phase control-plane "${program
 or_back change "$@"
 # Joins and upgrades write manifests from this ConfigMap, so it gets only what has run.
 within 180 'the ConfigMap kubeadm-config cannot be written' upload_config
-await_shown_ready

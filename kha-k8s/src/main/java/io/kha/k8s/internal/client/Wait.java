@@ -124,6 +124,11 @@ public final class Wait {
         return of(what, object, List.of(uid), "io.kha/Gone", Duration.ofMinutes(10));
     }
 
+    /** Waiting until a list has none of the objects with these UIDs, ten minutes at most. */
+    public static Op.AwaitCondition gone(String what, String list, List<String> uids) {
+        return new Op.AwaitCondition(what, list, uids, 0, "io.kha/Gone", Duration.ofMinutes(10), Duration.ofSeconds(1));
+    }
+
     private static Op.AwaitCondition of(
             String what, String object, List<String> names, String condition, Duration limit) {
         int slash = object.lastIndexOf('/');

@@ -43,7 +43,7 @@ abstract class AwaitReady extends ApiStep {
         return Decision.change(OPEN, await(fleet));
     }
 
-    private Op.AwaitCondition await(Fleet fleet) {
+    final Op.AwaitCondition await(Fleet fleet) {
         var names = names(fleet);
         var what = objects(names.size()) + (names.size() == 1 ? " is Ready" : " are Ready");
         return Wait.ready(what, path, names, 0);

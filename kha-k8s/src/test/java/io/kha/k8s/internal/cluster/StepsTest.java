@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.KhaException;
+import io.kha.internal.nodes.RunningPods;
 import io.kha.k8s.ApiDocs;
 import io.kha.k8s.Examples;
 import io.kha.k8s.KubernetesApi;
@@ -16,16 +17,20 @@ import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.k8s.internal.json.Yamls;
 import io.kha.k8s.internal.objects.Desired;
+import io.kha.step.ClusterApi;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
 import io.kha.step.Step;
 import io.kha.step.UnknownRead;
+import io.kha.transport.CommandAnswer;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -82,6 +87,46 @@ class StepsTest {
         assertEquals("wait until 4 nodes are Ready", change.ops().get(0).describe());
         given.silent(Examples.ha().workers().get(0));
         assertInstanceOf(Decision.Satisfied.class, given.decide(new NodesReady()));
+    }
+
+    /** The API shows all pods of the control plane as Ready, with the hash {@code a1}. The scheduler of m2 runs in the given pod. */
+    private Given schedulerIn(String first, String now) {
+        var pods = new ArrayList<String>();
+        var given = given();
+        for (var master : List.of("m1", "m2", "m3")) {
+            for (var program : List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler")) {
+                var name = program + "-" + master;
+                pods.add(ApiDocs.pod(name, master, "", true)
+                        .replace(
+                                "\"labels\"",
+                                "\"uid\":\"of-" + name + "\",\"annotations\":{\"" + RunningPods.HASH
+                                        + "\":\"a1\"},\"labels\""));
+            }
+            given.told(master, RunningPods.READ, new CommandAnswer(0, "kube-apiserver pods/a1/\n", ""));
+        }
+        Map.of(RunningPods.READ, first, RunningPods.NOW, now)
+                .forEach((read, hash) ->
+                        given.told("m2", read, new CommandAnswer(0, "kube-scheduler pods/" + hash + "/\n", "")));
+        return given.there(Pods.PATH, ApiDocs.list(pods.toArray(String[]::new)));
+    }
+
+    @Test
+    void aReadyPodFromBeforeARestartDoesNotCount() {
+        var change =
+                assertInstanceOf(Decision.Change.class, schedulerIn("b2", "b2").decide(new ControlPlaneReady()));
+        assertEquals("the API still shows the pods from before a restart: kube-scheduler-m2", change.reason());
+        var gone = assertInstanceOf(Op.AwaitCondition.class, change.ops().get(0));
+        var shown = schedulerIn("b2", "b2").get(new Read.Api(Pods.PATH)).body();
+        assertEquals(1, ClusterApi.lacking(gone, shown).orElseThrow().size());
+        assertEquals(Optional.of(List.of()), ClusterApi.lacking(gone, shown.replace("of-kube-scheduler-m2", "new")));
+        assertEquals(
+                "wait until the control plane's 9 pods are Ready",
+                change.ops().get(1).describe());
+    }
+
+    @Test
+    void noPodIsWaitedForBecauseOfAnOldAnswer() {
+        assertInstanceOf(Decision.Satisfied.class, schedulerIn("b2", "a1").decide(new ControlPlaneReady()));
     }
 
     @Test

@@ -1,0 +1,51 @@
+package io.kha.internal.nodes;
+
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.regex.Pattern;
+
+/**
+ * The static pods in which a master's control plane runs. The kubelet names such a pod by a hash of its manifest, and gives that hash to
+ * the pod's copy in the API.
+ */
+public final class RunningPods {
+    /** The annotation that has the hash in the API. */
+    public static final String HASH = "kubernetes.io/config.mirror";
+
+    /** The name that follows the script in both reads. */
+    public static final String NAME = "running-pods";
+
+    /** The kernel cuts the name of a process. */
+    private static final int NAME_LENGTH = 15;
+
+    /** Prints a line for each process: its name, and its pod's folder, from which it has files mounted. */
+    private static final String SCRIPT =
+            "for each in $(grep -lsxE 'kube-(apiserver|controller|scheduler)' /proc/[0-9]*/comm); do"
+                    + " echo \"$(cat \"$each\") $(grep -osm 1 'pods/[0-9a-f]\\{32\\}/' \"${each%comm}mountinfo\")\"; done";
+
+    /** Is read with all else of a master, and again after kha has replaced a pod there. */
+    public static final Read.Command READ = Read.passing("sh", "-c", SCRIPT, NAME);
+
+    /** No step announces this one, so the host is asked when a decision first needs it. */
+    public static final Read.Command NOW = Read.passing("sh", "-c", SCRIPT, NAME, "now");
+
+    private RunningPods() {}
+
+    public static String processName(String program) {
+        return program.substring(0, Math.min(program.length(), NAME_LENGTH));
+    }
+
+    /** Whether a program now runs in another pod than the one with this hash. The first answer may be older than the API's. */
+    public static boolean isFormer(Seen master, String program, String hash) {
+        return runsInAnother(master, READ, program, hash) && runsInAnother(master, NOW, program, hash);
+    }
+
+    private static boolean runsInAnother(Seen master, Read.Command read, String program, String hash) {
+        var hashes = Pattern.compile(processName(program) + " pods/(\\w+)/")
+                .matcher(master.get(read).out())
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+        return !hashes.isEmpty() && !hashes.contains(hash);
+    }
+}
