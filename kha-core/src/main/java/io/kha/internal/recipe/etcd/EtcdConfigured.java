@@ -3,7 +3,6 @@ package io.kha.internal.recipe.etcd;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.recipe.base.Disruptive;
-import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.step.NamedStep;
@@ -34,15 +33,13 @@ public final class EtcdConfigured extends NamedStep implements Disruptive {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var member = EtcdMember.of(scope);
-        return Lists.with(member.reads(), member.membersRead(), Read.file(Notes.ETCD_FORMED));
+        return Lists.with(member.reads(), member.membersRead());
     }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var member = EtcdMember.of(seen.host(), fleet);
-        // Of a new member that keeps ending, etcd/healthy tells the cause.
-        if (member.configured(seen)
-                || (member.isAboutToStart(seen) && !seen.file(Notes.ETCD_FORMED).exists())) {
+        if (member.configured(seen)) {
             return Decision.satisfied();
         }
         member.requireMemberList(seen);

@@ -25,7 +25,6 @@ import io.kha.transport.Digests;
 import io.kha.transport.Engine;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
-import io.kha.transport.UnitState;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -178,20 +177,18 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
         return container() ? "docker rm -f " + EtcdContainer.NAME : "systemctl stop " + EtcdUnit.NAME;
     }
 
-    /** Whether the member was started with the wanted configuration, and will start at boot. */
+    /**
+     * Whether the member was started with the wanted configuration, and will start at boot. A member that keeps ending has no process
+     * between two starts; then the unit that systemd has loaded counts. A restart would not help it, and the wait for it tells the cause.
+     */
     public boolean configured(Seen seen) {
         if (container()) {
             return asContainer().digest(seen).equals(digest(seen));
         }
         var unit = seen.unit(EtcdUnit.NAME);
-        return unit.digest().equals(digest(seen)) && unit.enabled().equals("enabled") && hasWantedUnit(seen);
-    }
-
-    /** Whether the member's unit has no process, and systemd will start the next with the wanted configuration. */
-    public boolean isAboutToStart(Seen seen) {
-        var unit = seen.unit(EtcdUnit.NAME);
-        return !container()
-                && unit.equals(new UnitState(true, "enabled", "activating", "", false))
+        var betweenStarts = unit.active().equals("activating") && unit.digest().isEmpty() && !unit.needsReload();
+        return (betweenStarts || unit.digest().equals(digest(seen)))
+                && unit.enabled().equals("enabled")
                 && hasWantedUnit(seen);
     }
 
