@@ -69,7 +69,12 @@ class ExpiredCertificatesTest {
                 findings.stream()
                         .filter(finding -> finding.check().equals("pki/ends"))
                         .count());
-        assertTrue(findings.stream().anyMatch(finding -> finding.host().equals(Fleet.API.name())), findings::toString);
+        assertTrue(findings.get(0).what().contains("host/answers (" + Fleet.API.name()), findings::toString);
+        assertTrue(
+                findings.stream()
+                        .noneMatch(finding -> finding.host().equals(Fleet.API.name())
+                                || finding.check().equals("etcd/health")),
+                findings::toString);
         findings.forEach(finding -> assertTrue(finding.remedy().contains("apply a plan"), finding::toString));
 
         Converged.to(kha, cluster);

@@ -60,6 +60,22 @@ class LostQuorumTest extends WithSnapshots {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"units", "stacked"})
+    void membersWithoutDataAreOneFinding(String layout) {
+        threeMasters(layout);
+        for (var member : List.of(host(0), host(1))) {
+            fleet.crash(member);
+            member.delete("/var/lib/etcd/member");
+            fleet.boot(member);
+        }
+        var cause = found("etcd/health").get(0);
+        says("on ip-10-0-0-1, ip-10-0-0-2 the host has no etcd data", cause.what());
+        says("not healthy on ip-10-0-0-3", cause.what());
+        says("no master has an apiserver that answers", cause.what());
+        says("on ip-10-0-0-1, ip-10-0-0-2: if a disk belongs there, mount it", cause.remedy());
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"units", "stacked", "binaries"})
     void deadMastersLeaveOneFindingBesideTheirOwn(String layout) {
         threeMasters(layout);

@@ -1,5 +1,6 @@
 package io.kha.internal.operations;
 
+import java.util.function.Predicate;
 import io.kha.Finding;
 import io.kha.internal.recipe.certificates.ExpiredCertificates;
 import io.kha.internal.recipe.etcd.EtcdCheck;
@@ -9,7 +10,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Makes a report tell what follows from an etcd without a quorum in the finding of that cause. No other remedy would help with it. */
+/** Makes a report tell what follows from an etcd without a quorum, or from expired certificates, in the finding of that cause. No other remedy would help with it. */
 final class LostQuorum {
     /** An apiserver outlives its etcd, and then answers with errors. */
     private static final Pattern FAILED_REQUEST = Pattern.compile("GET \\S+ answered (429|5\\d\\d)");
@@ -25,18 +26,28 @@ final class LostQuorum {
 
     private LostQuorum() {}
 
+    /** Expired certificates stop the API by themselves, and are then the cause of the lost quorum too. */
     static List<Finding> explain(List<Finding> findings) {
+        var rest = joined(
+                findings,
+                ExpiredCertificates::isCause,
+                finding -> ExpiredCertificates.explains(finding)
+                        && (follows(finding) || EtcdCheck.isWithoutQuorum(finding)));
+        return joined(rest, EtcdCheck::isWithoutQuorum, LostQuorum::follows);
+    }
+
+    private static List<Finding> joined(List<Finding> findings, Predicate<Finding> isCause, Predicate<Finding> follows) {
         var following = findings.stream()
-                .filter(LostQuorum::follows)
+                .filter(follows)
                 .map(finding -> finding.check() + " (" + (finding.host().isEmpty() ? "" : finding.host() + ": ")
                         + finding.what() + ")")
                 .collect(Collectors.joining(", "));
-        if (following.isEmpty() || findings.stream().noneMatch(LostQuorum::isCause)) {
+        if (following.isEmpty() || findings.stream().noneMatch(isCause)) {
             return findings;
         }
         return findings.stream()
-                .filter(finding -> !follows(finding))
-                .map(finding -> isCause(finding)
+                .filter(follows.negate())
+                .map(finding -> isCause.test(finding)
                         ? new Finding(
                                 finding.severity(),
                                 finding.check(),
@@ -45,11 +56,6 @@ final class LostQuorum {
                                 finding.remedy())
                         : finding)
                 .toList();
-    }
-
-    /** Expired certificates stop the API by themselves, and are then the cause of the lost quorum too. */
-    private static boolean isCause(Finding finding) {
-        return EtcdCheck.isWithoutQuorum(finding) && !ExpiredCertificates.explains(finding);
     }
 
     private static boolean follows(Finding finding) {

@@ -40,9 +40,7 @@ public final class ExpiredCertificates {
      * or would replace members of etcd that lack nothing but a certificate.
      */
     public static List<Finding> explain(List<Finding> findings, Cluster cluster) {
-        var expired = findings.stream()
-                .filter(finding -> finding.remedy().equals(REMEDY))
-                .toList();
+        var expired = findings.stream().filter(ExpiredCertificates::isCause).toList();
         if (expired.isEmpty()) {
             return findings;
         }
@@ -50,7 +48,7 @@ public final class ExpiredCertificates {
         var central = Where.mastersAndEtcd(cluster).stream().anyMatch(host -> hosts.contains(host.name()));
         var all = new ArrayList<>(List.of(merged(expired, hosts)));
         for (var finding : findings) {
-            if (!finding.remedy().equals(REMEDY)) {
+            if (!isCause(finding)) {
                 var follows = (central || hosts.contains(finding.host())) && isDependent(finding);
                 all.add(
                         follows
@@ -64,6 +62,11 @@ public final class ExpiredCertificates {
             }
         }
         return all;
+    }
+
+    /** Whether this is the finding that names the expired certificates. */
+    public static boolean isCause(Finding finding) {
+        return finding.remedy().equals(REMEDY);
     }
 
     /** Whether {@link #explain} has put a finding down to expired certificates. */

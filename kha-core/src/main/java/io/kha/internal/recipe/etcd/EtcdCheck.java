@@ -2,6 +2,7 @@ package io.kha.internal.recipe.etcd;
 
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.mapping;
 
 import io.kha.Cluster;
 import io.kha.Finding;
@@ -68,7 +69,8 @@ public final class EtcdCheck extends NamedCheck {
             return List.of(IdentityCheck.finding(ID, divided.get(), fleet.cluster()));
         }
         var findings = new ArrayList<Finding>();
-        boolean dataless = false;
+        var dataless = new ArrayList<Finding>();
+        boolean otherData = false;
         Set<String> leaders = new HashSet<>();
         int healthy = 0;
         var strangers = new TreeMap<String, String>();
@@ -79,8 +81,8 @@ public final class EtcdCheck extends NamedCheck {
             var member = EtcdMember.of(host, fleet);
             var trouble = EtcdData.trouble(seen, fleet);
             if (trouble.isPresent()) {
-                findings.add(IdentityCheck.finding(ID, trouble.get(), fleet.cluster()));
-                dataless = true;
+                dataless.add(IdentityCheck.finding(ID, trouble.get(), fleet.cluster()));
+                otherData |= member.healthy(seen);
                 continue;
             }
             var unknown = new TreeMap<>(member.membership(seen).strangers());
@@ -109,7 +111,8 @@ public final class EtcdCheck extends NamedCheck {
                 leaders.add(status.leader());
             }
         }
-        if (healthy > 0 || dataless) { // otherwise the lost quorum tells of them
+        if (healthy > 0 || otherData) { // otherwise the lost quorum tells of them
+            findings.addAll(0, dataless);
             unhealthy.forEach((host, cause) -> findings.add(error(
                     host,
                     "the member is not healthy: " + cause,
@@ -122,24 +125,27 @@ public final class EtcdCheck extends NamedCheck {
                     "verify again; if the error stays, check the network between the members"));
         }
         findings.addAll(alarms.findings(ID));
-        if (healthy > 0 || !dataless) { // no advice to restore where a mount may do
+        if (healthy > 0 || !otherData) {
             var members = fleet.cluster().etcdMembers();
             var silent = members.stream().filter(host -> !fleet.answers(host)).toList();
             // While etcd works, a report tells this together with the silence that is its only cause.
             var host = healthy > 0 && !silent.isEmpty() && healthy + silent.size() == members.size()
                     ? silent.get(0).name()
                     : "";
-            var lost = healthy == 0 && !unhealthy.isEmpty();
+            var lost = healthy == 0 && !(unhealthy.isEmpty() && dataless.isEmpty());
             margin(healthy, members.size() + strangers.size(), SurvivingMembers.remedy(fleet))
-                    .map(found -> lost ? lost(found, unhealthy, silent) : error(host, found.what(), found.remedy()))
+                    .map(found -> lost ? lost(found, dataless, unhealthy, silent) : error(host, found.what(), found.remedy()))
                     .ifPresent(findings::add);
         }
         return findings;
     }
 
     /** Adds the state of each member to the finding that none is healthy. */
-    private Finding lost(Finding margin, Map<String, String> unhealthy, List<Host> silent) {
+    private Finding lost(Finding margin, List<Finding> dataless, Map<String, String> unhealthy, List<Host> silent) {
         var what = new StringBuilder("etcd has no quorum: " + margin.what());
+        dataless.stream()
+                .collect(groupingBy(Finding::what, LinkedHashMap::new, mapping(Finding::host, joining(", "))))
+                .forEach((cause, hosts) -> what.append("; on " + hosts + " " + cause));
         if (!silent.isEmpty()) {
             what.append("; no answer from ")
                     .append(silent.stream().map(Host::name).collect(joining(", ")));
@@ -147,6 +153,16 @@ public final class EtcdCheck extends NamedCheck {
         unhealthy.keySet().stream()
                 .collect(groupingBy(unhealthy::get, LinkedHashMap::new, joining(", ")))
                 .forEach((cause, hosts) -> what.append("; not healthy on " + hosts + " (" + cause + ")"));
+        if (!dataless.isEmpty()) { // no advice to restore where a mount may do
+            var remedies = dataless.stream()
+                    .collect(groupingBy(Finding::remedy, LinkedHashMap::new, mapping(Finding::host, joining(", "))));
+            return error(
+                    "",
+                    what.toString(),
+                    remedies.keySet().stream()
+                            .map(remedy -> "on " + remedies.get(remedy) + ": " + remedy)
+                            .collect(joining("; ")));
+        }
         var start = unhealthy.size() > silent.size()
                 ? "apply a plan to start stopped members, or read the members' logs on the hosts; "
                 : "";
