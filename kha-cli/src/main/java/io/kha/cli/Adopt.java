@@ -47,8 +47,10 @@ final class Adopt extends Subcommand {
             Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
         }
         terminal().out().println("Wrote " + file + ". Read it, then run kha plan.");
-        if (!secrets.isEmpty()) { // a warning has told their paths on the master
-            terminal().out().println("kha has not copied its secrets. First copy them from the master to:");
+        if (!secrets.isEmpty()) { // a warning has told what they are
+            terminal()
+                    .out()
+                    .println("kha has not copied its secrets. The warnings say what they are. First put them into:");
             secrets.forEach(secret -> terminal().out().println("  " + secret));
         }
         return Main.DONE;

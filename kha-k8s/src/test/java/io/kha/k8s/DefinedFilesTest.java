@@ -20,6 +20,7 @@ import io.kha.Finding;
 import io.kha.Hardening;
 import io.kha.Host;
 import io.kha.Hosts;
+import io.kha.HttpProxy;
 import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Kubeadm;
@@ -156,7 +157,7 @@ class DefinedFilesTest {
     }
 
     @Test
-    void adoptionReadsThemBackWithHardeningAndTheTimer() {
+    void adoptionReadsThemBackWithHardeningTheTimerAndLogins() {
         var master = running(FULL);
         var timer = SnapshotTimer.every(Duration.ofHours(6)).keep(7).folder("/srv/snapshots");
         var admission =
@@ -168,6 +169,11 @@ class DefinedFilesTest {
                                 .groupsClaim("teams")
                                 .ca(master.text("/etc/kubernetes/pki/ca.crt"))))
                 .with(c -> c.hardening(Hardening.cis().podSecurity("restricted").exempt("monitoring"))
+                        .system(s -> s.proxy(HttpProxy.at("http://proxy.example.org:3128")
+                                .user("ops")
+                                .password(Secret.of("hidden-:@"))
+                                .noProxy(".example.org", "10.9.0.0/16")))
+                        .images(i -> i.login("docker.io", "ci", Secret.of("hidden-token")))
                         .maintenance(m -> m.snapshots(timer)));
         kha.apply(kha.plan(given)).orThrow();
 
@@ -180,8 +186,11 @@ class DefinedFilesTest {
         assertEquals(given.kubeadm().oidc(), found.kubeadm().oidc());
         assertEquals(given.system().files(), found.system().files());
         assertEquals(given.maintenance(), found.maintenance());
+        assertEquals(given.system().proxy(), found.system().proxy());
+        assertEquals(given.images().logins(), found.images().logins());
         var said = found.warnings().toString();
         assertTrue(said.matches("(?s).*as secrets: \\S*/tokens.csv: .*") && !said.contains("new masters"), said);
+        assertTrue(said.contains("as secrets: ops at the proxy, ci at docker.io"), said);
         assertFalse((said + Definition.toYaml(found, where -> Map.of("file", where))).contains("hidden-"));
     }
 

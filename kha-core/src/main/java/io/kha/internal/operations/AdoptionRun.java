@@ -5,6 +5,7 @@ import io.kha.Host;
 import io.kha.InvalidClusterException;
 import io.kha.KhaException;
 import io.kha.Problem;
+import io.kha.internal.adoption.FoundAccess;
 import io.kha.internal.adoption.FoundAddons;
 import io.kha.internal.adoption.FoundChoices;
 import io.kha.internal.adoption.FoundCluster;
@@ -61,7 +62,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
                 host -> host.equals(Fleet.API)
                         ? Lists.concat(FoundCluster.READS, FoundAddons.READS)
                         : Lists.with(
-                                TimerFiles.SETTINGS,
+                                Lists.concat(TimerFiles.SETTINGS, FoundAccess.READS),
                                 Credentials.ADMIN,
                                 Ownership.CLAIM,
                                 DefinedFiles.NOTE,
@@ -113,7 +114,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         if (!claim.isEmpty()) {
             losses.add(Problem.warning(
                     claim,
-                    "kha keeps the cluster already, and a VIP, nginx's settings, a network, programs, encryption keys, a proxy and logins for registries are not read back; an apply removes the last two",
+                    "kha keeps the cluster already, and a VIP, nginx's settings, a network, programs and encryption keys are not read back",
                     "use the cluster's own definition if you have it"));
         }
         var cluster = FoundDefinition.of(
@@ -121,6 +122,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         cluster = FoundPools.added(cluster, found, nodes, losses::add);
         cluster = FoundChoices.added(cluster, found);
         cluster = FoundAddons.added(cluster, first.seen(Fleet.API), losses::add);
+        cluster = FoundAccess.added(cluster, first.seen(master()), losses::add);
         cluster = withTimer(cluster, first.seen(master()), losses::add);
         if (!claim.isEmpty()) {
             cluster = withFiles(cluster, first.seen(master()), nodes, losses::add);

@@ -1,12 +1,12 @@
 package io.kha.internal.operations;
 
-import java.util.function.Predicate;
 import io.kha.Finding;
 import io.kha.internal.recipe.certificates.ExpiredCertificates;
 import io.kha.internal.recipe.etcd.EtcdCheck;
 import io.kha.step.Fleet;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -36,7 +36,8 @@ final class LostQuorum {
         return joined(rest, EtcdCheck::isWithoutQuorum, LostQuorum::follows);
     }
 
-    private static List<Finding> joined(List<Finding> findings, Predicate<Finding> isCause, Predicate<Finding> follows) {
+    private static List<Finding> joined(
+            List<Finding> findings, Predicate<Finding> isCause, Predicate<Finding> follows) {
         var following = findings.stream()
                 .filter(follows)
                 .map(finding -> finding.check() + " (" + (finding.host().isEmpty() ? "" : finding.host() + ": ")

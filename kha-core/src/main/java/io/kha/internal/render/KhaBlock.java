@@ -10,6 +10,7 @@ final class KhaBlock {
     private static final String END = "# END kha";
 
     private final List<String> others = new ArrayList<>();
+    private final List<String> own = new ArrayList<>();
     private int place = -1;
 
     private KhaBlock(String text) {
@@ -17,7 +18,11 @@ final class KhaBlock {
         for (int i = 0; i < lines.length; i++) {
             if (isMark(lines[i], BEGIN)) {
                 place = place < 0 ? others.size() : place;
-                i = Math.max(i, endOfBlock(lines, i)); // without an END line the following lines may belong to others
+                int end = endOfBlock(lines, i);
+                if (end > i) { // without an END line the following lines may belong to others
+                    own.addAll(List.of(lines).subList(i + 1, end));
+                    i = end;
+                }
             } else if (!isMark(lines[i], END)) {
                 others.add(lines[i]);
             }
@@ -35,6 +40,11 @@ final class KhaBlock {
     /** Whether a file's text has a block. */
     static boolean isIn(String text) {
         return text.contains(BEGIN);
+    }
+
+    /** The lines in kha's block. */
+    List<String> own() {
+        return own;
     }
 
     /** The lines that are not kha's. */

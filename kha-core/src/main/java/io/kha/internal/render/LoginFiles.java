@@ -7,12 +7,21 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The logins of registries, as containerd and Docker read them. */
 public final class LoginFiles {
     private static final String DOCKER_HUB = "docker.io";
+    private static final String HUB_FOR_DOCKER = "https://index.docker.io/v1/";
+
+    /** A registry and its login, in either file. */
+    private static final Pattern WRITTEN = Pattern.compile(
+            "\"([^\"]+)\"(?:\\.auth]\\s*auth = |: \\{\"auth\": )\"((?:[A-Za-z0-9+/]{4})*+(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?)\"");
+
+    /** Docker's logins for kha's and kubeadm's pulls; ops.sh and run.sh name its folder. While it exists, the kubelet's file is kha's too. */
+    public static final String DOCKER = "/etc/kha/docker/config.json";
 
     private LoginFiles() {}
 
@@ -50,9 +59,30 @@ public final class LoginFiles {
     /** The {@code config.json} of the program docker and of the kubelet. */
     public static Secret docker(Map<String, RegistryLogin> logins, String salt) {
         return Secret.of(logins.entrySet().stream()
-                .map(each -> "  \"" + (each.getKey().equals(DOCKER_HUB) ? "https://index.docker.io/v1/" : each.getKey())
+                .map(each -> "  \"" + (each.getKey().equals(DOCKER_HUB) ? HUB_FOR_DOCKER : each.getKey())
                         + "\": {\"auth\": \"" + encoded(each.getValue()) + "\"}")
                 .collect(Collectors.joining(",\n", "{\"kha\": \"" + salt + "\", \"auths\": {\n", "\n}}\n")));
+    }
+
+    /** The logins that {@link #containerd} has written; not those of others. */
+    public static Map<String, RegistryLogin> inContainerd(String configuration) {
+        return read(String.join("\n", KhaBlock.in(configuration).own()), host(DOCKER_HUB));
+    }
+
+    /** The logins that {@link #docker} has written. */
+    public static Map<String, RegistryLogin> inDocker(String file) {
+        return read(file, HUB_FOR_DOCKER);
+    }
+
+    private static Map<String, RegistryLogin> read(String text, String hub) {
+        var logins = new TreeMap<String, RegistryLogin>();
+        WRITTEN.matcher(text).results().forEach(found -> {
+            var login = new String(Base64.getDecoder().decode(found.group(2)), StandardCharsets.UTF_8).split(":", 2);
+            logins.put(
+                    found.group(1).equals(hub) ? DOCKER_HUB : found.group(1),
+                    new RegistryLogin(login[0], Secret.of(login.length > 1 ? login[1] : "")));
+        });
+        return logins;
     }
 
     /** containerd finds a login by the host that it connects to. */

@@ -6,11 +6,14 @@ import io.kha.HttpProxy;
 import io.kha.Secret;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.util.Lists;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The files with a proxy's variables, in a form that both systemd and a shell read. */
@@ -25,6 +28,11 @@ public final class ProxyFiles {
     public static final String EXCEPTIONS = "/etc/kha/no-proxy.env";
 
     private static final String NOTE = "# Written by kha.\n";
+    private static final String EXCEPT = ", except for the cluster";
+    private static final Pattern ADDRESS =
+            Pattern.compile("(?m)^http_proxy='(\\w+://)(?:([%\\w]*):([%\\w]*)@)?([^'@]+)'$");
+    private static final Pattern NO_PROXY = Pattern.compile("(?m)^# \\S+" + EXCEPT + ", (.+)$");
+    private static final Pattern ESCAPED = Pattern.compile("%(\\p{XDigit}{2})|(.)");
 
     private ProxyFiles() {}
 
@@ -61,9 +69,33 @@ public final class ProxyFiles {
 
     /** The runtime's drop-in. It names files, because `systemctl show` tells every user what {@code Environment} has. Its comment makes other exceptions a change. */
     public static String dropIn(HttpProxy proxy) {
-        return NOTE + "# " + proxy.url() + ", except for the cluster"
+        return NOTE + "# " + proxy.url() + EXCEPT
                 + proxy.noProxy().stream().map(", "::concat).collect(Collectors.joining())
                 + "\n[Service]\nEnvironmentFile=-" + RUNTIME + "\nEnvironmentFile=-" + EXCEPTIONS + "\n";
+    }
+
+    /** The proxy that the texts of {@link #address} and {@link #dropIn} were written for; empty if the first has none. */
+    public static Optional<HttpProxy> read(String address, String dropIn) {
+        var url = ADDRESS.matcher(address);
+        if (!url.find()) {
+            return Optional.empty();
+        }
+        var proxy = HttpProxy.at(url.group(1) + url.group(4));
+        if (url.group(2) != null) {
+            proxy = proxy.user(new String(unescaped(url.group(2)), StandardCharsets.UTF_8))
+                    .password(Secret.of(unescaped(url.group(3))));
+        }
+        var names = NO_PROXY.matcher(dropIn);
+        return Optional.of(names.find() ? proxy.noProxy(names.group(1).split(", ", -1)) : proxy);
+    }
+
+    private static byte[] unescaped(String text) {
+        var bytes = new ByteArrayOutputStream();
+        ESCAPED.matcher(text)
+                .results()
+                .forEach(each -> bytes.write(
+                        each.group(1) == null ? each.group(2).charAt(0) : HexFormat.fromHexDigits(each.group(1))));
+        return bytes.toByteArray();
     }
 
     /** apt reads only the small name, and Go prefers the capital one. */

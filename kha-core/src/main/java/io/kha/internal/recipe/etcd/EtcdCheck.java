@@ -134,7 +134,8 @@ public final class EtcdCheck extends NamedCheck {
                     : "";
             var lost = healthy == 0 && !(unhealthy.isEmpty() && dataless.isEmpty());
             margin(healthy, members.size() + strangers.size(), SurvivingMembers.remedy(fleet))
-                    .map(found -> lost ? lost(found, dataless, unhealthy, silent) : error(host, found.what(), found.remedy()))
+                    .map(found ->
+                            lost ? lost(found, dataless, unhealthy, silent) : error(host, found.what(), found.remedy()))
                     .ifPresent(findings::add);
         }
         return findings;

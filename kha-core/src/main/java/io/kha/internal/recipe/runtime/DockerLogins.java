@@ -23,9 +23,6 @@ import java.util.stream.Stream;
 
 /** The logins for Docker, which keeps none itself: the kubelet and the program docker send them with each pull. */
 public record DockerLogins(Cluster cluster) {
-    /** For kha's and kubeadm's pulls; ops.sh and run.sh name its folder. While it exists, the kubelet's file is kha's too. */
-    private static final String CLIENT = "/etc/kha/docker/config.json";
-
     private static final Unfinished UNFINISHED = new Unfinished("docker-logins");
 
     private boolean isDocker() {
@@ -39,14 +36,14 @@ public record DockerLogins(Cluster cluster) {
     }
 
     public List<Read<?>> reads() {
-        return isDocker() ? List.of(Read.file(CLIENT), Read.file(kubelet()), UNFINISHED.read()) : List.of();
+        return isDocker() ? List.of(Read.file(LoginFiles.DOCKER), Read.file(kubelet()), UNFINISHED.read()) : List.of();
     }
 
     public Optional<Decision> refusal(Seen seen) {
         return isDocker()
                         && !cluster.images().logins().isEmpty()
                         && seen.file(kubelet()).exists()
-                        && !seen.file(CLIENT).exists()
+                        && !seen.file(LoginFiles.DOCKER).exists()
                 ? Optional.of(Decision.refused(
                         seen.host().name(),
                         kubelet() + " is not kha's, and the definition's logins would replace it",
@@ -63,7 +60,8 @@ public record DockerLogins(Cluster cluster) {
             ops.addAll(removed(seen));
         } else {
             var text = LoginFiles.docker(cluster.images().logins(), PasswordFiles.salt(seen));
-            Stream.of(CLIENT, kubelet()).forEach(path -> ops.addAll(PasswordFiles.written(seen, path, text)));
+            Stream.of(LoginFiles.DOCKER, kubelet())
+                    .forEach(path -> ops.addAll(PasswordFiles.written(seen, path, text)));
         }
         if (!seen.get(Roles.KUBELET).exists()
                 || (ops.isEmpty() && !seen.get(UNFINISHED.read()).exists())) {
@@ -75,6 +73,8 @@ public record DockerLogins(Cluster cluster) {
     }
 
     public List<Op> removed(Seen seen) {
-        return seen.file(CLIENT).exists() ? NeededOps.removed(seen, kubelet(), CLIENT) : List.of();
+        return seen.file(LoginFiles.DOCKER).exists()
+                ? NeededOps.removed(seen, kubelet(), LoginFiles.DOCKER)
+                : List.of();
     }
 }
