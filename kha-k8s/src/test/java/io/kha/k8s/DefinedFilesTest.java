@@ -294,7 +294,8 @@ class DefinedFilesTest {
         var backup = Backup.at(folder.resolve("backup"));
         kha.backup(FULL, backup);
         assertFalse(kha.restore(FULL, backup).diff().contains("other files"));
-        var later = with(k -> tokens(k, "hidden-2"));
+        var later = with(k -> tokens(k, "hidden-2"))
+                .with(c -> c.system(s -> s.file(RESOLVER, ConfigFile.text("nameserver 10.0.0.54\n"))));
         Converged.to(kha, later);
         var restore = kha.restore(later, backup);
         assertTrue(restore.diff().contains("other files"), restore::diff);
@@ -306,6 +307,14 @@ class DefinedFilesTest {
                         .filter(path -> path.endsWith(".csv"))
                         .map(master::text)
                         .sorted()
+                        .toList());
+        assertEquals("nameserver 10.0.0.54\n", master.text(RESOLVER));
+        assertEquals(
+                List.of("nameserver 10.0.0.53\n"),
+                master.below(FILES).stream()
+                        .filter(path ->
+                                path.endsWith(RESOLVER) && restore.diff().contains(path))
+                        .map(master::text)
                         .toList());
         assertEquals(List.of(), kha.undoRestore(later).errors());
     }

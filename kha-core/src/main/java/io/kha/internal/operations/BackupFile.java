@@ -81,8 +81,8 @@ record BackupFile(BackupContents contents, long bytes) {
                     var key = zip.readNBytes(Read.File.LIMIT);
                     held += key.length + entry.getName().length();
                     if (keys.size() == MOST_FILES || held > MOST_MIB << 20) {
-                        throw new IOException("the file has more than " + MOST_FILES
-                                + " keys and files of the control plane, or more than " + MOST_MIB + " MiB of them");
+                        throw new IOException("the file has more than " + MOST_FILES + " keys and files, or more than "
+                                + MOST_MIB + " MiB of them");
                     }
                     keys.put("/" + entry.getName(), Secret.of(key));
                 }

@@ -13,6 +13,7 @@ import io.kha.internal.recipe.backup.BackupAllowed;
 import io.kha.internal.recipe.backup.BackupContents;
 import io.kha.internal.recipe.backup.BackupSnapshot;
 import io.kha.internal.recipe.backup.SavedEtcd;
+import io.kha.internal.recipe.backup.SavedHostFiles;
 import io.kha.internal.recipe.backup.SnapshotFolder;
 import io.kha.internal.recipe.backup.SnapshotName;
 import io.kha.internal.recipe.backup.TimerSnapshot;
@@ -187,7 +188,8 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
     private long take(Path part, Fleet fleet, Seen master, Host member, BackupSnapshot.Work work)
             throws IOException, InterruptedException {
         var status = fleet.seen(member).get(new EtcdMember(cluster, member, inventory).statusRead());
-        var contents = SavedEtcd.withState(BackupContents.of(master, fleet), EtcdStatus.of(status));
+        var contents = SavedEtcd.withState(
+                SavedHostFiles.addedTo(BackupContents.of(master, fleet), cluster), EtcdStatus.of(status));
         var kept = BackupSnapshot.of(engine.source().random().nextLong(), master, cluster, work);
         carryOut(member, kept);
         long bytes = write(part, contents, member, kept.folder());

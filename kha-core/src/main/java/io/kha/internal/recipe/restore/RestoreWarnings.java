@@ -74,7 +74,7 @@ public final class RestoreWarnings {
                 .toList();
         if (!others.isEmpty()) {
             warn.accept(
-                    "the control plane had other files or patches when the backup was made, and starts with the definition's; masters get the backup's as "
+                    "the cluster had other files or patches when the backup was made, and starts with the definition's; masters get the backup's as "
                             + String.join(", ", others),
                     "put what is still needed into the definition, and delete these files afterwards");
         }

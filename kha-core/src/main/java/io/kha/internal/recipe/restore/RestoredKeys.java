@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Kubeadm;
 import io.kha.Secret;
 import io.kha.internal.recipe.backup.BackupContents;
+import io.kha.internal.recipe.backup.SavedHostFiles;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.pki.EncryptionFile;
 import io.kha.internal.recipe.state.Apiservers;
@@ -62,6 +63,7 @@ record RestoredKeys(Restore restore) implements Step {
         var defined = ControlPlaneFiles.all(cluster); // a later step writes these, with their modes
         restore.backup().ifPresent(backup -> backup.contents().keys().entrySet().stream()
                 .filter(file -> isPlaced(file.getKey(), cluster) && !defined.containsKey(file.getKey()))
+                .filter(file -> !SavedHostFiles.isDefined(file.getKey(), file.getValue(), cluster))
                 .sorted(Comparator.comparing(
                                 (Map.Entry<String, Secret> file) -> BackupContents.PATHS.indexOf(file.getKey()))
                         .thenComparing(Map.Entry::getKey))
