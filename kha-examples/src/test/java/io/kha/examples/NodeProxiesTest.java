@@ -40,7 +40,7 @@ class NodeProxiesTest extends OnTheLab {
                   cd /var/run/secrets/kubernetes.io/serviceaccount
                   while sleep 0.5; do
                     read -r now idle </proc/uptime
-                    curl -s -o /dev/null -m 3 --cacert ca.crt -H "Authorization: Bearer $(cat token)" -w "$now %%{http_code}\\n" \\
+                    curl -s -o /dev/null -m 3 --cacert ca.crt -H "Authorization: Bearer $(cat token)" -w "$now %%{http_code} %%{errormsg}\\n" \\
                       https://%s/api/v1/namespaces/default/configmaps/kube-root-ca.crt &
                   done
             """;
@@ -127,7 +127,7 @@ class NodeProxiesTest extends OnTheLab {
         for (var pod : List.of("by-proxy", "by-service")) {
             eventually(pod + " gets answers", Duration.ofMinutes(1), () -> {
                 var last = kubectl("logs", "--tail=6", pod).out();
-                return last.matches("(\\S+ 200\\n){6}") ? "" : "it printed: " + last;
+                return last.matches("(\\S+ 200 ?\\n){6}") ? "" : "it printed: " + last;
             });
         }
     }
@@ -157,6 +157,9 @@ class NodeProxiesTest extends OnTheLab {
                 .sorted()
                 .toList();
         System.out.printf("    %s: of %d requests in %.0f s these failed: %s%n", pod, requests.size(), passed, failed);
+        requests.stream()
+                .filter(words -> !words[1].equals("200"))
+                .forEach(words -> System.out.println("      " + String.join(" ", words)));
         assertTrue(requests.size() > passed, "the pod asked all along");
         return failed;
     }
