@@ -19,6 +19,8 @@ class ReadyApiserversRunTest {
         Tool.of("curl");
         Tool.of("ss");
         Tool.of("openssl");
+        Tool.of("iptables");
+        Tool.of("conntrack");
         var namespace = new Namespace();
         Files.writeString(
                 folder.resolve("program"),
@@ -62,7 +64,13 @@ class ReadyApiserversRunTest {
                 soon lists 10.0.0.11 10.0.0.12
                 soon rm reloaded
                 open && echo 'one refuses: the others keep their connections'
+                iptables -t nat -A OUTPUT -p tcp -d 10.0.0.1 --dport 443 -j DNAT --to 10.0.0.11:6443
+                service() { curl --noproxy '*' -ksm 0.5 --local-port 40000 -o answer https://10.0.0.1; }
                 there ip addr del 10.0.0.11/32 dev eth0
+                ! service || echo 'the silent one answered'
+                iptables -t nat -R OUTPUT 1 -p tcp -d 10.0.0.1 --dport 443 -j DNAT --to 10.0.0.12:6443
+                soon service
+                echo 'a port from which a Service led to the silent one reaches another'
                 soon lists 10.0.0.12
                 soon closed
                 echo 'one is silent: what was open to it is closed'
@@ -76,6 +84,7 @@ class ReadyApiserversRunTest {
                 one hangs: it is out before it was asked four times
                 its host is there: the connection to its etcd stays
                 one refuses: the others keep their connections
+                a port from which a Service led to the silent one reaches another
                 one is silent: what was open to it is closed
                 none is ready: all are listed
                 """, output);
