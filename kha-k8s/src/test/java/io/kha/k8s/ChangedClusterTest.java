@@ -242,7 +242,10 @@ class ChangedClusterTest {
     @Test
     void thePlanOfOneFlagHasNothingElse() {
         var plan = kha.plan(with(k -> k.extraArgs(Component.SCHEDULER, Map.of("v", "2"))));
-        assertEquals("prod: 3 changes on 3 hosts", plan.toString());
+        assertEquals("prod: 4 changes on 3 hosts and the API", plan.toString());
+        assertEquals(
+                List.of("settings/control-plane", "control-plane/ready"),
+                plan.steps().stream().map(step -> step.id()).distinct().toList());
         assertTrue(
                 plan.diff().contains("restart kube-scheduler with")
                         && plan.diff().contains("+ --v=2"),
