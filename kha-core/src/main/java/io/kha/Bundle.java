@@ -43,6 +43,7 @@ public final class Bundle {
      * Downloads what a definition needs, and writes it to a new file. No host is contacted. The definition may already name this file as its
      * bundle. If the call fails, there is no file. Images need the program skopeo.
      *
+     * @throws DownloadFailedException if only programs are missing, and their sites may answer later
      * @throws KhaException if the file exists or cannot be written, or with all that cannot be downloaded
      * @throws InterruptedRunException if the thread is interrupted
      */

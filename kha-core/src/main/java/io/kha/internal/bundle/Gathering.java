@@ -2,6 +2,7 @@ package io.kha.internal.bundle;
 
 import io.kha.Chart;
 import io.kha.Cluster;
+import io.kha.DownloadFailedException;
 import io.kha.Downloads;
 import io.kha.KhaException;
 import io.kha.Problem;
@@ -46,6 +47,7 @@ public final class Gathering {
     private final DownloadedPrograms programs;
 
     private final List<String> problems = new ArrayList<>();
+    private final List<DownloadFailedException> passing = new ArrayList<>();
     private final List<Problem> warnings = new ArrayList<>();
     private final Set<Entry> entries = new LinkedHashSet<>();
     private final Map<String, Path> files = new HashMap<>();
@@ -131,7 +133,7 @@ public final class Gathering {
                 attempt(() -> pull(image));
             }
         }
-        Problems.requireNone("no bundle was written", problems);
+        requireNoProblems();
         previousPause();
         warnOfPulls();
         return new Gathered(
@@ -145,10 +147,23 @@ public final class Gathering {
                 files);
     }
 
+    private void requireNoProblems() {
+        try {
+            Problems.requireNone("no bundle was written", problems);
+        } catch (KhaException e) {
+            throw passing.size() < problems.size()
+                    ? e
+                    : new DownloadFailedException(String.valueOf(e.getMessage()), passing.get(0));
+        }
+    }
+
     private void attempt(Part part) throws IOException, InterruptedException {
         try {
             part.get();
         } catch (KhaException e) {
+            if (e instanceof DownloadFailedException failed) {
+                passing.add(failed);
+            }
             problems.add(String.valueOf(e.getMessage()));
         }
     }

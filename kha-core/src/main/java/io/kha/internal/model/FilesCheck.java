@@ -29,10 +29,24 @@ final class FilesCheck implements Check {
                     + "|/etc/(hosts|fstab|containerd/config\\.toml|docker/daemon\\.json)"
                     + "|/etc/(selinux/config|cloud/templates/hosts\\.debian\\.tmpl|sysconfig/flanneld|etcd/etcd\\.conf)");
 
+    /** A backup holds the files for hosts. These are half of what it takes, so that the keys and the control plane's files fit too. */
+    private static final int MOST_FILES = 2048;
+
+    private static final int MOST_MIB = 16;
+
     @Override
     public void check(Draft draft, Findings findings) {
         Stream.of(Component.values()).forEach(program -> ofProgram(program, draft, findings));
         var files = draft.system().files();
+        long bytes =
+                files.values().stream().mapToLong(file -> file.content().size()).sum();
+        if (files.size() > MOST_FILES || bytes > MOST_MIB << 20) {
+            findings.error(
+                    "system.files",
+                    "these are more than " + MOST_FILES + " files or " + MOST_MIB
+                            + " MiB, and a backup could not hold them",
+                    "bring large or many files to hosts as packages");
+        }
         files.forEach((path, file) -> {
             var where = "system.files." + Shown.plain(path);
             ApiserverCheck.offered(where, draft, findings);
