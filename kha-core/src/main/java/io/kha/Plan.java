@@ -2,9 +2,9 @@ package io.kha;
 
 import io.kha.internal.document.PlanDocument;
 import io.kha.internal.document.StepLosses;
+import io.kha.internal.document.StepsText;
 import io.kha.step.Fleet;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -239,26 +239,7 @@ public final class Plan {
             text.append("\nWithout these problems, at least this would change:\n");
         }
         text.append(LossText.listed(destroys()));
-        var groups = new LinkedHashMap<List<Object>, List<String>>();
-        for (var step : steps) {
-            groups.computeIfAbsent(
-                            List.of(step.id(), step.title(), step.reason(), step.open(), step.diff(), step.destroys()),
-                            k -> new ArrayList<>())
-                    .add(step.host());
-        }
-        groups.forEach((key, hosts) -> {
-            text.append((boolean) key.get(5) ? "\n- " : "\n~ ")
-                    .append(key.get(0))
-                    .append("  on ")
-                    .append(String.join(", ", hosts));
-            boolean open = (boolean) key.get(3);
-            text.append("\n  wanted: ").append(key.get(1));
-            text.append(open ? "; " : "; found: ").append(key.get(2));
-            text.append(open ? "  (known after apply: at most this)\n" : "\n");
-            ((List<?>) key.get(4))
-                    .forEach(line -> text.append("    ").append(line).append('\n'));
-        });
-        return text.toString();
+        return text + StepsText.of(steps);
     }
 
     /**

@@ -150,7 +150,14 @@ final class ClusterPrograms {
     private static CommandAnswer podRoutes(SimulatedHost host, List<String> argv, byte[] input) {
         host.parts().routes.clear();
         var answer = Program.ok("");
+        var bridge = host.text("/etc/cni/net.d/10-kha.conflist");
+        if (bridge.isEmpty()) {
+            return Program.failed(2, "grep: /etc/cni/net.d/10-kha.conflist: No such file or directory\n");
+        }
         for (var route : ROUTE.matcher(host.text(argv.get(0))).results().toList()) {
+            if (bridge.contains('"' + route.group(1) + '"')) {
+                continue;
+            }
             if (host.addresses().stream()
                     .anyMatch(own -> own.contains(":") == route.group(2).contains(":"))) {
                 host.parts().routes.put(route.group(1), route.group(2));

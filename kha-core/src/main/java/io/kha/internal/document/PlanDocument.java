@@ -55,7 +55,7 @@ public record PlanDocument(
     public static final int FORMAT = 2;
 
     private static final List<String> SINCE_2 = List.of("identity", "destroys");
-    private static final String REMEDY = ": save it again with Plan.toJson";
+    static final String REMEDY = ": save it again with Plan.toJson";
     private static final String MORE_HEAP =
             ": check that it is the right file, or give the program more heap with -Xmx";
     private static final ObjectMapper JSON = JsonMapper.builder()
@@ -88,7 +88,10 @@ public record PlanDocument(
     }
 
     private PlanDocument withSteps(UnaryOperator<PlannedStep> change) {
-        var changed = steps.stream().map(change).toList();
+        return with(steps.stream().map(change).toList());
+    }
+
+    private PlanDocument with(List<PlannedStep> changed) {
         return new PlanDocument(
                 format, cluster, identity, addresses, destroys(changed), executions, absent, problems, changed);
     }
@@ -96,8 +99,11 @@ public record PlanDocument(
     /** Writes the plan in its format, so that a plan of an earlier version is still known as such. */
     public String write() {
         try {
-            ObjectNode tree =
-                    JSON.valueToTree(format == 1 ? withSteps(step -> StepLosses.with(step, List.of())) : this);
+            ObjectNode tree = JSON.valueToTree(with(List.of()));
+            var written = format == 1
+                    ? withSteps(step -> StepLosses.with(step, List.of())).steps
+                    : SimilarSteps.shortened(steps);
+            tree.putPOJO("destroys", destroys).putPOJO("steps", written); // a tree of them would be ten times as large
             if (format == 1) {
                 tree.remove(SINCE_2);
             }
@@ -164,7 +170,9 @@ public record PlanDocument(
                 throw new KhaException(
                         "the plan cannot be read: \"destroys\" does not list what the steps destroy" + REMEDY);
             }
-            return document.format == 1 ? document.withSteps(StepLosses::inferred) : document;
+            return document.format == 1
+                    ? document.withSteps(StepLosses::inferred)
+                    : document.with(SimilarSteps.whole(document.steps));
         } catch (JsonProcessingException e) {
             var at = e.getLocation();
             throw new KhaException(

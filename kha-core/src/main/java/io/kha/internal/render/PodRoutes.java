@@ -23,20 +23,19 @@ public final class PodRoutes {
     private PodRoutes() {}
 
     /**
-     * The program's text.
+     * The program's text, which is the same on all nodes.
      *
      * @param shares every node's subnet of the pod network in each family, see {@link PodSubnets}
      */
-    public static String script(Host node, Map<IpFamily, Map<Host, String>> shares) {
+    public static String script(Map<IpFamily, Map<Host, String>> shares) {
         var families = shares.entrySet().stream()
-                .map(family -> family(node, family.getKey(), family.getValue()))
+                .map(family -> family(family.getKey(), family.getValue()))
                 .toList();
-        return Text.POD_ROUTES.with(Map.of("families", families, "protocol", PROTOCOL));
+        return Text.POD_ROUTES.with(Map.of("families", families, "protocol", PROTOCOL, "bridge", BridgeCni.PATH));
     }
 
-    private static Map<String, Object> family(Host node, IpFamily family, Map<Host, String> shares) {
+    private static Map<String, Object> family(IpFamily family, Map<Host, String> shares) {
         var routes = shares.entrySet().stream()
-                .filter(e -> !e.getKey().equals(node))
                 .map(e -> Map.of(
                         "subnet",
                         e.getValue(),

@@ -22,6 +22,10 @@ done
 umask 077
 exec 9>/run/kha-pod-routes.lock
 flock 9
+
+# All hosts have the same list. This host's own subnets are on its bridge, and get no route.
+subnets=$(grep -o '"subnet" *: *"[^"]*"' ${bridge})
+own=$(echo "$subnets" | sed 's/.*"\(.*\)"/ \1 via /')
 <#list families as family>
 <#if !family?is_first>
 
@@ -51,7 +55,7 @@ rule filter FORWARD -d "$pods" -j ACCEPT -m comment --comment kha
 rule nat POSTROUTING -s "$pods" ! -d "$pods" -j MASQUERADE -m comment --comment kha
 
 # With -force, a route that fails does not keep the others out.
-$ip -force -batch - <<'ROUTES'<#if family?has_next> || failed=1</#if>
+{ grep -vF "$own" || [ $? = 1 ]; } <<'ROUTES' | $ip -force -batch -<#if family?has_next> || failed=1</#if>
 <#list family.routes as route>
 route replace ${route.subnet} via ${route.address} proto ${protocol}
 </#list>

@@ -31,10 +31,10 @@ class RoutesRunTest {
         fewer.remove(Samples.W1);
         Files.writeString(
                 folder.resolve("all"),
-                PodRoutes.script(Samples.M1, Map.of(IpFamily.of(cluster).get(0), all)));
+                PodRoutes.script(Map.of(IpFamily.of(cluster).get(0), all)));
         Files.writeString(
                 folder.resolve("fewer"),
-                PodRoutes.script(Samples.M1, Map.of(IpFamily.of(cluster).get(0), fewer)));
+                PodRoutes.script(Map.of(IpFamily.of(cluster).get(0), fewer)));
         var output = namespace.run(folder, """
                 mount -t tmpfs none /run
                 ip link add eth0 type veth peer name other
@@ -78,7 +78,7 @@ class RoutesRunTest {
                 .dualStack(dual));
         var shares = new LinkedHashMap<IpFamily, Map<Host, String>>();
         IpFamily.of(cluster).forEach(family -> shares.put(family, PodSubnets.assign(cluster, family, Map.of())));
-        Files.writeString(folder.resolve("routes"), PodRoutes.script(Samples.M1, shares));
+        Files.writeString(folder.resolve("routes"), PodRoutes.script(shares));
         var output = new Namespace().run(folder, """
                 mount -t tmpfs none /run
                 ip link add eth0 type veth peer name other
@@ -109,11 +109,9 @@ class RoutesRunTest {
         var program = folder.resolve("routes");
         Files.writeString(
                 program,
-                PodRoutes.script(
-                        Samples.M1,
-                        Map.of(
-                                IpFamily.of(cluster).get(0),
-                                PodSubnets.assign(cluster, IpFamily.of(cluster).get(0), Map.of()))));
+                PodRoutes.script(Map.of(
+                        IpFamily.of(cluster).get(0),
+                        PodSubnets.assign(cluster, IpFamily.of(cluster).get(0), Map.of()))));
         var command = PodRoutes.unit()
                 .replaceFirst("(?s).*ExecStart=([^\n]*).*", "$1")
                 .replace(PodRoutes.SCRIPT, program.toString());

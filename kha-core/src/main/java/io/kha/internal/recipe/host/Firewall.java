@@ -99,8 +99,8 @@ public final class Firewall extends NamedStep {
      */
     static List<Op> distrustFormer(Map<String, String> known, Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        var former = fleet.answering(cluster.hosts()).stream()
-                .filter(host -> known.containsKey(host.name()))
+        var former = cluster.hosts().stream()
+                .filter(host -> known.containsKey(host.name()) && fleet.answers(host))
                 .flatMap(host -> Stream.of(known.get(host.name())).filter(address -> hasGivenUp(host, address, fleet)))
                 .filter(address -> !cluster.system().isFirewallOff()
                         && seen.unit(FIREWALLD).isActive()

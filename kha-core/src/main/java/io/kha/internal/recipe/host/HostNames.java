@@ -1,12 +1,14 @@
 package io.kha.internal.recipe.host;
 
 import io.kha.Cluster;
+import io.kha.Host;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.render.HostsFile;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -15,11 +17,15 @@ import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Writes the names of all hosts into kha's block of /etc/hosts. */
+/**
+ * Writes the hosts' names into kha's block of /etc/hosts. A worker gets no names of other workers, or each new one would be a write on all
+ * the others. It keeps those that it has.
+ */
 public final class HostNames extends NamedStep {
 
     /**
@@ -38,7 +44,7 @@ public final class HostNames extends NamedStep {
     public List<Read<?>> reads(Scope scope) {
         return scope.cluster().masters().contains(scope.host())
                 ? List.of(Read.text(Names.ETC_HOSTS), Read.text(TEMPLATE), Read.text(Notes.DROPPED_HOSTS))
-                : List.of(Read.text(Names.ETC_HOSTS), Read.text(TEMPLATE));
+                : List.of(Read.text(Names.ETC_HOSTS), Read.text(TEMPLATE), new Read.Unit(Firewall.FIREWALLD));
     }
 
     @Override
@@ -51,7 +57,8 @@ public final class HostNames extends NamedStep {
                     "replace the link by a regular file with the same lines");
         }
         var now = seen.text(Names.ETC_HOSTS);
-        var wanted = HostsFile.merge(now, fleet.cluster().hosts());
+        var hosts = listed(seen, fleet.cluster());
+        var wanted = HostsFile.merge(now, hosts);
         var ops = new ArrayList<Op>();
         if (!now.equals(wanted)) {
             var dropped =
@@ -66,7 +73,7 @@ public final class HostNames extends NamedStep {
         var managed = now.contains(MANAGED);
         if (managed && seen.get(Read.text(TEMPLATE)).isFile()) {
             var source = seen.text(TEMPLATE);
-            var merged = HostsFile.merge(source, fleet.cluster().hosts());
+            var merged = HostsFile.merge(source, hosts);
             if (!merged.equals(source)) {
                 ops.add(NeededOps.rewritten(seen, TEMPLATE, merged));
             }
@@ -77,6 +84,22 @@ public final class HostNames extends NamedStep {
                                 + MANAGED + ")"
                         : "entries are missing or differ",
                 ops);
+    }
+
+    /** firewalld trusts all hosts, and only this file tells it later which address a host has given up. */
+    private static List<Host> listed(Seen seen, Cluster cluster) {
+        var known = new HashSet<>(HostsFile.byName(seen.text(Names.ETC_HOSTS)).keySet());
+        var central = Lists.concat(cluster.masters(), cluster.etcdMembers());
+        if (central.contains(seen.host())
+                || (!cluster.system().isFirewallOff()
+                        && seen.unit(Firewall.FIREWALLD).isActive())) {
+            return cluster.hosts();
+        }
+        central.forEach(host -> known.add(host.name()));
+        known.add(seen.host().name());
+        return cluster.hosts().stream()
+                .filter(host -> known.contains(host.name()))
+                .toList();
     }
 
     /** The addresses that a master knows from earlier definitions only. */

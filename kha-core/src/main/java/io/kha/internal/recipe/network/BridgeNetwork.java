@@ -11,6 +11,7 @@ import io.kha.internal.recipe.identity.Leaving;
 import io.kha.internal.render.BridgeCni;
 import io.kha.internal.render.PodRoutes;
 import io.kha.internal.render.PodSubnets;
+import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -114,28 +115,36 @@ public final class BridgeNetwork extends NamedStep {
         return shares;
     }
 
+    /** All nodes' subnets in each family, and the program that sets the routes to them. */
+    private record Table(Map<IpFamily, Map<Host, String>> shares, Content script) {
+        static Table of(Fleet fleet) {
+            var shares = new LinkedHashMap<IpFamily, Map<Host, String>>();
+            IpFamily.of(fleet.cluster()).forEach(family -> shares.put(family, BridgeNetwork.shares(fleet, family)));
+            return new Table(shares, Content.of(PodRoutes.script(shares)));
+        }
+    }
+
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         if (!wanted(cluster)) {
             return Decision.satisfied();
         }
-        var shares = new LinkedHashMap<IpFamily, Map<Host, String>>();
+        var table = FleetCache.get(fleet, Table.class, () -> Table.of(fleet));
+        var shares = table.shares();
         var own = new ArrayList<String>();
-        for (var family : IpFamily.of(cluster)) {
-            var all = shares(fleet, family);
-            var share = all.get(seen.host());
+        for (var family : shares.keySet()) {
+            var share = shares.getOrDefault(family, Map.of()).get(seen.host());
             if (share == null) {
                 return Decision.refused(
                         seen.host().name(),
                         "the pod network " + family.podSubnet() + " has no free subnet for this host",
                         "define fewer nodes; existing nodes keep their subnets, also with another .nodePrefix(..)");
             }
-            shares.put(family, all);
             own.add(share);
         }
         var ops = new ArrayList<Op>(NeededOps.text(seen, BridgeCni.PATH, BridgeCni.conflist(own)));
-        ops.addAll(NeededOps.file(seen, PodRoutes.SCRIPT, "0755", Content.of(PodRoutes.script(seen.host(), shares))));
+        ops.addAll(NeededOps.file(seen, PodRoutes.SCRIPT, "0755", table.script()));
         var keeper = KEEPER.ops(seen);
         ops.addAll(keeper);
         // The unit would set the routes a few seconds later, and would not tell of a failure.

@@ -1,0 +1,102 @@
+package io.kha.internal.document;
+
+import io.kha.KhaException;
+import io.kha.PlannedStep;
+import io.kha.internal.model.Shown;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** Says the diff of a step by the few lines in which it differs from that of an earlier host. */
+public final class SimilarSteps {
+    /** A saved plan repeats shorter diffs, so that programs find each whole. Longer ones are lists of all hosts. */
+    private static final int LONG = 200;
+
+    private static final Pattern AS = Pattern.compile("as on (\\S+), except:");
+    private static final Pattern LINE = Pattern.compile("line (\\d{1,9}): (.*)", Pattern.DOTALL);
+
+    private SimilarSteps() {}
+
+    /** The positions at which two diffs differ; empty unless they are equally long, and agree in three lines of four. */
+    public static Optional<List<Integer>> differences(List<String> first, List<String> other) {
+        if (first.size() != other.size()) {
+            return Optional.empty();
+        }
+        return Optional.of(IntStream.range(0, first.size())
+                        .filter(i -> !first.get(i).equals(other.get(i)))
+                        .boxed()
+                        .toList())
+                .filter(positions -> positions.size() * 4 <= first.size());
+    }
+
+    /** The steps as a saved plan has them. */
+    static List<PlannedStep> shortened(List<PlannedStep> steps) {
+        var firsts = new HashMap<List<Object>, PlannedStep>();
+        var all = new ArrayList<PlannedStep>();
+        for (var step : steps) {
+            var first = step.diff().size() > LONG
+                    ? firsts.putIfAbsent(List.of(step.id(), step.diff().size()), step)
+                    : null;
+            all.add(first == null ? step : shortened(step, first));
+        }
+        return all;
+    }
+
+    private static PlannedStep shortened(PlannedStep step, PlannedStep first) {
+        return differences(first.diff(), step.diff())
+                .map(positions -> {
+                    var lines = new ArrayList<>(List.of("as on " + first.host() + ", except:"));
+                    positions.forEach(i ->
+                            lines.add("line " + (i + 1) + ": " + step.diff().get(i)));
+                    return with(step, lines);
+                })
+                .orElse(step);
+    }
+
+    /** Undoes {@link #shortened}. */
+    static List<PlannedStep> whole(List<PlannedStep> steps) {
+        var diffs = new HashMap<List<String>, List<String>>();
+        var all = new ArrayList<PlannedStep>();
+        for (var step : steps) {
+            var whole = whole(step, diffs);
+            diffs.put(List.of(step.id(), step.host()), whole.diff());
+            all.add(whole);
+        }
+        return all;
+    }
+
+    private static PlannedStep whole(PlannedStep step, Map<List<String>, List<String>> earlier) {
+        var as = AS.matcher(step.diff().isEmpty() ? "" : step.diff().get(0));
+        if (!as.matches()) {
+            return step;
+        }
+        var first = earlier.get(List.of(step.id(), as.group(1)));
+        if (first == null) {
+            throw damaged(step);
+        }
+        var lines = new ArrayList<>(first);
+        for (var text : step.diff().subList(1, step.diff().size())) {
+            var line = LINE.matcher(text);
+            int number = line.matches() ? Integer.parseInt(line.group(1)) : 0;
+            if (number < 1 || number > lines.size()) {
+                throw damaged(step);
+            }
+            lines.set(number - 1, line.group(2));
+        }
+        return with(step, lines);
+    }
+
+    private static KhaException damaged(PlannedStep step) {
+        return new KhaException("the plan cannot be read: the diff of " + Shown.quoted(step.id()) + " on "
+                + Shown.quoted(step.host()) + " refers to lines that the plan does not have" + PlanDocument.REMEDY);
+    }
+
+    private static PlannedStep with(PlannedStep step, List<String> diff) {
+        return new PlannedStep(
+                step.id(), step.title(), step.host(), step.reason(), step.ops(), step.open(), diff, step.seen());
+    }
+}
