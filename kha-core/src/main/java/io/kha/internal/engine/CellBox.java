@@ -22,6 +22,9 @@ final class CellBox implements Cells {
         }
     };
 
+    /** What steps compute once in a run; see {@link io.kha.internal.step.FleetCache#forRun}. */
+    final Map<Object, Object> computed = new HashMap<>();
+
     private final Map<String, Object> made = new HashMap<>();
     private final Making making;
 

@@ -47,6 +47,11 @@ final class FleetView implements PlannedFleet, FleetCache {
     }
 
     @Override
+    public Map<Object, Object> runCache() {
+        return cells instanceof CellBox run ? run.computed : cache;
+    }
+
+    @Override
     public Fleet unchanged() {
         return new FleetView(cluster, facts, null, inventory, cells, now);
     }

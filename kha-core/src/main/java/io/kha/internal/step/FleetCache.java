@@ -8,11 +8,22 @@ import java.util.function.Supplier;
 public interface FleetCache {
     Map<Object, Object> cache();
 
+    /** The cache of a whole apply; in a plan, that of the round. */
+    Map<Object, Object> runCache();
+
     /** Computes a value once for a fleet that has a cache. Values of different types need different keys. */
     @SuppressWarnings("unchecked")
     static <T> T get(Fleet fleet, Object key, Supplier<T> value) {
         return fleet instanceof FleetCache cached
                 ? (T) cached.cache().computeIfAbsent(key, k -> value.get())
+                : value.get();
+    }
+
+    /** The same for a value that no step of an apply changes. Each host's steps would otherwise compute it from all hosts. */
+    @SuppressWarnings("unchecked")
+    static <T> T forRun(Fleet fleet, Object key, Supplier<T> value) {
+        return fleet instanceof FleetCache cached
+                ? (T) cached.runCache().computeIfAbsent(key, k -> value.get())
                 : value.get();
     }
 }

@@ -309,14 +309,14 @@ class InjectionTest {
                 .toList();
         assertFalse(scripts.isEmpty());
         for (var script : scripts) {
-            var calls = shell.ran(script.replace("/run/", ""), "/bin/sh"); // its lock goes into the test's folder
+            var local = script.replace("/run/", "") // its lock goes into the test's folder
+                    .replaceFirst("(?m)^subnets=.*", "subnets='\"10.0.0.0/24\"'");
+            var calls = shell.ran(local, "/bin/sh");
             assertEquals(
                     List.of("-force", "-batch", "-"),
                     calls.get(calls.size() - 1).subList(2, 5));
-            var routes = script.substring(script.indexOf("<<'ROUTES'\n"));
-            assertTrue(
-                    routes.matches("<<'ROUTES'\n(route replace [0-9a-f.:/]+ via [0-9a-f.:]+ proto 107\n)+ROUTES\n"),
-                    script);
+            var routes = script.substring(script.indexOf("\nroute replace"));
+            assertTrue(routes.matches("\n(route replace [0-9a-f.:/]+ via [0-9a-f.:]+ proto 107\n)+ROUTES\n"), script);
         }
     }
 

@@ -68,11 +68,10 @@ class NetworkTextsTest {
     }
 
     @Test
-    void routesGoToTheOthers() throws Exception {
+    void theProgramListsTheRoutes() throws Exception {
         var shares = PodSubnets.assign(bridged, IpFamily.of(bridged).get(0), Map.of());
         var script = PodRoutes.script(Map.of(IpFamily.of(bridged).get(0), shares));
         assertTrue(script.contains("\nroute replace 10.244.12.0/24 via 10.0.0.12 proto 107\n"), script);
-        assertTrue(!script.contains("10.244.11.0/24"), script);
         Tool.of("sh").accepts("-n", "-c", script);
     }
 

@@ -30,11 +30,10 @@ class RoutesRunTest {
         var fewer = new HashMap<>(all);
         fewer.remove(Samples.W1);
         Files.writeString(
-                folder.resolve("all"),
-                PodRoutes.script(Map.of(IpFamily.of(cluster).get(0), all)));
+                folder.resolve("all"), ofFirstMaster(Map.of(IpFamily.of(cluster).get(0), all)));
         Files.writeString(
                 folder.resolve("fewer"),
-                PodRoutes.script(Map.of(IpFamily.of(cluster).get(0), fewer)));
+                ofFirstMaster(Map.of(IpFamily.of(cluster).get(0), fewer)));
         var output = namespace.run(folder, """
                 mount -t tmpfs none /run
                 ip link add eth0 type veth peer name other
@@ -78,7 +77,7 @@ class RoutesRunTest {
                 .dualStack(dual));
         var shares = new LinkedHashMap<IpFamily, Map<Host, String>>();
         IpFamily.of(cluster).forEach(family -> shares.put(family, PodSubnets.assign(cluster, family, Map.of())));
-        Files.writeString(folder.resolve("routes"), PodRoutes.script(shares));
+        Files.writeString(folder.resolve("routes"), ofFirstMaster(shares));
         var output = new Namespace().run(folder, """
                 mount -t tmpfs none /run
                 ip link add eth0 type veth peer name other
@@ -109,7 +108,7 @@ class RoutesRunTest {
         var program = folder.resolve("routes");
         Files.writeString(
                 program,
-                PodRoutes.script(Map.of(
+                ofFirstMaster(Map.of(
                         IpFamily.of(cluster).get(0),
                         PodSubnets.assign(cluster, IpFamily.of(cluster).get(0), Map.of()))));
         var command = PodRoutes.unit()
@@ -136,5 +135,12 @@ class RoutesRunTest {
                 """.formatted(folder, command));
 
         assertEquals("3 routes, 2 rules\n0 routes, 2 rules\n3 routes, 2 rules\n", output);
+    }
+
+    /** The program as on m1, whose bridge has its configuration in the test's folder. */
+    private String ofFirstMaster(Map<IpFamily, Map<Host, String>> shares) throws IOException {
+        var own = shares.values().stream().map(all -> all.get(Samples.M1)).toList();
+        var bridge = Files.writeString(folder.resolve("bridge"), BridgeCni.conflist(own));
+        return PodRoutes.script(shares).replace(BridgeCni.PATH, bridge.toString());
     }
 }

@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -17,8 +18,10 @@ import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Refuses hosts that are unfit for a cluster, before any host is changed. */
 public final class HostFacts extends NamedStep {
@@ -79,10 +82,9 @@ public final class HostFacts extends NamedStep {
             return unfit.get();
         }
         var identity = seen.text(IDENTITY.path()).strip();
-        for (var other : fleet.answering(fleet.cluster().hosts())) {
-            if (!other.equals(seen.host())
-                    && !identity.isEmpty()
-                    && identity.equals(fleet.seen(other).text(IDENTITY.path()).strip())) {
+        for (var other :
+                identity.isEmpty() ? List.<Host>of() : byIdentity(fleet).getOrDefault(identity, List.of())) {
+            if (!other.equals(seen.host())) {
                 return Decision.refused(
                         name,
                         "the host has the same machine-id as " + other,
@@ -99,6 +101,13 @@ public final class HostFacts extends NamedStep {
                                 + vip.get().address(),
                         "remove .on(name), and kha finds each master's interface; or set an interface that all masters have (see `ip link`)")
                 : space(seen).or(() -> NodeRequirements.refusal(seen, fleet)).orElseGet(Decision::satisfied);
+    }
+
+    private static Map<String, List<Host>> byIdentity(Fleet fleet) {
+        return FleetCache.forRun(
+                fleet, IDENTITY, () -> fleet.answering(fleet.cluster().hosts()).stream()
+                        .collect(Collectors.groupingBy(
+                                host -> fleet.seen(host).text(IDENTITY.path()).strip())));
     }
 
     /** Whether the host has the VIP's interface; true if this cannot be checked without ip(8). */

@@ -130,7 +130,7 @@ public final class BridgeNetwork extends NamedStep {
         if (!wanted(cluster)) {
             return Decision.satisfied();
         }
-        var table = FleetCache.get(fleet, Table.class, () -> Table.of(fleet));
+        var table = FleetCache.forRun(fleet, Table.class, () -> Table.of(fleet));
         var shares = table.shares();
         var own = new ArrayList<String>();
         for (var family : shares.keySet()) {

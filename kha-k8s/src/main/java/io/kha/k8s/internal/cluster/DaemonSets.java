@@ -36,8 +36,9 @@ final class DaemonSets {
     static void everywhere(
             String name, Doc daemonSet, Pods pods, List<Host> nodes, String remedy, ApiCheck.Findings findings) {
         var rolling = rolling(daemonSet);
+        var served = pods.onlyReady().nodes();
         for (var node : nodes) {
-            if (pods.on(node.name()).anyReady()) {
+            if (served.contains(node.name())) {
                 continue;
             }
             if (rolling) {

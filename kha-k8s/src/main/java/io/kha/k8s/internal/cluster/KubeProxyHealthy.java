@@ -59,13 +59,13 @@ final class KubeProxyHealthy extends ApiCheck {
             findings.warning("", "kube-proxy may run with an older configuration", "apply the cluster");
         }
         var pods = Pods.of(api).labelled("k8s-app", "kube-proxy");
+        var having = pods.nodes();
         DaemonSets.everywhere(
                 "kube-proxy",
                 daemonSet.get(),
                 pods,
                 NodesAsDefined.withPods(api, fleet).stream()
-                        .filter(node -> !DaemonSets.isRestricted(daemonSet.get())
-                                || !pods.on(node.name()).all().isEmpty())
+                        .filter(node -> !DaemonSets.isRestricted(daemonSet.get()) || having.contains(node.name()))
                         .toList(),
                 "kubectl -n kube-system describe pod -l k8s-app=kube-proxy",
                 findings);

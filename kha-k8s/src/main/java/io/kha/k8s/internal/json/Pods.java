@@ -4,6 +4,7 @@ import io.kha.step.Seen;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Some pods. */
 public record Pods(List<Doc> all) {
@@ -26,6 +27,16 @@ public record Pods(List<Doc> all) {
         return new Pods(all.stream()
                 .filter(p -> p.text("spec", "nodeName").equals(node))
                 .toList());
+    }
+
+    /** The pods that are ready. */
+    public Pods onlyReady() {
+        return new Pods(all.stream().filter(Pods::ready).toList());
+    }
+
+    /** The names of the nodes that have these pods. */
+    public Set<String> nodes() {
+        return all.stream().map(pod -> pod.text("spec", "nodeName")).collect(Collectors.toSet());
     }
 
     /** The pods that neither have ended nor are being deleted. */
