@@ -6,6 +6,7 @@ import io.kha.internal.model.HardenedSettings;
 import io.kha.internal.model.MutableDraft;
 import io.kha.internal.model.Shown;
 import io.kha.internal.model.Validation;
+import io.kha.internal.util.IndexedList;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;
@@ -44,8 +45,8 @@ public final class Cluster {
         this.version = draft.version().orElseThrow();
         this.runtime = draft.effectiveRuntime().orElseThrow();
         this.etcdMembers = draft.etcdMembers();
-        this.hosts = draft.hosts();
-        this.workers = draft.workers();
+        this.hosts = new IndexedList<>(draft.hosts()); // steps ask for each host whether it is among them
+        this.workers = new IndexedList<>(draft.workers());
         this.nodes = NodeSettings.byHost(draft);
         this.kubeadm = HardenedSettings.kubeadm(draft);
         this.warnings = warnings;

@@ -108,7 +108,8 @@ public final class Plan {
     /**
      * Returns this plan as a JSON document, for review and to be applied later. The document contains every operation, the digest of every
      * file, and the reason where content is not known yet ({@link PlannedOp}, {@link PlannedStep}). It contains none of kha's secrets. For
-     * an edited file it quotes the changed lines and those around them, as they were on the host. Equal plans give equal text.
+     * an edited file it quotes the changed lines and those around them, as they were on the host. A long diff that is nearly
+     * the same on several hosts is written once. Equal plans give equal text.
      */
     public String toJson() {
         return new PlanDocument(
@@ -230,7 +231,8 @@ public final class Plan {
 
     /**
      * Returns the changes as text for review. The text contains none of kha's secrets and no control characters. Steps that do the same on
-     * several hosts appear once, marked with {@code -} if they destroy something and with {@code ~} otherwise. Equal plans give equal text.
+     * several hosts appear once, marked with {@code -} if they destroy something and with {@code ~} otherwise. Where many hosts
+     * differ in a few lines, only the first is shown whole. Equal plans give equal text.
      */
     public String diff() {
         var text = new StringBuilder(this + "\n");

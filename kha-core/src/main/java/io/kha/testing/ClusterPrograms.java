@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 
 /** The programs that clusters are made with. */
 final class ClusterPrograms {
-    private static final Pattern ROUTE = Pattern.compile("(?m)^(?:\\S+ )?route replace (\\S+) via (\\S+)");
 
     private static final Pattern FULL = Pattern.compile("Active Alarm\\(s\\):( NOSPACE)+ *$");
 
@@ -34,11 +33,11 @@ final class ClusterPrograms {
                     ? fleet.runProgram(host, command, input)
                     : Program.failed(127, "env: '" + command.get(0) + "': No such file or directory\n");
         });
-        fleet.programWhenInstalled("kha-pod-routes", ClusterPrograms::podRoutes);
+        fleet.programWhenInstalled("kha-pod-routes", RoutesScript::run);
         fleet.daemon("kha-pod-routes", new Daemon() {
             @Override
             public void started(SimulatedHost host, Launch launch) {
-                podRoutes(host, launch.argv(), new byte[0]);
+                RoutesScript.run(host, launch.argv(), new byte[0]);
             }
 
             @Override
@@ -146,28 +145,6 @@ final class ClusterPrograms {
                 : fleet.runProgram(host, inside, input);
     }
 
-    /** kha's own script: sets the routes that are written in it and takes away all others. */
-    private static CommandAnswer podRoutes(SimulatedHost host, List<String> argv, byte[] input) {
-        host.parts().routes.clear();
-        var answer = Program.ok("");
-        var bridge = host.text("/etc/cni/net.d/10-kha.conflist");
-        if (bridge.isEmpty()) {
-            return Program.failed(2, "grep: /etc/cni/net.d/10-kha.conflist: No such file or directory\n");
-        }
-        for (var route : ROUTE.matcher(host.text(argv.get(0))).results().toList()) {
-            if (bridge.contains('"' + route.group(1) + '"')) {
-                continue;
-            }
-            if (host.addresses().stream()
-                    .anyMatch(own -> own.contains(":") == route.group(2).contains(":"))) {
-                host.parts().routes.put(route.group(1), route.group(2));
-            } else {
-                answer = Program.failed(1, "RTNETLINK answers: No route to host\n");
-            }
-        }
-        return answer;
-    }
-
     /** Knows the wait for keepalived's check, the search for closed ports, and connecting to an address and port. */
     private static CommandAnswer bash(SimulatedFleet fleet, SimulatedHost host, List<String> argv) {
         if (argv.size() == 2) {
@@ -240,11 +217,7 @@ final class ClusterPrograms {
             return Program.ok(""); // no router advertises
         }
         if (argv.size() > 3 && argv.subList(2, 4).equals(List.of("route", "show"))) {
-            var six = argv.get(1).equals("-6");
-            return Program.ok(host.parts().routes.entrySet().stream()
-                    .filter(r -> r.getKey().contains(":") == six)
-                    .map(r -> r.getKey() + " via " + r.getValue() + " dev " + device + " \n")
-                    .collect(Collectors.joining()));
+            return Program.ok(host.parts().routes.getOrDefault(argv.get(1), ""));
         }
         if (argv.subList(1, argv.size() - 1).equals(List.of("link", "delete"))) {
             host.delete("/sys/class/net/" + argv.get(argv.size() - 1));

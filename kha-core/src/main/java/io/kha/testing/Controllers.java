@@ -29,14 +29,12 @@ final class Controllers {
     private final SimulatedFleet fleet;
     private final ApiObjects objects;
     private final Leases leases;
-    private final Map<String, SimulatedHost> hosts = new HashMap<>();
     private final Map<String, Boolean> living = new HashMap<>(); // an instance serves one request
 
     Controllers(SimulatedFleet fleet, ApiObjects objects) {
         this.fleet = fleet;
         this.objects = objects;
         this.leases = new Leases(fleet, objects);
-        fleet.hosts().forEach(host -> hosts.put(host.name(), host));
     }
 
     void run() {
@@ -87,7 +85,7 @@ final class Controllers {
     }
 
     private boolean alive(String node) {
-        return living.computeIfAbsent(node, name -> Stream.ofNullable(hosts.get(name))
+        return living.computeIfAbsent(node, name -> fleet.find(name).stream()
                 .anyMatch(h -> h.reachable()
                         && !fleet.world().apis.isElsewhere(h, objects)
                         && !NodeProxies.cutOff(h)

@@ -9,6 +9,7 @@ import io.kha.transport.FileState.Kind;
 import io.kha.transport.Read;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +77,7 @@ final class Files {
     private final TreeMap<String, Node> nodes = new TreeMap<>();
     private final Set<String> users = new TreeSet<>(Set.of("root", "daemon", "nobody", "www-data", "adm", "nogroup"));
     private final Changes changes;
+    private final Map<String, Node> written;
     private final Map<String, Optional<Node>> before = new TreeMap<>();
     private boolean buffered;
     private boolean full;
@@ -84,7 +86,9 @@ final class Files {
 
     private long unitChanges;
 
-    Files(Changes changes) {
+    /** @param written the file that was last written at each path on any host of the fleet; hosts share equal ones */
+    Files(Changes changes, Map<String, Node> written) {
+        this.written = written;
         this.changes = changes;
         for (var path :
                 List.of("/", "/etc", "/run", "/tmp", "/usr", "/usr/bin", "/usr/local/bin", "/var", "/var/lib")) {
@@ -187,21 +191,31 @@ final class Files {
     }
 
     void write(String path, String mode, String owner, byte[] bytes) {
+        var node = written.get(path);
+        if (node == null || !node.mode.equals(mode) || !node.owner.equals(owner) || !Arrays.equals(node.bytes, bytes)) {
+            node = new Node(Kind.FILE, mode, owner, bytes.clone());
+            written.put(path, node);
+        }
+        write(path, node);
+    }
+
+    private void write(String path, Node node) {
         requireSpace(path);
-        requireOwner(owner);
+        requireOwner(node.owner());
         var old = node(path);
         if (old != null && old.kind() == Kind.DIRECTORY) {
             throw new OpFailure(1, path + ": Is a directory");
         }
         parents(path);
         changes.mark();
-        put(path, new Node(Kind.FILE, mode, owner, bytes.clone()));
+        put(path, node);
     }
 
     /** Writes a file that says less than the one it stands for, and has the digest of that one. */
     void write(String path, String mode, String owner, byte[] bytes, String digest) {
-        write(path, mode, owner, bytes);
-        Objects.requireNonNull(node(path)).digest = digest;
+        var node = new Node(Kind.FILE, mode, owner, bytes.clone());
+        node.digest = digest;
+        write(path, node);
     }
 
     void link(String path, String target) {

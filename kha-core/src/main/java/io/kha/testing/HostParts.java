@@ -23,7 +23,7 @@ final class HostParts {
     /** Addresses of its interface beside the host's own. */
     final List<String> addresses = new ArrayList<>();
 
-    /** Routes that programs have set: network to next hop. */
+    /** Routes that programs have set, as ip(8) shows them with -4 and with -6. */
     final Map<String, String> routes = new TreeMap<>();
 
     final HostLease lease = new HostLease();
@@ -69,10 +69,10 @@ final class HostParts {
 
     int boots;
 
-    HostParts(SimulatedHost host, Repository repository, Changes ofFleet) {
+    HostParts(SimulatedHost host, Repository repository, Changes ofFleet, Map<String, Files.Node> written) {
         var changes = new Changes(ofFleet);
         programs = changes.new Memo<>();
-        files = new Files(changes);
+        files = new Files(changes, written);
         kernel = new Kernel(host.name(), files);
         kubelet = ofFleet.new Memo<>();
         validity = new Validity(host);

@@ -52,9 +52,10 @@ public final class SimulatedFleet implements Transport {
 
     private SimulatedFleet(List<Host> hosts, Iterator<String> free, String networkInterface) {
         this.networkInterface = networkInterface;
+        var written = new HashMap<String, Files.Node>();
         for (var host : hosts) {
             var simulated = new SimulatedHost(
-                    this, host, Ip.isDnsName(host.address()) ? free.next() : host.address(), repository, changes);
+                    this, host, Ip.isDnsName(host.address()) ? free.next() : host.address(), repository, changes, written);
             this.hosts.put(host.name(), simulated);
             addresses.putIfAbsent(host.address(), simulated);
             addresses.putIfAbsent(simulated.address(), simulated);
@@ -360,6 +361,10 @@ public final class SimulatedFleet implements Transport {
     void changed() {
         changes.mark();
         lock.notifyAll();
+    }
+
+    Optional<SimulatedHost> find(String name) {
+        return Optional.ofNullable(hosts.get(name));
     }
 
     Object lock() {

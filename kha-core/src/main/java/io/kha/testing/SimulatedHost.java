@@ -27,11 +27,11 @@ public final class SimulatedHost {
     private final HostParts parts;
     private volatile String address;
 
-    SimulatedHost(SimulatedFleet fleet, Host host, String address, Repository repository, Changes changes) {
+    SimulatedHost(SimulatedFleet fleet, Host host, String address, Repository repository, Changes changes, Map<String, Files.Node> written) {
         this.fleet = fleet;
         this.host = host;
         this.address = address;
-        this.parts = new HostParts(this, repository, changes);
+        this.parts = new HostParts(this, repository, changes, written);
     }
 
     /** Its name. */

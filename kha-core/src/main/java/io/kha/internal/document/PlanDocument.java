@@ -58,6 +58,7 @@ public record PlanDocument(
     static final String REMEDY = ": save it again with Plan.toJson";
     private static final String MORE_HEAP =
             ": check that it is the right file, or give the program more heap with -Xmx";
+    static final String TOO_LARGE = "the plan cannot be read: it needs more memory than this program has" + MORE_HEAP;
     private static final ObjectMapper JSON = JsonMapper.builder()
             .enable(SerializationFeature.INDENT_OUTPUT)
             .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -140,8 +141,7 @@ public record PlanDocument(
                         "the text is not a saved plan, but " + (text.isBlank() ? "empty" : "a web page") + REMEDY);
             }
             if (!JsonSize.fits(text, Runtime.getRuntime().maxMemory())) {
-                throw new KhaException(
-                        "the plan cannot be read: it needs more memory than this program has" + MORE_HEAP);
+                throw new KhaException(TOO_LARGE);
             }
             var tree = JSON.readTree(text);
             var format = tree.path("format");
@@ -172,7 +172,7 @@ public record PlanDocument(
             }
             return document.format == 1
                     ? document.withSteps(StepLosses::inferred)
-                    : document.with(SimilarSteps.whole(document.steps));
+                    : document.with(SimilarSteps.whole(document.steps, Runtime.getRuntime().maxMemory() / 16));
         } catch (JsonProcessingException e) {
             var at = e.getLocation();
             throw new KhaException(

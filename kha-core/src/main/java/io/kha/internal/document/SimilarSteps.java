@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Says the diff of a step by the few lines in which it differs from that of an earlier host. */
-public final class SimilarSteps {
-    /** A saved plan repeats shorter diffs, so that programs find each whole. Longer ones are lists of all hosts. */
-    private static final int LONG = 200;
+final class SimilarSteps {
+    /** A saved plan repeats diffs of up to so many characters, so that programs find each whole. Longer ones list all hosts. */
+    private static final int LONG = 16_384;
 
     private static final Pattern AS = Pattern.compile("as on (\\S+), except:");
     private static final Pattern LINE = Pattern.compile("line (\\d{1,9}): (.*)", Pattern.DOTALL);
@@ -22,7 +22,7 @@ public final class SimilarSteps {
     private SimilarSteps() {}
 
     /** The positions at which two diffs differ; empty unless they are equally long, and agree in three lines of four. */
-    public static Optional<List<Integer>> differences(List<String> first, List<String> other) {
+    static Optional<List<Integer>> differences(List<String> first, List<String> other) {
         if (first.size() != other.size()) {
             return Optional.empty();
         }
@@ -38,7 +38,7 @@ public final class SimilarSteps {
         var firsts = new HashMap<List<Object>, PlannedStep>();
         var all = new ArrayList<PlannedStep>();
         for (var step : steps) {
-            var first = step.diff().size() > LONG
+            var first = step.diff().stream().mapToLong(String::length).sum() > LONG
                     ? firsts.putIfAbsent(List.of(step.id(), step.diff().size()), step)
                     : null;
             all.add(first == null ? step : shortened(step, first));
@@ -57,12 +57,21 @@ public final class SimilarSteps {
                 .orElse(step);
     }
 
-    /** Undoes {@link #shortened}. */
-    static List<PlannedStep> whole(List<PlannedStep> steps) {
+    /**
+     * Undoes {@link #shortened}.
+     *
+     * @param most how many lines the heap has room for
+     */
+    static List<PlannedStep> whole(List<PlannedStep> steps, long most) {
+        long lines = 0;
         var diffs = new HashMap<List<String>, List<String>>();
         var all = new ArrayList<PlannedStep>();
         for (var step : steps) {
             var whole = whole(step, diffs);
+            lines += whole.diff().size();
+            if (lines > most) {
+                throw new KhaException(PlanDocument.TOO_LARGE);
+            }
             diffs.put(List.of(step.id(), step.host()), whole.diff());
             all.add(whole);
         }

@@ -10,33 +10,38 @@ import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Shows operations as the lines of a diff. */
 final class DiffText {
-    private DiffText() {}
+    /** Many hosts get the same change of a file. Its lines are computed once, and shared by their steps. */
+    private final Map<Edit, List<String>> shown = new HashMap<>();
+
+    private record Edit(String before, String after, boolean ours) {}
 
     /**
      * Returns the lines.
      *
      * @param before returns the current answer to a read, or null
      */
-    static List<String> of(List<Op> ops, Function<Read<?>, @Nullable Object> before) {
+    List<String> of(List<Op> ops, Function<Read<?>, @Nullable Object> before) {
         var lines = new ArrayList<String>();
         for (var op : ops) {
             if (op instanceof Op.WriteFile w) {
                 lines.add(op.describe() + note(w.content()));
                 if (w.content() instanceof Content.Text t) {
                     var was = before.apply(Read.text(w.path()));
-                    text(
-                                    was instanceof FileState f && f.text() != null ? f.text() : "",
-                                    t.text(),
-                                    w.path().startsWith("/var/lib/kha/"))
-                            .forEach(line -> lines.add(Logins.masked(line)));
+                    var edit = new Edit(
+                            was instanceof FileState f && f.text() != null ? f.text() : "",
+                            t.text(),
+                            w.path().startsWith("/var/lib/kha/"));
+                    lines.addAll(shown.computeIfAbsent(edit, DiffText::masked));
                 }
             } else if (op instanceof Op.LoadImages l) {
                 lines.add(op.describe() + note(l.archive()));
@@ -64,6 +69,10 @@ final class DiffText {
                     local.sha256().substring(0, 12));
         }
         return "";
+    }
+
+    private static List<String> masked(Edit edit) {
+        return text(edit.before(), edit.after(), edit.ours()).stream().map(Logins::masked).toList();
     }
 
     private static List<String> text(String before, String after, boolean ours) {

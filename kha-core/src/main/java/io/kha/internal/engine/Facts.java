@@ -9,6 +9,7 @@ import io.kha.transport.Read;
 import io.kha.transport.TransportException;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** The hosts' answers to reads. Used only on the thread that runs the plan. */
 final class Facts {
     private static final Object NONE = new Object(); // asked, and no answer
+    private static final int LONG = 4096;
 
     /** The time when a host was asked and the time when its answer arrived, by this machine's clock. */
     record Span(Instant asked, Instant answered) {}
@@ -41,6 +43,7 @@ final class Facts {
     }
 
     private final Map<Host, OfHost> hosts = new LinkedHashMap<>();
+    private final Map<String, FileState> longFiles = new HashMap<>();
     private final ReadErrors readErrors = new ReadErrors();
     private final Supplier<Instant> clock;
     private final Redactor redactor;
@@ -76,8 +79,15 @@ final class Facts {
         facts.silent = null;
         for (var read : asked) {
             var answer = answers.get(read);
-            facts.answers.put(read, new Answer(answer == null ? NONE : answer, span));
+            facts.answers.put(read, new Answer(answer == null ? NONE : shared(answer), span));
         }
+    }
+
+    /** Keeps a long file once, however many hosts have it: a list of all hosts would otherwise take their square. */
+    private Object shared(Object answer) {
+        return answer instanceof FileState file && file.text() != null && file.size() > LONG
+                ? longFiles.merge(file.sha256(), file, (first, later) -> first.equals(later) ? first : later)
+                : answer;
     }
 
     /** Forgets the answers of a host, so that they are read again. */

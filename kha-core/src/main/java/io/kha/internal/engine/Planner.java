@@ -43,6 +43,7 @@ final class Planner {
     private final Map<String, List<Op>> ops = new HashMap<>();
     private final Set<Problem> problems = new LinkedHashSet<>();
     private final List<Problem> closed = new ArrayList<>();
+    private final DiffText diffs = new DiffText();
     private final UnansweredReads unanswered = new UnansweredReads();
     private final Map<Graph.Node, UnknownRead> asking = new LinkedHashMap<>();
 
@@ -248,7 +249,7 @@ final class Planner {
         } else if (decision instanceof Decision.Change c) {
             PlacementCheck.in(node, c.ops()).ifPresent(problems::add);
             ungated(node).ifPresent(problems::add);
-            var diff = DiffText.of(c.ops(), read -> {
+            var diff = diffs.of(c.ops(), read -> {
                 var planned = overlay.get(node.host(), read);
                 return planned != null ? planned : facts.find(node.host(), read);
             });

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -25,8 +26,10 @@ final class PortCheck implements Check {
     public void check(Draft draft, Findings findings) {
         Map<Clash, List<String>> clashes = new LinkedHashMap<>();
         Map<Clash, String> settings = new HashMap<>();
+        var workers = Set.copyOf(draft.workers());
+        var members = draft.etcdMembers();
         for (Host host : draft.hosts()) {
-            listeners(host, draft).forEach((port, listeners) -> {
+            listeners(host, workers, members, draft).forEach((port, listeners) -> {
                 if (listeners.size() > 1) {
                     var clash = new Clash(
                             port, listeners.stream().map(Listener::program).collect(Collectors.joining(" and ")));
@@ -45,7 +48,7 @@ final class PortCheck implements Check {
                 "give each program its own port"));
     }
 
-    private static Map<Integer, List<Listener>> listeners(Host host, Draft draft) {
+    private static Map<Integer, List<Listener>> listeners(Host host, Set<Host> workers, List<Host> members, Draft draft) {
         var at = new TreeMap<Integer, List<Listener>>();
         boolean master = draft.masters().contains(host);
         listen(at, host.port(), "sshd", 22, master ? "masters" : "workers");
@@ -61,7 +64,7 @@ final class PortCheck implements Check {
                 });
             }
         }
-        if (master || draft.workers().contains(host)) {
+        if (master || workers.contains(host)) {
             if (draft.endpoint() instanceof NodeProxy proxy) {
                 listen(at, proxy.port(), "nginx", 8443, "endpoint.nodeProxy");
             }
@@ -70,7 +73,7 @@ final class PortCheck implements Check {
             listen(at, 10250, "kubelet");
             listen(at, 10256, "kube-proxy's health");
         }
-        if (draft.etcdMembers().contains(host)) {
+        if (members.contains(host)) {
             listen(at, draft.etcd().clientPort(), "etcd's clients", 2379, "etcd.clientPort");
             listen(at, draft.etcd().peerPort(), "etcd's peers", 2380, "etcd.peerPort");
         }

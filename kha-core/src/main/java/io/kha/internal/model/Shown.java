@@ -1,7 +1,6 @@
 package io.kha.internal.model;
 
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /** Prepares values for messages: in quotes, with control characters escaped, and long ones cut. */
 public final class Shown {
@@ -55,8 +54,17 @@ public final class Shown {
         return escaped(value, "\n\t");
     }
 
+    private static boolean isPlain(String value) {
+        for (int i = 0; i < value.length(); i++) {
+            if (value.charAt(i) < ' ' || value.charAt(i) >= 0x7f) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     private static String escaped(String value, String kept) {
-        if (IntStream.range(0, value.length()).allMatch(i -> value.charAt(i) >= ' ' && value.charAt(i) < 0x7f)) {
+        if (isPlain(value)) {
             return value; // the usual case
         }
         var out = new StringBuilder();

@@ -19,7 +19,7 @@ public interface FleetCache {
                 : value.get();
     }
 
-    /** The same for a value that no step of an apply changes. Each host's steps would otherwise compute it from all hosts. */
+    /** The same for a value that no step of an apply changes, unless it changes the key too. Each host's steps would otherwise compute it from all hosts. */
     @SuppressWarnings("unchecked")
     static <T> T forRun(Fleet fleet, Object key, Supplier<T> value) {
         return fleet instanceof FleetCache cached

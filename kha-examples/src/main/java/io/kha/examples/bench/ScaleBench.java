@@ -1,167 +1,147 @@
 package io.kha.examples.bench;
 
 import io.kha.Cluster;
-import io.kha.Cni;
-import io.kha.Endpoint;
+import io.kha.Definition;
+import io.kha.Host;
 import io.kha.Hosts;
 import io.kha.Kha;
-import io.kha.Programs;
-import io.kha.step.Decision;
-import io.kha.step.Fleet;
-import io.kha.step.Placement;
-import io.kha.step.Recipe;
-import io.kha.step.Scope;
-import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.testing.SimulatedFleet;
-import io.kha.transport.Content;
-import io.kha.transport.Op;
-import io.kha.transport.Read;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
-import java.util.function.ToLongFunction;
-import java.util.stream.IntStream;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
- * What the engine costs on many hosts: 60 steps on each, on hosts in memory that answer at once. For a number of hosts it prints the CPU
- * time of the whole process, garbage collection and the hosts in memory included, for each host in a first plan, its apply, the same
- * applied again, which finds all done, and the plan that finds nothing to do: the mean of some turns. Beside it the memory that is in use after the apply, plan and hosts
- * included, and the most threads at once.
+ * What the standard recipe costs with few and with many workers, on hosts in memory that answer at once. Times are the CPU time of the
+ * whole process, with garbage collection and the simulation. The few are measured last, when the JVM is at its quickest.
  */
 final class ScaleBench {
-    static final int STEPS = 60;
-    private static final long MIN_CPU =
-            3_000_000_000L; // what all turns together take at least: the clock of a process is coarse
+    private static final int WARM_TURNS = 3;
+    private static final int TURNS = 3;
+
+    /** The clock of a process is coarse, so a definition is read until so many hosts were. */
+    private static final int HOSTS_READ = 20_000;
+
+    private enum Figure {
+        READ("reading the definition, ms"),
+        PLAN("plan, ms"),
+        APPLY("apply, ms"),
+        NO_OP("plan with nothing to do, ms"),
+        DIFF("diff(), kB"),
+        JSON("toJson(), kB"),
+        HEAP("heap after the apply, MiB"),
+        ADDED("one more worker: plan and apply, ms"),
+        WRITTEN("one more worker: other workers changed");
+
+        private final String label;
+
+        Figure(String label) {
+            this.label = label;
+        }
+    }
+
+    private final Map<Figure, Double> figures = new EnumMap<>(Figure.class);
 
     private ScaleBench() {}
 
-    /** A file with its text. */
-    private record File(int number) implements Step {
-        @Override
-        public String id() {
-            return "file/" + number;
-        }
-
-        @Override
-        public String title() {
-            return "file " + number + " is there";
-        }
-
-        private String path() {
-            return "/etc/bench/" + number;
-        }
-
-        @Override
-        public List<Read<?>> reads(Scope scope) {
-            return List.of(Read.text(path()));
-        }
-
-        @Override
-        public Decision decide(Seen seen, Fleet fleet) {
-            var text = "file " + number + " of " + seen.host().name() + "\n";
-            return seen.text(path()).equals(text)
-                    ? Decision.satisfied()
-                    : Decision.change("absent", new Op.WriteFile(path(), "0644", "root:root", Content.of(text)));
-        }
-    }
-
-    /** What one turn took, in nanoseconds of CPU, what was in use in bytes, and how many threads of kha there were. */
-    private record Turn(long plan, long apply, long again, long noOp, long memory, long threads) {
-        long all() {
-            return plan + apply + again + noOp;
-        }
-    }
-
+    /** NETWORK FEW MANY */
     public static void main(String[] args) {
-        int hosts = Integer.parseInt(args[0]);
-        int least = Integer.parseInt(args[1]);
-        var cold = turn(hosts);
-        for (long spent = 0; spent < MIN_CPU; ) { // classes are loaded and hot paths compiled before anything counts
-            spent += turn(Math.min(hosts, 1000)).all();
+        var network = args[0];
+        int few = Integer.parseInt(args[1]);
+        int many = Integer.parseInt(args[2]);
+        turns(network, few, WARM_TURNS);
+        var large = turns(network, many, 1);
+        var small = turns(network, few, TURNS);
+        System.out.printf("%-40s %10d %10d %7s%n", network + ", workers", few, many, "ratio");
+        for (var figure : Figure.values()) {
+            double first = mean(small, figure);
+            double second = mean(large, figure);
+            var ratio = first == 0 ? "" : "%.1f".formatted(second / first);
+            System.out.printf("  %-38s %10.0f %10.0f %7s%n", figure.label, first, second, ratio);
         }
-        var turns = new ArrayList<Turn>();
-        for (long spent = 0; spent < MIN_CPU || turns.size() < least; ) {
-            turns.add(turn(hosts));
-            spent += turns.get(turns.size() - 1).all();
+    }
+
+    /** Three masters behind a VIP, and workers that are listed one by one. */
+    static String definition(String network, int workers) {
+        return """
+                name: bench
+                kubernetes: 1.36.2
+                masters: [10.0.0.1, 10.0.0.2, 10.0.0.3]
+                endpoint: {vip: 10.0.0.10}
+                network: {%s: 100.64.0.0/10}
+                programs: {apt: {uri: "https://packages.example.org/k8s"}}
+                workers:
+                """.formatted(network)
+                + Hosts.range("10.0.1.1", workers).stream()
+                        .map(host -> "- " + host.address() + "\n")
+                        .collect(Collectors.joining());
+    }
+
+    /** The workers of a cluster on which something was executed since the fleet's log was cleared. */
+    static List<Host> changed(SimulatedFleet fleet, Cluster cluster) {
+        var names = fleet.log().stream().map(executed -> executed.host()).collect(Collectors.toSet());
+        return cluster.workers().stream().filter(host -> names.contains(host.name())).toList();
+    }
+
+    private static List<ScaleBench> turns(String network, int workers, int count) {
+        var turns = new ArrayList<ScaleBench>();
+        while (turns.size() < count) {
+            var turn = new ScaleBench();
+            turn.run(network, workers);
+            turns.add(turn);
         }
-        System.out.printf(
-                "%6d  %5d  %10.0f %10.0f %10.0f %10.0f  %12.2f  %10.0f  %7d%n",
-                hosts,
-                turns.size(),
-                each(turns, Turn::plan, hosts),
-                each(turns, Turn::apply, hosts),
-                each(turns, Turn::again, hosts),
-                each(turns, Turn::noOp, hosts),
-                cold.plan() / 1e9,
-                turns.stream().mapToLong(Turn::memory).max().orElse(0) / 1048576.0,
-                turns.stream().mapToLong(Turn::threads).max().orElse(0));
+        return turns;
     }
 
-    /** One master, and else workers. */
-    static Cluster cluster(int hosts) {
-        return Cluster.of("bench", c -> c.kubernetes("1.36.2")
-                .masters("10.0.0.1")
-                .workers(Hosts.range("10.1.0.1", hosts - 1))
-                .endpoint(Endpoint.existing("10.0.0.1", 6443))
-                .network(Cni.none("100.64.0.0/10"))
-                .programs(Programs.present()));
+    private static double mean(List<ScaleBench> turns, Figure figure) {
+        return turns.stream().mapToDouble(turn -> turn.figures.getOrDefault(figure, Double.NaN)).average().orElseThrow();
     }
 
-    /** So many steps, called {@code file/0} and so on, on every host. */
-    static Recipe recipe(int steps) {
-        return Recipe.of(IntStream.range(0, steps)
-                .mapToObj(i -> Placement.on(Cluster::hosts, new File(i)))
-                .toList());
-    }
-
-    private static Turn turn(int hosts) {
-        var cluster = cluster(hosts);
-        var recipe = recipe(STEPS);
-        try (var kha = Kha.over(SimulatedFleet.of(cluster), o -> o.recipe(recipe))) {
-            long began = collected();
-            var plan = kha.plan(cluster);
-            long planned = cpu() - began;
-            began = collected();
-            var changes = kha.apply(plan).orThrow().changes();
-            long applied = cpu() - began;
-            began = collected();
-            var heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage();
-            var repeated = kha.apply(plan).orThrow().changes();
-            long repeatedly = cpu() - began;
-            began = collected();
-            var empty = kha.plan(cluster);
-            long done = cpu() - began;
-            if (changes != hosts * STEPS || plan.changes() != changes || repeated != 0 || !empty.isUpToDate()) {
-                throw new IllegalStateException(changes + " changes, then " + repeated + ", then " + empty);
+    private void run(String network, int workers) {
+        var cluster = read(definition(network, workers), Math.max(1, HOSTS_READ / workers));
+        var grown = Definition.parse(definition(network, workers + 1));
+        var fleet = SimulatedFleet.of(grown);
+        try (var kha = Kha.over(fleet)) {
+            build(kha, cluster);
+            var again = timed(Figure.NO_OP, () -> kha.plan(cluster));
+            if (!again.isUpToDate()) {
+                throw new IllegalStateException("the apply has left something to do: " + again);
             }
-            if (empty.executions() != hosts) {
-                throw new IllegalStateException("a plan took " + empty.executions() + " executions");
-            }
-            return new Turn(planned, applied, repeatedly, done, heap.getUsed(), threads());
+            fleet.forget();
+            timed(Figure.ADDED, () -> kha.apply(kha.plan(grown)).orThrow());
+            figures.put(Figure.WRITTEN, (double) changed(fleet, cluster).size());
         }
     }
 
-    /** The mean for each host, in microseconds: the clock is too coarse for a median of small turns. */
-    private static double each(List<Turn> turns, ToLongFunction<Turn> part, int hosts) {
-        return turns.stream().mapToLong(part).average().orElse(0) / 1e3 / hosts;
+    private Cluster read(String definition, int times) {
+        var cluster = timed(Figure.READ, () -> {
+            for (int i = 1; i < times; i++) {
+                Definition.parse(definition);
+            }
+            return Definition.parse(definition);
+        });
+        figures.computeIfPresent(Figure.READ, (figure, all) -> all / times);
+        return cluster;
     }
 
-    /** Threads of kha's own; they stay until it is closed. */
-    private static long threads() {
-        return Thread.getAllStackTraces().keySet().stream()
-                .filter(t -> t.getName().startsWith("kha-"))
-                .count();
-    }
-
-    /** The time at which a part begins; what the one before it left is collected, so that none pays for another. */
-    private static long collected() {
+    private void build(Kha kha, Cluster cluster) {
+        var plan = timed(Figure.PLAN, () -> kha.plan(cluster));
+        figures.put(Figure.DIFF, plan.diff().length() / 1e3);
+        figures.put(Figure.JSON, plan.toJson().length() / 1e3);
+        timed(Figure.APPLY, () -> kha.apply(plan).orThrow());
         System.gc();
-        return cpu();
+        figures.put(Figure.HEAP, ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() / 1048576.0);
     }
 
-    private static long cpu() {
+    private <T> T timed(Figure figure, Supplier<T> work) {
         var system = (com.sun.management.OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
-        return system.getProcessCpuTime();
+        System.gc(); // so that no part pays for the one before it
+        long began = system.getProcessCpuTime();
+        var result = work.get();
+        figures.put(figure, (system.getProcessCpuTime() - began) / 1e6);
+        return result;
     }
 }

@@ -6,11 +6,12 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 
 /**
- * How well waiting overlaps: the steps of {@link ScaleBench} on hosts in memory that are a round trip away. For a plan, its apply, the
+ * How well waiting overlaps: sixty {@link FileSteps} on hosts in memory that are a round trip away. For a plan, its apply, the
  * same applied again and the plan that finds nothing to do it prints the seconds on the wall, and how many times that is of what the
  * round trips alone take when as many hosts as the parallelism are always asked at once.
  */
 final class WaitBench {
+    private static final int STEPS = 60;
     private static final int PARALLELISM = 16;
     private static final int WARM_TURNS = 3;
 
@@ -33,17 +34,17 @@ final class WaitBench {
     }
 
     private static String turn(int hosts, Duration roundTrip) throws Exception {
-        var cluster = ScaleBench.cluster(hosts);
+        var cluster = FileSteps.cluster(hosts);
         var fleet = new Distant(SimulatedFleet.of(cluster), roundTrip);
         try (var kha = Kha.over(
-                fleet, o -> o.recipe(ScaleBench.recipe(ScaleBench.STEPS)).parallelism(PARALLELISM))) {
+                fleet, o -> o.recipe(FileSteps.recipe(STEPS)).parallelism(PARALLELISM))) {
             var bench = new WaitBench(fleet, roundTrip);
             var told = new StringBuilder();
             var plan = bench.timed(told, () -> kha.plan(cluster));
             var done = bench.timed(told, () -> kha.apply(plan).orThrow());
             var again = bench.timed(told, () -> kha.apply(plan).orThrow());
             var empty = bench.timed(told, () -> kha.plan(cluster));
-            if (done.changes() != hosts * ScaleBench.STEPS || again.changes() != 0 || !empty.isUpToDate()) {
+            if (done.changes() != hosts * STEPS || again.changes() != 0 || !empty.isUpToDate()) {
                 throw new IllegalStateException(
                         done.changes() + " changes, then " + again.changes() + ", then " + empty);
             }

@@ -33,8 +33,8 @@ class ManyHostsTest {
     }
 
     private Cost cost(int hosts) {
-        var cluster = ScaleBench.cluster(hosts);
-        var placements = new ArrayList<>(ScaleBench.recipe(20).placements());
+        var cluster = FileSteps.cluster(hosts);
+        var placements = new ArrayList<>(FileSteps.recipe(20).placements());
         placements.set(19, placements.get(19).after("file/10")); // of all hosts
         var recipe = Recipe.of(placements);
         try (var kha = Kha.over(

@@ -16,6 +16,11 @@ public final class Where {
         return Lists.concat(cluster.masters(), cluster.workers());
     }
 
+    /** Whether a host is among the {@link #nodes}. */
+    public static boolean isNode(Cluster cluster, Host host) {
+        return cluster.masters().contains(host) || cluster.workers().contains(host);
+    }
+
     /** The nodes that are there for ordinary pods, whatever taints their pools have. */
     public static List<Host> takingPods(Cluster cluster) {
         return cluster.mastersRunPods() ? nodes(cluster) : cluster.workers();

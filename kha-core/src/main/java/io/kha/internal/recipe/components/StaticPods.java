@@ -163,7 +163,7 @@ public record StaticPods(Cluster cluster) implements Components {
 
     @Override
     public List<String> units(Host host) {
-        return Where.nodes(cluster).contains(host) ? List.of(Names.KUBELET) : List.of();
+        return Where.isNode(cluster, host) ? List.of(Names.KUBELET) : List.of();
     }
 
     @Override

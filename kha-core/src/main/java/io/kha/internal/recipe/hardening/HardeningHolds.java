@@ -50,7 +50,7 @@ public final class HardeningHolds extends NamedCheck {
         var findings = new ArrayList<Finding>();
         for (var host : fleet.answering(hosts(cluster))) {
             var seen = fleet.seen(host);
-            if (Where.nodes(cluster).contains(host) && !Roles.isNode(seen)) {
+            if (Where.isNode(cluster, host) && !Roles.isNode(seen)) {
                 continue; // other checks tell of a node that is missing
             }
             Drift.on(seen, cluster).forEach(drift -> findings.add(warning(host.name(), drift.what(), APPLY)));
@@ -70,7 +70,7 @@ public final class HardeningHolds extends NamedCheck {
     private static List<String> files(Seen seen, Cluster cluster) {
         var host = seen.host();
         var wrong = new ArrayList<String>();
-        if (Where.nodes(cluster).contains(host)
+        if (Where.isNode(cluster, host)
                 && !seen.text(HardenedFiles.DROP_IN).equals(HardenedFiles.dropIn(cluster, host))) {
             wrong.add(HardenedFiles.DROP_IN + " is missing or was changed, so the modes would not outlast an upgrade");
         }

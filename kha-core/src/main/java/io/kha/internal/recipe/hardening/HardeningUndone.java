@@ -35,7 +35,7 @@ public final class HardeningUndone extends NamedStep implements MaintenanceStep 
             return Decision.satisfied();
         }
         var ops = new ArrayList<>(NeededOps.removed(seen, HardenedFiles.DROP_IN));
-        if (Where.nodes(cluster).contains(seen.host())) {
+        if (Where.isNode(cluster, seen.host())) {
             ops.add(new Op.Unit(Names.KUBELET, Op.Unit.Action.RELOAD));
         }
         if (cluster.etcdMembers().contains(seen.host())) {

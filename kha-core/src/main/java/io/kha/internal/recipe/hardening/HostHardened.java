@@ -92,7 +92,7 @@ public final class HostHardened extends NamedStep {
             }
             ops.addAll(account(seen));
         }
-        if (Where.nodes(cluster).contains(host)) {
+        if (Where.isNode(cluster, host)) {
             var dropIn =
                     new ArrayList<>(NeededOps.text(seen, HardenedFiles.DROP_IN, HardenedFiles.dropIn(cluster, host)));
             if (!dropIn.isEmpty() || seen.get(UNFINISHED.read()).exists()) {
@@ -106,7 +106,7 @@ public final class HostHardened extends NamedStep {
             reasons.add("the host is not hardened");
         }
         // On a new host the units do this when they start.
-        if (Where.nodes(cluster).contains(host)
+        if (Where.isNode(cluster, host)
                 ? Roles.isNode(seen)
                 : seen.file(Notes.ETCD_FORMED).exists()) {
             // Amid an upgrade the kubelet's restart is still to come, and the saved plan has to go on as it is.

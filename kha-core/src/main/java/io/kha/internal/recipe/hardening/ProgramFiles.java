@@ -45,7 +45,7 @@ record ProgramFiles(String name, List<String> paths, Map<String, String> defined
                     cluster.etcd().isStacked() ? List.of(Drift.member(cluster).path()) : EtcdUnit.paths(cluster);
             all.add(new ProgramFiles(Benchmark.ETCD, paths, cluster.etcd().extraArgs(), Map.of()));
         }
-        if (Where.nodes(cluster).contains(host)) {
+        if (Where.isNode(cluster, host)) {
             var flags = units ? UnitFiles.flagFile(UnitProgram.KUBELET, cluster) : "/var/lib/kubelet/kubeadm-flags.env";
             var node = cluster.node(host);
             all.add(new ProgramFiles(Benchmark.KUBELET, List.of(flags, KUBELET), node.kubeletArgs(), node.kubelet()));

@@ -97,10 +97,10 @@ public final class Firewall extends NamedStep {
      *
      * @param known the addresses that this host has known so far, by the hosts' names
      */
-    static List<Op> distrustFormer(Map<String, String> known, Seen seen, Fleet fleet) {
+    static List<Op> distrustFormer(List<Host> hosts, Map<String, String> known, Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        var former = cluster.hosts().stream()
-                .filter(host -> known.containsKey(host.name()) && fleet.answers(host))
+        var former = fleet.answering(hosts).stream()
+                .filter(host -> known.containsKey(host.name()))
                 .flatMap(host -> Stream.of(known.get(host.name())).filter(address -> hasGivenUp(host, address, fleet)))
                 .filter(address -> !cluster.system().isFirewallOff()
                         && seen.unit(FIREWALLD).isActive()

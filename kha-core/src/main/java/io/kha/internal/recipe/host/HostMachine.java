@@ -90,7 +90,7 @@ final class HostMachine {
         var cluster = fleet.cluster();
         if (Release.of(cluster).mixesArchitectures()
                 || cluster.binaries().isPresent()
-                || !Where.nodes(cluster).contains(seen.host())) {
+                || !Where.isNode(cluster, seen.host())) {
             return Optional.empty();
         }
         return fleet.answering(cluster.masters()).stream()
@@ -109,7 +109,7 @@ final class HostMachine {
             return cluster.etcdMembers().contains(host);
         }
         if (name.startsWith(IMAGE)) {
-            return Where.nodes(cluster).contains(host)
+            return Where.isNode(cluster, host)
                     && ImageNames.isNeeded(name.substring(IMAGE.length()), host, cluster);
         }
         return (ImageNames.CONTROL_PLANE.contains(name) || name.equals(Charts.HELM)

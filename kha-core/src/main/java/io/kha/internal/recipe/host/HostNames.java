@@ -67,7 +67,7 @@ public final class HostNames extends NamedStep {
                 ops.addAll(NeededOps.text(seen, Notes.DROPPED_HOSTS, String.join("\n", dropped) + "\n"));
             }
             // First, because only the old file tells which addresses have changed.
-            ops.addAll(Firewall.distrustFormer(HostsFile.byName(now), seen, fleet));
+            ops.addAll(Firewall.distrustFormer(hosts, HostsFile.byName(now), seen, fleet));
             ops.add(NeededOps.written(Names.ETC_HOSTS, "0644", Content.of(wanted)));
         }
         var managed = now.contains(MANAGED);
@@ -86,20 +86,20 @@ public final class HostNames extends NamedStep {
                 ops);
     }
 
-    /** firewalld trusts all hosts, and only this file tells it later which address a host has given up. */
     private static List<Host> listed(Seen seen, Cluster cluster) {
-        var known = new HashSet<>(HostsFile.byName(seen.text(Names.ETC_HOSTS)).keySet());
-        var central = Lists.concat(cluster.masters(), cluster.etcdMembers());
-        if (central.contains(seen.host())
-                || (!cluster.system().isFirewallOff()
-                        && seen.unit(Firewall.FIREWALLD).isActive())) {
+        var central = Where.mastersAndEtcd(cluster);
+        if (central.contains(seen.host())) {
             return cluster.hosts();
         }
-        central.forEach(host -> known.add(host.name()));
-        known.add(seen.host().name());
-        return cluster.hosts().stream()
-                .filter(host -> known.contains(host.name()))
-                .toList();
+        var names = new HashSet<>(HostsFile.byName(seen.text(Names.ETC_HOSTS)).keySet());
+        Lists.with(central, seen.host()).forEach(host -> names.add(host.name()));
+        var few = cluster.hosts().stream().filter(host -> names.contains(host.name())).toList();
+        return few.size() < cluster.hosts().size() && trustsAll(seen, cluster) ? cluster.hosts() : few;
+    }
+
+    /** firewalld is told of all hosts, and only this file shows later which address a host has given up. */
+    private static boolean trustsAll(Seen seen, Cluster cluster) {
+        return !cluster.system().isFirewallOff() && seen.unit(Firewall.FIREWALLD).isActive();
     }
 
     /** The addresses that a master knows from earlier definitions only. */

@@ -42,7 +42,7 @@ final class Leftovers {
     private Leftovers() {}
 
     private static boolean free(Seen seen, Fleet fleet) {
-        return Where.nodes(fleet.cluster()).contains(seen.host())
+        return Where.isNode(fleet.cluster(), seen.host())
                 && !seen.get(Roles.KUBELET).exists();
     }
 

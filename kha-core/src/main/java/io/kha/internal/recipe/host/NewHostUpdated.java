@@ -69,7 +69,7 @@ public final class NewHostUpdated extends NamedStep {
     /** Updates all packages, but not to a container runtime that the cluster's kubelets cannot use. */
     public static List<Op> update(Seen seen, Cluster cluster) {
         var distribution = Distribution.of(seen);
-        var node = Where.nodes(cluster).contains(seen.host());
+        var node = Where.isNode(cluster, seen.host());
         var docker = cluster.runtime().engine() == Engine.DOCKER;
         var stayWith1 = node && !docker && !Release.of(cluster).worksWithContainerd2();
         var ops = new ArrayList<Op>(node && docker ? RuntimeReady.keepOldClients(seen) : List.of());

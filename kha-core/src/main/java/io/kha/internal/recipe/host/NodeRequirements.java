@@ -27,7 +27,7 @@ public final class NodeRequirements {
 
     static Optional<Decision> refusal(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        if (!Where.nodes(cluster).contains(seen.host())
+        if (!Where.isNode(cluster, seen.host())
                 || seen.get(Roles.KUBELET).exists()) { // already a node, whose kubelet runs
             return Optional.empty();
         }

@@ -15,9 +15,7 @@ import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Checks, for the bridge network, that every node has routes to the pods of all others. Other programs on the host can delete routes. */
@@ -42,16 +40,17 @@ public final class BridgeCheck extends NamedCheck {
         if (!BridgeNetwork.wanted(fleet.cluster())) {
             return findings;
         }
-        var shares = new LinkedHashMap<IpFamily, Map<Host, String>>();
-        IpFamily.of(fleet.cluster()).forEach(family -> shares.put(family, BridgeNetwork.known(fleet, family)));
+        var families = IpFamily.of(fleet.cluster()).stream()
+                .map(family -> new NodeRoutes(family, BridgeNetwork.known(fleet, family)))
+                .toList();
         for (var node : fleet.answering(Where.nodes(fleet.cluster()))) {
             var seen = fleet.seen(node);
-            var lost = shares.entrySet().stream()
-                    .flatMap(of -> routes(seen, of.getKey(), of.getValue(), shares.size() > 1).stream())
+            var lost = families.stream()
+                    .flatMap(wanted -> routes(seen, wanted, families.size() > 1).stream())
                     .toList();
             findings.addAll(lost);
             if (lost.isEmpty()
-                    && shares.values().stream().anyMatch(known -> known.containsKey(node))
+                    && families.stream().anyMatch(known -> known.shares().containsKey(node))
                     && !seen.unit(PodRoutes.UNIT).isActive()) {
                 findings.add(warning(
                         node.name(),
@@ -62,7 +61,8 @@ public final class BridgeCheck extends NamedCheck {
         return findings;
     }
 
-    private Optional<Finding> routes(Seen seen, IpFamily family, Map<Host, String> shares, boolean both) {
+    private Optional<Finding> routes(Seen seen, NodeRoutes wanted, boolean both) {
+        var family = wanted.family();
         var read = BridgeNetwork.routes(family);
         var answer = seen.get(read);
         var route = both ? family + " route" : "route";
@@ -70,7 +70,7 @@ public final class BridgeCheck extends NamedCheck {
             return Optional.of(
                     IpFailure.finding(id(), seen.host(), "the host's " + route + "s are unknown", read, answer));
         }
-        return Optional.of(BridgeNetwork.missing(seen, family, shares))
+        return Optional.of(wanted.missing(seen))
                 .filter(missing -> !missing.isEmpty())
                 .map(missing -> error(
                         seen.host().name(),

@@ -27,7 +27,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -38,7 +37,6 @@ import java.util.stream.Collectors;
 public final class BridgeNetwork extends NamedStep {
     private static final Pattern SUBNET = Pattern.compile("\"subnet\"\\s*:\\s*\"([^\"]+)\"");
 
-    private static final Pattern ROUTE = Pattern.compile("(?m)^\\S+ via \\S+");
     /** It starts the program anew for each round, so other routes need no restart. */
     private static final Service KEEPER =
             new Service(PodRoutes.UNIT, Map.of(PodRoutes.UNIT_PATH, PodRoutes.unit()), List.of());
@@ -65,7 +63,7 @@ public final class BridgeNetwork extends NamedStep {
         return Lists.concat(routeReads(scope.cluster()), KEEPER.reads());
     }
 
-    /** The reads for {@link #known} and {@link #missing}. */
+    /** The reads for {@link #known} and {@link NodeRoutes#missing}. */
     static List<Read<?>> routeReads(Cluster cluster) {
         return Lists.concat(
                 List.of(Read.text(BridgeCni.PATH), Read.text(PodRoutes.SCRIPT)),
@@ -99,28 +97,36 @@ public final class BridgeNetwork extends NamedStep {
         return known;
     }
 
-    private static Map<Host, String> shares(Fleet fleet, IpFamily family) {
+    /** @param serving the leaving hosts whose pods serve until they are drained */
+    private static NodeRoutes assigned(Fleet fleet, IpFamily family, List<Host> serving) {
         var known = known(fleet, family);
         var nodes = new ArrayList<>(Where.nodes(fleet.cluster()));
-        for (var host : fleet.cluster().leaving()) { // its pods serve until it is drained
-            if (Leaving.runsPods(host, fleet)) {
-                subnet(fleet.seen(host), family).ifPresent(share -> known.put(host, share));
-                family.address(host).ifPresent(address -> nodes.add(host));
-            }
+        for (var host : serving) {
+            subnet(fleet.seen(host), family).ifPresent(share -> known.put(host, share));
+            family.address(host).ifPresent(address -> nodes.add(host));
         }
         var assigned = PodSubnets.assign(fleet.cluster(), family, known);
         Map<Host, String> shares =
                 new LinkedHashMap<>(); // in the definition's order, whichever nodes had a subnet before
         nodes.stream().filter(assigned::containsKey).forEach(node -> shares.put(node, assigned.get(node)));
-        return shares;
+        return new NodeRoutes(family, shares);
     }
 
-    /** All nodes' subnets in each family, and the program that sets the routes to them. */
-    private record Table(Map<IpFamily, Map<Host, String>> shares, Content script) {
+    /** The routes in each family, and the program that sets them. */
+    private record Table(List<NodeRoutes> families, Content script) {
+        /** Nodes keep their subnets, so in a run the table changes only when a leaving host stops serving. */
         static Table of(Fleet fleet) {
-            var shares = new LinkedHashMap<IpFamily, Map<Host, String>>();
-            IpFamily.of(fleet.cluster()).forEach(family -> shares.put(family, BridgeNetwork.shares(fleet, family)));
-            return new Table(shares, Content.of(PodRoutes.script(shares)));
+            var serving = fleet.cluster().leaving().stream()
+                    .filter(host -> Leaving.runsPods(host, fleet))
+                    .toList();
+            return FleetCache.forRun(fleet, List.of(Table.class, serving), () -> {
+                var families = IpFamily.of(fleet.cluster()).stream()
+                        .map(family -> assigned(fleet, family, serving))
+                        .toList();
+                var shares = new LinkedHashMap<IpFamily, Map<Host, String>>();
+                families.forEach(routes -> shares.put(routes.family(), routes.shares()));
+                return new Table(families, Content.of(PodRoutes.script(shares)));
+            });
         }
     }
 
@@ -130,15 +136,14 @@ public final class BridgeNetwork extends NamedStep {
         if (!wanted(cluster)) {
             return Decision.satisfied();
         }
-        var table = FleetCache.forRun(fleet, Table.class, () -> Table.of(fleet));
-        var shares = table.shares();
+        var table = Table.of(fleet);
         var own = new ArrayList<String>();
-        for (var family : shares.keySet()) {
-            var share = shares.getOrDefault(family, Map.of()).get(seen.host());
+        for (var routes : table.families()) {
+            var share = routes.shares().get(seen.host());
             if (share == null) {
                 return Decision.refused(
                         seen.host().name(),
-                        "the pod network " + family.podSubnet() + " has no free subnet for this host",
+                        "the pod network " + routes.family().podSubnet() + " has no free subnet for this host",
                         "define fewer nodes; existing nodes keep their subnets, also with another .nodePrefix(..)");
             }
             own.add(share);
@@ -149,38 +154,23 @@ public final class BridgeNetwork extends NamedStep {
         ops.addAll(keeper);
         // The unit would set the routes a few seconds later, and would not tell of a failure.
         if (!keeper.isEmpty()
-                || shares.entrySet().stream()
-                        .anyMatch(of -> outdated(seen, of.getKey(), of.getValue(), cluster, !ops.isEmpty())
-                                || !missing(seen, of.getKey(), of.getValue()).isEmpty())) {
+                || table.families().stream()
+                        .anyMatch(routes -> outdated(seen, routes, cluster, !ops.isEmpty())
+                                || !routes.missing(seen).isEmpty())) {
             ops.add(NeededOps.command(
                     List.of(PodRoutes.SCRIPT),
                     Duration.ofMinutes(1),
-                    shares.keySet().stream()
+                    IpFamily.of(cluster).stream()
                             .collect(Collectors.toMap(BridgeNetwork::routes, family -> Op.Unsettled.UNSETTLED))));
         }
         return Decision.of("the bridge or its routes are missing or differ", ops);
     }
 
     /** Whether the kernel may have routes to hosts that have left. */
-    private static boolean outdated(
-            Seen seen, IpFamily family, Map<Host, String> shares, Cluster cluster, boolean rewritten) {
+    private static boolean outdated(Seen seen, NodeRoutes routes, Cluster cluster, boolean rewritten) {
         return cluster.leaving().stream()
-                .filter(host -> !shares.containsKey(host))
-                .flatMap(host -> family.address(host).stream())
-                .anyMatch(address -> rewritten || seen.get(routes(family)).out().contains(" via " + address + " "));
-    }
-
-    /** The nodes to whose subnets the kernel has no route. */
-    static List<Host> missing(Seen seen, IpFamily family, Map<Host, String> shares) {
-        var routes = ROUTE.matcher(seen.get(routes(family)).out())
-                .results()
-                .map(MatchResult::group)
-                .collect(Collectors.toSet());
-        return shares.entrySet().stream()
-                .filter(e -> !e.getKey().equals(seen.host()))
-                .filter(e -> !routes.contains(
-                        e.getValue() + " via " + family.address(e.getKey()).orElseThrow()))
-                .map(Map.Entry::getKey)
-                .toList();
+                .filter(host -> !routes.shares().containsKey(host))
+                .flatMap(host -> routes.family().address(host).stream())
+                .anyMatch(address -> rewritten || seen.get(routes(routes.family())).out().contains(" via " + address + " "));
     }
 }

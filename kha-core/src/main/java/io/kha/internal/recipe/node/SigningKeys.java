@@ -181,7 +181,7 @@ public final class SigningKeys extends NamedCheck {
     }
 
     private static boolean takesKubernetes(Host host, Cluster cluster) {
-        return Artifacts.packages(cluster).isPresent() && Where.nodes(cluster).contains(host);
+        return Artifacts.packages(cluster).isPresent() && Where.isNode(cluster, host);
     }
 
     /** The warnings of a plan. It renews kha's copies on the hosts, so these need none. */

@@ -81,7 +81,7 @@ record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements Mainte
                     foreign.get().where(), foreign.get().what(), foreign.get().remedy());
         }
         if (!Ownership.isOurs(seen.host(), fleet)
-                || (Where.nodes(cluster).contains(seen.host()) && !Roles.isNode(seen))) {
+                || (Where.isNode(cluster, seen.host()) && !Roles.isNode(seen))) {
             return Decision.refused(
                     seen.host().name(),
                     "the host is not part of the cluster yet",

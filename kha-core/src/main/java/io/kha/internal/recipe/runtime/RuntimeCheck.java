@@ -39,7 +39,7 @@ public final class RuntimeCheck {
     private RuntimeCheck() {}
 
     static Optional<Decision> refusal(Seen seen, Fleet fleet) {
-        if (!Where.nodes(fleet.cluster()).contains(seen.host())) {
+        if (!Where.isNode(fleet.cluster(), seen.host())) {
             return Optional.empty(); // no kubelet runs there
         }
         if (fleet.cluster().runtime().engine() == Engine.DOCKER) {
@@ -137,7 +137,7 @@ public final class RuntimeCheck {
 
     /** Refuses to install a containerd that the kubelet could not use. Docker's repository has version 2 as well. */
     static Optional<Decision> tooNewToInstall(Seen seen, Cluster cluster, boolean fromDocker) {
-        return Where.nodes(cluster).contains(seen.host())
+        return Where.isNode(cluster, seen.host())
                         && !Release.of(cluster).worksWithContainerd2()
                         && (fromDocker || Distribution.of(seen).hasContainerd2())
                 ? Optional.of(Decision.refused(

@@ -1,0 +1,50 @@
+package io.kha.testing;
+
+import io.kha.transport.CommandAnswer;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** kha-pod-routes: sets the routes that are written in it, except to the host's own subnets, and takes away all others. */
+final class RoutesScript {
+    private static final String BRIDGE = "/etc/cni/net.d/10-kha.conflist";
+    private static final Pattern SUBNET = Pattern.compile("\"subnet\" *: *\"([^\"]*)\"");
+    private static final String ROUTE = "route replace ";
+
+    private RoutesScript() {}
+
+    static CommandAnswer run(SimulatedHost host, List<String> argv, byte[] input) {
+        var own = SUBNET.matcher(host.text(BRIDGE)).results().map(found -> found.group(1) + " via ").toList();
+        if (own.isEmpty()) {
+            return host.file(BRIDGE).exists()
+                    ? Program.failed(1, "")
+                    : Program.failed(2, "grep: " + BRIDGE + ": No such file or directory\n");
+        }
+        var tables = new TreeMap<String, StringBuilder>();
+        var device = " dev " + host.fleet().networkInterface() + " \n";
+        var script = host.text(argv.get(0));
+        for (int at = script.indexOf(ROUTE); at >= 0; at = script.indexOf(ROUTE, at + 1)) {
+            var route = script.substring(at + ROUTE.length(), script.indexOf(" proto ", at));
+            if (!isOwn(route, own)) {
+                tables.computeIfAbsent(family(route), family -> new StringBuilder()).append(route).append(device);
+            }
+        }
+        boolean unreachable = tables.keySet().retainAll(host.addresses().stream().map(RoutesScript::family).toList());
+        host.parts().routes.clear();
+        tables.forEach((family, table) -> host.parts().routes.put(family, table.toString()));
+        return unreachable ? Program.failed(1, "RTNETLINK answers: No route to host\n") : Program.ok("");
+    }
+
+    private static boolean isOwn(String route, List<String> own) {
+        for (var subnet : own) {
+            if (route.startsWith(subnet)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static String family(String address) {
+        return address.indexOf(':') < 0 ? "-4" : "-6";
+    }
+}
