@@ -14,7 +14,10 @@ final class RoutesScript {
     private RoutesScript() {}
 
     static CommandAnswer run(SimulatedHost host, List<String> argv, byte[] input) {
-        var own = SUBNET.matcher(host.text(BRIDGE)).results().map(found -> found.group(1) + " via ").toList();
+        var own = SUBNET.matcher(host.text(BRIDGE))
+                .results()
+                .map(found -> found.group(1) + " via ")
+                .toList();
         if (own.isEmpty()) {
             return host.file(BRIDGE).exists()
                     ? Program.failed(1, "")
@@ -26,10 +29,13 @@ final class RoutesScript {
         for (int at = script.indexOf(ROUTE); at >= 0; at = script.indexOf(ROUTE, at + 1)) {
             var route = script.substring(at + ROUTE.length(), script.indexOf(" proto ", at));
             if (!isOwn(route, own)) {
-                tables.computeIfAbsent(family(route), family -> new StringBuilder()).append(route).append(device);
+                tables.computeIfAbsent(family(route), family -> new StringBuilder())
+                        .append(route)
+                        .append(device);
             }
         }
-        boolean unreachable = tables.keySet().retainAll(host.addresses().stream().map(RoutesScript::family).toList());
+        boolean unreachable = tables.keySet()
+                .retainAll(host.addresses().stream().map(RoutesScript::family).toList());
         host.parts().routes.clear();
         tables.forEach((family, table) -> host.parts().routes.put(family, table.toString()));
         return unreachable ? Program.failed(1, "RTNETLINK answers: No route to host\n") : Program.ok("");

@@ -55,7 +55,12 @@ public final class SimulatedFleet implements Transport {
         var written = new HashMap<String, Files.Node>();
         for (var host : hosts) {
             var simulated = new SimulatedHost(
-                    this, host, Ip.isDnsName(host.address()) ? free.next() : host.address(), repository, changes, written);
+                    this,
+                    host,
+                    Ip.isDnsName(host.address()) ? free.next() : host.address(),
+                    repository,
+                    changes,
+                    written);
             this.hosts.put(host.name(), simulated);
             addresses.putIfAbsent(host.address(), simulated);
             addresses.putIfAbsent(simulated.address(), simulated);

@@ -27,7 +27,13 @@ public final class SimulatedHost {
     private final HostParts parts;
     private volatile String address;
 
-    SimulatedHost(SimulatedFleet fleet, Host host, String address, Repository repository, Changes changes, Map<String, Files.Node> written) {
+    SimulatedHost(
+            SimulatedFleet fleet,
+            Host host,
+            String address,
+            Repository repository,
+            Changes changes,
+            Map<String, Files.Node> written) {
         this.fleet = fleet;
         this.host = host;
         this.address = address;

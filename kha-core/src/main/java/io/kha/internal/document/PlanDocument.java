@@ -172,7 +172,8 @@ public record PlanDocument(
             }
             return document.format == 1
                     ? document.withSteps(StepLosses::inferred)
-                    : document.with(SimilarSteps.whole(document.steps, Runtime.getRuntime().maxMemory() / 16));
+                    : document.with(SimilarSteps.whole(
+                            document.steps, Runtime.getRuntime().maxMemory() / 16));
         } catch (JsonProcessingException e) {
             var at = e.getLocation();
             throw new KhaException(

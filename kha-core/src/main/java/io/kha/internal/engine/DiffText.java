@@ -72,7 +72,9 @@ final class DiffText {
     }
 
     private static List<String> masked(Edit edit) {
-        return text(edit.before(), edit.after(), edit.ours()).stream().map(Logins::masked).toList();
+        return text(edit.before(), edit.after(), edit.ours()).stream()
+                .map(Logins::masked)
+                .toList();
     }
 
     private static List<String> text(String before, String after, boolean ours) {

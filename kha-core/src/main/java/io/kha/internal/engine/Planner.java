@@ -3,6 +3,7 @@ package io.kha.internal.engine;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Plan;
+import io.kha.PlannedOp;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.model.ReadName;
@@ -11,6 +12,7 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;
 import io.kha.step.UnknownRead;
+import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Instant;
@@ -43,6 +45,7 @@ final class Planner {
     private final Map<String, List<Op>> ops = new HashMap<>();
     private final Set<Problem> problems = new LinkedHashSet<>();
     private final List<Problem> closed = new ArrayList<>();
+    private final Map<Op, PlannedOp> writes = new HashMap<>();
     private final DiffText diffs = new DiffText();
     private final UnansweredReads unanswered = new UnansweredReads();
     private final Map<Graph.Node, UnknownRead> asking = new LinkedHashMap<>();
@@ -258,7 +261,7 @@ final class Planner {
                     node.step().title(),
                     node.host().name(),
                     facts.redactor().masked(c.reason()),
-                    PlannedOps.of(c.ops()),
+                    c.ops().stream().map(this::shown).toList(),
                     open,
                     diff,
                     digests.digest(touched(node.host(), c.ops()))));
@@ -267,6 +270,13 @@ final class Planner {
                 overlay.lay(node.host(), op);
             }
         }
+    }
+
+    /** Many hosts get the same text, whose digest is computed once. */
+    private PlannedOp shown(Op op) {
+        return op instanceof Op.WriteFile write && write.content() instanceof Content.Text
+                ? writes.computeIfAbsent(write, PlannedOps::of)
+                : PlannedOps.of(op);
     }
 
     private Set<Read<?>> touched(Host host, List<Op> ops) {

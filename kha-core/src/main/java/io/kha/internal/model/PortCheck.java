@@ -48,7 +48,8 @@ final class PortCheck implements Check {
                 "give each program its own port"));
     }
 
-    private static Map<Integer, List<Listener>> listeners(Host host, Set<Host> workers, List<Host> members, Draft draft) {
+    private static Map<Integer, List<Listener>> listeners(
+            Host host, Set<Host> workers, List<Host> members, Draft draft) {
         var at = new TreeMap<Integer, List<Listener>>();
         boolean master = draft.masters().contains(host);
         listen(at, host.port(), "sshd", 22, master ? "masters" : "workers");

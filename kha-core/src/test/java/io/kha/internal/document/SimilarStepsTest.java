@@ -71,7 +71,12 @@ class SimilarStepsTest {
 
     @Test
     void aFewHostsAreShownWhole() {
-        assertEquals(5, StepsText.of(named(5, "  + same")).lines().filter(line -> line.endsWith("+ same")).count());
+        assertEquals(
+                5,
+                StepsText.of(named(5, "  + same"))
+                        .lines()
+                        .filter(line -> line.endsWith("+ same"))
+                        .count());
     }
 
     @Test
@@ -121,6 +126,7 @@ class SimilarStepsTest {
         assertEquals(named(10, LONG), SimilarSteps.whole(steps, 40));
         assertEquals(
                 PlanDocument.TOO_LARGE,
-                assertThrows(KhaException.class, () -> SimilarSteps.whole(steps, 39)).getMessage());
+                assertThrows(KhaException.class, () -> SimilarSteps.whole(steps, 39))
+                        .getMessage());
     }
 }

@@ -83,7 +83,9 @@ final class ScaleBench {
     /** The workers of a cluster on which something was executed since the fleet's log was cleared. */
     static List<Host> changed(SimulatedFleet fleet, Cluster cluster) {
         var names = fleet.log().stream().map(executed -> executed.host()).collect(Collectors.toSet());
-        return cluster.workers().stream().filter(host -> names.contains(host.name())).toList();
+        return cluster.workers().stream()
+                .filter(host -> names.contains(host.name()))
+                .toList();
     }
 
     private static List<ScaleBench> turns(String network, int workers, int count) {
@@ -97,7 +99,10 @@ final class ScaleBench {
     }
 
     private static double mean(List<ScaleBench> turns, Figure figure) {
-        return turns.stream().mapToDouble(turn -> turn.figures.getOrDefault(figure, Double.NaN)).average().orElseThrow();
+        return turns.stream()
+                .mapToDouble(turn -> turn.figures.getOrDefault(figure, Double.NaN))
+                .average()
+                .orElseThrow();
     }
 
     private void run(String network, int workers) {
@@ -133,7 +138,9 @@ final class ScaleBench {
         figures.put(Figure.JSON, plan.toJson().length() / 1e3);
         timed(Figure.APPLY, () -> kha.apply(plan).orThrow());
         System.gc();
-        figures.put(Figure.HEAP, ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() / 1048576.0);
+        figures.put(
+                Figure.HEAP,
+                ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() / 1048576.0);
     }
 
     private <T> T timed(Figure figure, Supplier<T> work) {

@@ -36,8 +36,7 @@ final class WaitBench {
     private static String turn(int hosts, Duration roundTrip) throws Exception {
         var cluster = FileSteps.cluster(hosts);
         var fleet = new Distant(SimulatedFleet.of(cluster), roundTrip);
-        try (var kha = Kha.over(
-                fleet, o -> o.recipe(FileSteps.recipe(STEPS)).parallelism(PARALLELISM))) {
+        try (var kha = Kha.over(fleet, o -> o.recipe(FileSteps.recipe(STEPS)).parallelism(PARALLELISM))) {
             var bench = new WaitBench(fleet, roundTrip);
             var told = new StringBuilder();
             var plan = bench.timed(told, () -> kha.plan(cluster));

@@ -3,13 +3,17 @@ package io.kha.examples.bench;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Definition;
 import io.kha.Kha;
 import io.kha.step.Recipe;
 import io.kha.testing.SimulatedFleet;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A host costs the same among many as among few. Counted in bytes that are allocated, which no other load on the machine changes. */
 class ManyHostsTest {
@@ -26,6 +30,54 @@ class ManyHostsTest {
         near(few.plan(), many.plan(), "plan");
         near(few.apply(), many.apply(), "apply");
         near(few.noOp(), many.noOp(), "plan with nothing to do");
+    }
+
+    /** The masters cost the same at each size, so the second and the third size are compared by what they add. */
+    @ParameterizedTest
+    @ValueSource(strings = {"flannel", "bridge"})
+    void a_further_worker_costs_a_plan_the_same_among_many(String network) {
+        planned(network, 1); // what is made once
+        var few = planned(network, 10);
+        var more = planned(network, 30);
+        var many = planned(network, 200);
+        few.forEach((what, least) -> {
+            long first = (more.get(what) - least) / 20;
+            long later = (many.get(what) - more.get(what)) / 170;
+            // Saved plans repeat the routes up to a limit, which is not reached here.
+            double factor = what.equals("toJson") && network.equals("bridge") ? 2 : 1.2;
+            assertTrue(
+                    later < first * factor, what + ": " + first + " bytes a worker up to 30, " + later + " up to 200");
+        });
+    }
+
+    private Map<String, Long> planned(String network, int workers) {
+        var text = ScaleBench.definition(network, workers);
+        long began = threads.getCurrentThreadAllocatedBytes();
+        var cluster = Definition.parse(text);
+        long read = threads.getCurrentThreadAllocatedBytes() - began;
+        try (var kha = Kha.over(SimulatedFleet.of(cluster), o -> o.executor(Runnable::run))) {
+            began = threads.getCurrentThreadAllocatedBytes();
+            var plan = kha.plan(cluster);
+            long planned = threads.getCurrentThreadAllocatedBytes() - began;
+            assertEquals(List.of(), plan.errors());
+            return Map.of(
+                    "reading", read, "plan", planned, "diff", (long) plan.diff().length(), "toJson", (long)
+                            plan.toJson().length());
+        }
+    }
+
+    @Test
+    void a_new_worker_changes_nothing_on_the_others() {
+        var cluster = Definition.parse(ScaleBench.definition("flannel", 3));
+        var grown = Definition.parse(ScaleBench.definition("flannel", 4));
+        var fleet = SimulatedFleet.of(grown);
+        try (var kha = Kha.over(fleet, o -> o.executor(Runnable::run))) {
+            kha.apply(kha.plan(cluster)).orThrow();
+            fleet.forget();
+            kha.apply(kha.plan(grown)).orThrow();
+            assertEquals(grown.workers().subList(3, 4), ScaleBench.changed(fleet, grown));
+            assertTrue(kha.plan(grown).isUpToDate());
+        }
     }
 
     private static void near(long few, long many, String what) {

@@ -28,7 +28,9 @@ public final class NeededOps {
         var right = now.isFile()
                 && now.mode().equals(mode)
                 && now.owner().equals(ROOT)
-                && now.sha256().equals(content.sha256());
+                && ((content instanceof Content.Text wanted
+                                && wanted.text().equals(now.text())) // quicker than a digest
+                        || now.sha256().equals(content.sha256()));
         return right ? List.of() : List.of(written(path, mode, content));
     }
 

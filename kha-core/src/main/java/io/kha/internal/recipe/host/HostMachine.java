@@ -109,8 +109,7 @@ final class HostMachine {
             return cluster.etcdMembers().contains(host);
         }
         if (name.startsWith(IMAGE)) {
-            return Where.isNode(cluster, host)
-                    && ImageNames.isNeeded(name.substring(IMAGE.length()), host, cluster);
+            return Where.isNode(cluster, host) && ImageNames.isNeeded(name.substring(IMAGE.length()), host, cluster);
         }
         return (ImageNames.CONTROL_PLANE.contains(name) || name.equals(Charts.HELM)
                         ? cluster.masters()

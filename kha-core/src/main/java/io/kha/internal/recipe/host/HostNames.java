@@ -93,13 +93,16 @@ public final class HostNames extends NamedStep {
         }
         var names = new HashSet<>(HostsFile.byName(seen.text(Names.ETC_HOSTS)).keySet());
         Lists.with(central, seen.host()).forEach(host -> names.add(host.name()));
-        var few = cluster.hosts().stream().filter(host -> names.contains(host.name())).toList();
+        var few = cluster.hosts().stream()
+                .filter(host -> names.contains(host.name()))
+                .toList();
         return few.size() < cluster.hosts().size() && trustsAll(seen, cluster) ? cluster.hosts() : few;
     }
 
     /** firewalld is told of all hosts, and only this file shows later which address a host has given up. */
     private static boolean trustsAll(Seen seen, Cluster cluster) {
-        return !cluster.system().isFirewallOff() && seen.unit(Firewall.FIREWALLD).isActive();
+        return !cluster.system().isFirewallOff()
+                && seen.unit(Firewall.FIREWALLD).isActive();
     }
 
     /** The addresses that a master knows from earlier definitions only. */

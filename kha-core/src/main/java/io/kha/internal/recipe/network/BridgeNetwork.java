@@ -171,6 +171,7 @@ public final class BridgeNetwork extends NamedStep {
         return cluster.leaving().stream()
                 .filter(host -> !routes.shares().containsKey(host))
                 .flatMap(host -> routes.family().address(host).stream())
-                .anyMatch(address -> rewritten || seen.get(routes(routes.family())).out().contains(" via " + address + " "));
+                .anyMatch(address ->
+                        rewritten || seen.get(routes(routes.family())).out().contains(" via " + address + " "));
     }
 }

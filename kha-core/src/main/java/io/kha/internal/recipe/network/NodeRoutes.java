@@ -47,6 +47,9 @@ final class NodeRoutes {
                 missing.clear(position);
             }
         });
-        return missing.stream().mapToObj(nodes::get).filter(node -> !node.equals(seen.host())).toList();
+        return missing.stream()
+                .mapToObj(nodes::get)
+                .filter(node -> !node.equals(seen.host()))
+                .toList();
     }
 }

@@ -80,8 +80,7 @@ record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements Mainte
             return Decision.refused(
                     foreign.get().where(), foreign.get().what(), foreign.get().remedy());
         }
-        if (!Ownership.isOurs(seen.host(), fleet)
-                || (Where.isNode(cluster, seen.host()) && !Roles.isNode(seen))) {
+        if (!Ownership.isOurs(seen.host(), fleet) || (Where.isNode(cluster, seen.host()) && !Roles.isNode(seen))) {
             return Decision.refused(
                     seen.host().name(),
                     "the host is not part of the cluster yet",
