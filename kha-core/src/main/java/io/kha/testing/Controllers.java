@@ -85,7 +85,7 @@ final class Controllers {
     }
 
     private boolean alive(String node) {
-        return living.computeIfAbsent(node, name -> fleet.find(name).stream()
+        return living.computeIfAbsent(node, name -> Stream.ofNullable(fleet.hosts.get(name))
                 .anyMatch(h -> h.reachable()
                         && !fleet.world().apis.isElsewhere(h, objects)
                         && !NodeProxies.cutOff(h)

@@ -33,8 +33,9 @@ import java.util.stream.Stream;
 public final class SimulatedFleet implements Transport {
     private static final Instant START = Instant.parse("2026-01-15T08:00:00Z");
 
+    final Map<String, SimulatedHost> hosts = new LinkedHashMap<>();
+
     private final Object lock = new Object();
-    private final Map<String, SimulatedHost> hosts = new LinkedHashMap<>();
     private final Map<String, SimulatedHost> addresses = new HashMap<>(); // also by DNS name
     private final FleetPrograms programs = new FleetPrograms();
     private final Repository repository = new Repository();
@@ -54,13 +55,8 @@ public final class SimulatedFleet implements Transport {
         this.networkInterface = networkInterface;
         var written = new HashMap<String, Files.Node>();
         for (var host : hosts) {
-            var simulated = new SimulatedHost(
-                    this,
-                    host,
-                    Ip.isDnsName(host.address()) ? free.next() : host.address(),
-                    repository,
-                    changes,
-                    written);
+            var address = Ip.isDnsName(host.address()) ? free.next() : host.address();
+            var simulated = new SimulatedHost(this, host, address, repository, changes, written);
             this.hosts.put(host.name(), simulated);
             addresses.putIfAbsent(host.address(), simulated);
             addresses.putIfAbsent(simulated.address(), simulated);
@@ -366,10 +362,6 @@ public final class SimulatedFleet implements Transport {
     void changed() {
         changes.mark();
         lock.notifyAll();
-    }
-
-    Optional<SimulatedHost> find(String name) {
-        return Optional.ofNullable(hosts.get(name));
     }
 
     Object lock() {

@@ -308,9 +308,11 @@ class InjectionTest {
                 .map(op -> new String(((Op.WriteFile) op).content().inline(), UTF_8))
                 .toList();
         assertFalse(scripts.isEmpty());
+        shell.lend("grep", "sed");
+        var bridge = Files.writeString(folder.resolve("bridge"), BridgeCni.conflist(List.of("10.0.0.0/24")));
         for (var script : scripts) {
             var local = script.replace("/run/", "") // its lock goes into the test's folder
-                    .replaceFirst("(?m)^subnets=.*", "subnets='\"10.0.0.0/24\"'");
+                    .replace(BridgeCni.PATH, bridge.toString());
             var calls = shell.ran(local, "/bin/sh");
             assertEquals(
                     List.of("-force", "-batch", "-"),

@@ -36,6 +36,13 @@ public final class StubbedShell {
         }
     }
 
+    /** Adds real programs of this machine. */
+    public void lend(String... names) throws IOException {
+        for (var name : names) {
+            Files.createSymbolicLink(programs.resolve(name), Path.of("/bin", name));
+        }
+    }
+
     /**
      * Does operations that need no content with the words that a host is given, but without the lock and the time of each, which cost
      * more than the operation. What each program was given, itself first.
