@@ -45,6 +45,9 @@ final class Login {
     @Option(names = "--pin", paramLabel = "ADDRESS=SHA256:..", description = "Accept only this key of this host.")
     private Map<String, String> pins = new LinkedHashMap<>();
 
+    @Option(names = "--no-handover", description = "Send all programs and images from here, not from host to host.")
+    private boolean noHandover;
+
     Ssh ssh(Map<String, String> environment) {
         var agent = value(environment, "SSH_AUTH_SOCK").map(Path::of);
         var ssh = Ssh.as("root").sudo().usualKeys();
@@ -68,6 +71,7 @@ final class Login {
                 .map(ssh::sudoPassword)
                 .orElse(ssh);
         ssh = knownHosts.isEmpty() ? ssh : ssh.knownHosts(knownHosts.toArray(Path[]::new));
+        ssh = noHandover ? ssh.withoutHandover() : ssh;
         ssh = config == null ? ssh : ssh.config(config);
         ssh = user == null ? ssh : ssh.user(user); // goes before the configuration, as with ssh -l
         return inventory == null ? ssh : ssh.logins(Inventory.read(inventory));

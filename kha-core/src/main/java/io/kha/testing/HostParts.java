@@ -27,6 +27,7 @@ final class HostParts {
     final Map<String, String> routes = new TreeMap<>();
 
     final HostLease lease = new HostLease();
+    final Copies copies = new Copies();
     /** The rest of batches whose connections broke. */
     final Late late = new Late();
     /** Detached commands that are under way. */

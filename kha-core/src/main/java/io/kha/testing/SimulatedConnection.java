@@ -50,7 +50,7 @@ final class SimulatedConnection implements Connection {
             var results = new ArrayList<OpResult>();
             for (int i = 0; i < batch.ops().size(); i++) {
                 watch.begin(i);
-                var result = step(batch, i);
+                var result = step(batch, i, watch);
                 results.add(result);
                 watch.end(i, result);
                 if (!result.ok()) {
@@ -63,7 +63,7 @@ final class SimulatedConnection implements Connection {
         }
     }
 
-    private OpResult step(Batch batch, int i) throws InterruptedException {
+    private OpResult step(Batch batch, int i, Watch watch) throws InterruptedException {
         synchronized (fleet.lock()) {
             requireOpen();
             var op = batch.ops().get(i);
@@ -71,6 +71,7 @@ final class SimulatedConnection implements Connection {
                     fleet.faults().at(new Point(host.name(), op, fleet.traffic().next(host.name())));
             requireOpen(); // much can happen while things go wrong
             if (failure == null) {
+                Copies.bring(host, op, watch);
                 try {
                     return fenced(batch, op);
                 } catch (PowerLost e) {

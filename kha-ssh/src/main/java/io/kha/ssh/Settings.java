@@ -55,6 +55,7 @@ final class Settings {
     Map<String, Ssh> hosts = Map.of(); // by name, DNS name or address
     Map<String, Ssh> pools = Map.of();
     Duration connectTimeout = Duration.ofSeconds(10);
+    boolean handover = true;
     int connectAttempts = 3;
     Duration keepAlive = Duration.ofSeconds(5);
 
@@ -82,6 +83,7 @@ final class Settings {
         addresses = s.addresses;
         jump = s.jump;
         connectTimeout = s.connectTimeout;
+        handover = s.handover;
         connectAttempts = s.connectAttempts;
         keepAlive = s.keepAlive;
     }

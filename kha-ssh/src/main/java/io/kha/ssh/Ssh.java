@@ -299,6 +299,15 @@ public final class Ssh implements Transport {
         return with(s -> s.jump = new SharedConnection(host, way));
     }
 
+    /**
+     * Sends every program and image from this machine. By default, hosts hand them on to each other, for which some run a second sshd at
+     * port 10222 during an apply. This also holds for the logins of {@link #forHost} and {@link #forPool}; set in such a login, it holds
+     * for its hosts alone.
+     */
+    public Ssh withoutHandover() {
+        return with(s -> s.handover = false);
+    }
+
     /** How long a host is given to take a connection; 10 seconds unless set. To log in it is given 30 seconds more. */
     public Ssh connectTimeout(Duration timeout) {
         return with(s -> s.connectTimeout = positive(timeout));
@@ -329,13 +338,13 @@ public final class Ssh implements Transport {
                     host.name(),
                     "there are logins by pool, but the host's pool is unknown without its cluster: call connect(host, cluster), also from a transport that wraps Ssh");
         }
-        return login.orElse(this).open(host, Optional.empty());
+        return login.orElse(this).open(host, Optional.empty(), settings.handover);
     }
 
     /** Connects to the address that the cluster has for the host. If that comes from a DNS name, the host's key must be known by the name. */
     @Override
     public Connection connect(Host host, Cluster cluster) throws TransportException, InterruptedException {
-        return loginOf(host, cluster).open(host, cluster.dnsName(host));
+        return loginOf(host, cluster).open(host, cluster.dnsName(host), settings.handover);
     }
 
     private Ssh loginOf(Host host, Cluster cluster) {
@@ -354,8 +363,9 @@ public final class Ssh implements Transport {
         }
     }
 
-    private Connection open(Host host, Optional<String> dnsName) throws InterruptedException {
-        return new ShellConnection(configured(host, dnsName).reach(host, dnsName), settings.elevation);
+    private Connection open(Host host, Optional<String> dnsName, boolean handover) throws InterruptedException {
+        return new ShellConnection(configured(host, dnsName).reach(host, dnsName), settings.elevation)
+                .handingOn(handover && settings.handover);
     }
 
     SshShell reach(Host host) throws InterruptedException {

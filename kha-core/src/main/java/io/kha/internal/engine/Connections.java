@@ -2,6 +2,7 @@ package io.kha.internal.engine;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.handover.Handover;
 import io.kha.internal.util.FailLate;
 import io.kha.step.Fleet;
 import io.kha.transport.Batch;
@@ -40,6 +41,7 @@ public final class Connections implements AutoCloseable {
     private volatile int released;
     private volatile boolean closed;
     private volatile @Nullable Cluster cluster;
+    private volatile @Nullable Handover handover;
 
     private volatile ApiAccess.@Nullable Opened api;
 
@@ -260,6 +262,15 @@ public final class Connections implements AutoCloseable {
         this.cluster = cluster;
     }
 
+    /** Lets the hosts hand files on until {@link #release()}, which ends their servers. */
+    void use(Handover handover) {
+        this.handover = handover;
+    }
+
+    Optional<Handover> handover() {
+        return Optional.ofNullable(handover);
+    }
+
     /** Lets time pass, for the hosts too. */
     public void pause(Duration time) throws InterruptedException {
         transport.pause(time);
@@ -314,6 +325,7 @@ public final class Connections implements AutoCloseable {
     @SuppressWarnings("NonAtomicVolatileUpdate") // readers ask only whether it has changed
     void release() {
         released++;
+        handover = null;
         tasks.begin();
         held.clear();
         try {

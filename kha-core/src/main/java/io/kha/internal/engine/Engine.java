@@ -10,6 +10,7 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Report;
 import io.kha.RunEvent;
+import io.kha.internal.handover.Handover;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
 import io.kha.step.Fleet;
@@ -91,6 +92,7 @@ public final class Engine implements AutoCloseable {
             return new Outcome.Applied(0, 0);
         }
         connections.tasks().begin(idle);
+        connections.use(new Handover(plan));
         var facts = UnfitWorkers.asIn(plan, facts(plan.cluster()));
         var survey = survey(plan.cluster(), facts, job);
         try {

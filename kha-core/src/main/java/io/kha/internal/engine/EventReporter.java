@@ -64,6 +64,9 @@ final class EventReporter implements Consumer<Event> {
         if (event instanceof Event.Began it) {
             return new Event.Began(it.host(), it.step(), redactor.masked(it.operation()));
         }
+        if (event instanceof Event.Warned it) {
+            return new Event.Warned(it.host(), it.step(), redactor.clean(it.what()));
+        }
         return event instanceof Event.Ended it
                 ? new Event.Ended(it.host(), it.step(), redactor.masked(it.operation()), it.exit(), it.took())
                 : event;

@@ -2,6 +2,7 @@ package io.kha.internal.engine;
 
 import io.kha.Event;
 import io.kha.Host;
+import io.kha.internal.handover.Share;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Batch;
 import io.kha.transport.Op;
@@ -118,8 +119,18 @@ final class StepBatch {
             Supplier<String> needless,
             EventReporter listener) {
         var posts = connections.tasks().posts();
-        return new Watch() {
+        var handover = connections.handover();
+        return new Share.Carrier() {
             private Instant began = now.get();
+
+            @Override
+            public Optional<Share> share() {
+                return handover.map(its -> new Share(its, host, this::warn));
+            }
+
+            private void warn(String what) {
+                tell(now.get(), new Event.Warned(host.name(), step(current), what));
+            }
 
             @Override
             public void begin(int index) {

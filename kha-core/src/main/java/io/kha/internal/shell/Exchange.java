@@ -74,6 +74,9 @@ final class Exchange implements AutoCloseable {
                 throw new TransportException(
                         Kind.PROTOCOL, host.name(), "the answer has more than " + (TOTAL_LIMIT >> 20) + " MiB");
             }
+            if (s.tag().equals("h")) {
+                input.said(s.rest());
+            }
             return s;
         }
         if (next instanceof End end) {

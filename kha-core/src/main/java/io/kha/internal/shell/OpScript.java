@@ -1,5 +1,7 @@
 package io.kha.internal.shell;
 
+import io.kha.internal.handover.Handover;
+import io.kha.internal.handover.Share;
 import io.kha.internal.util.Lists;
 import io.kha.transport.ContainerSpec;
 import io.kha.transport.Content;
@@ -26,10 +28,17 @@ final class OpScript {
 
     private final Script script;
     private final Set<String> included = new HashSet<>();
+    private final @Nullable Share share;
     private int index;
 
     OpScript(Script script, long epoch) {
+        this(script, epoch, null);
+    }
+
+    /** @param share null if the controller sends every file */
+    OpScript(Script script, long epoch, @Nullable Share share) {
         this.script = script;
+        this.share = share;
         script.include("ops").line("E=" + epoch);
     }
 
@@ -114,10 +123,26 @@ final class OpScript {
     }
 
     private void call(Op op, @Nullable Content payload, List<String> words) {
+        if (payload != null && share != null && share.covers(op)) {
+            handed(op, payload, words, share);
+            return;
+        }
         call(1, op.timeout(), words);
         if (payload != null) {
-            script.send(payload);
+            script.send(new ScriptInput.Part(payload, op, null));
         }
+    }
+
+    private void handed(Op op, Content file, List<String> words, Share its) {
+        if (included.add("handover")) {
+            script.include("handover")
+                    .line("HP=" + Handover.PORT + " HA="
+                            + Words.quote(its.host().address()));
+        }
+        script.call(
+                "handed",
+                words(size(file), file.sha256(), Integer.toString(index++), Names.seconds(op.timeout()), words));
+        script.send(new ScriptInput.Part(file, op, its));
     }
 
     private void call(int operations, Duration timeout, List<String> words) {

@@ -1,6 +1,5 @@
 package io.kha.internal.shell;
 
-import io.kha.transport.Content;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -17,7 +16,7 @@ final class Script {
 
     private final StringBuilder library = new StringBuilder();
     private final StringBuilder calls = new StringBuilder();
-    private final List<Content> payload = new ArrayList<>();
+    private final List<ScriptInput.Part> payload = new ArrayList<>();
 
     /**
      * Creates a script.
@@ -57,13 +56,13 @@ final class Script {
     }
 
     /** Adds content to the standard input after the script. */
-    Script send(Content content) {
-        payload.add(content);
+    Script send(ScriptInput.Part part) {
+        payload.add(part);
         return this;
     }
 
     /** The content that follows the script on standard input. */
-    List<Content> payload() {
+    List<ScriptInput.Part> payload() {
         return List.copyOf(payload);
     }
 

@@ -1,28 +1,43 @@
 package io.kha.internal.shell;
 
+import io.kha.internal.handover.Share;
 import io.kha.transport.Content;
+import io.kha.transport.Op;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Writes a script and its content to standard input. Runs on one thread; any thread may read the progress. */
 final class ScriptInput {
     private static final int CHUNK = 64 << 10;
 
+    /**
+     * The content of an operation.
+     *
+     * @param share null unless the content may come from another host
+     */
+    record Part(Content content, Op op, @Nullable Share share) {}
+
     private final List<byte[]> head;
-    private final List<Content> payload;
+    private final List<Part> payload;
+    private final BlockingQueue<String> said = new LinkedBlockingQueue<>();
     private final long total;
     private final AtomicLong sent = new AtomicLong();
 
-    ScriptInput(List<byte[]> head, List<Content> payload) {
+    ScriptInput(List<byte[]> head, List<Part> payload) {
         this.head = head;
         this.payload = payload;
-        this.total = payload.stream().mapToLong(Content::size).sum();
+        this.total = payload.stream().mapToLong(part -> part.content().size()).sum();
     }
 
     /** The number of content bytes written so far. */
@@ -35,6 +50,11 @@ final class ScriptInput {
         return total;
     }
 
+    /** Takes what the script says about a file that hosts hand on. */
+    void said(String line) {
+        said.add(line);
+    }
+
     /**
      * Writes everything.
      *
@@ -45,9 +65,13 @@ final class ScriptInput {
             out.write(bytes);
         }
         out.flush();
-        for (Content content : payload) {
-            if (content instanceof Content.Local local) {
-                stream(local, out);
+        for (Part part : payload) {
+            Content content = part.content();
+            Share share = part.share();
+            if (content instanceof Content.Local local && share != null) {
+                handed(local, part.op(), share, out);
+            } else if (content instanceof Content.Local local) {
+                stream(local, out, counter(sent.get()));
             } else {
                 byte[] bytes = content.inline();
                 out.write(bytes);
@@ -57,7 +81,25 @@ final class ScriptInput {
         }
     }
 
-    private void stream(Content.Local local, OutputStream out) throws IOException {
+    /** A file from another host counts as sent once it is there. */
+    private void handed(Content.Local local, Op op, Share share, OutputStream out) throws IOException {
+        long before = sent.get();
+        var file = new HandedFile(
+                share, out, said, link -> stream(local, out, link.begin().andThen(counter(before))));
+        try {
+            share.obtain(op, file);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the batch has ended");
+        }
+        sent.set(before + local.size());
+    }
+
+    private LongConsumer counter(long before) {
+        return written -> sent.set(before + written);
+    }
+
+    private static void stream(Content.Local local, OutputStream out, LongConsumer written) throws IOException {
         MessageDigest digest = Sha256.start();
         try (InputStream in = open(local)) {
             for (long left = local.size(); left > 0; ) {
@@ -71,7 +113,7 @@ final class ScriptInput {
                     throw new ChangedException(local, "the sha256 is different");
                 }
                 out.write(chunk);
-                sent.addAndGet(chunk.length);
+                written.accept(local.size() - left);
             }
         }
     }

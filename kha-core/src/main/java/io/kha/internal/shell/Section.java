@@ -13,7 +13,7 @@ import java.util.Set;
 record Section(String tag, String rest, byte[] body) {
     /** Tags without a body, which are handled at once. */
     private static final Set<String> BARE =
-            Set.of("begin", "end", "fail", "b", "d", "t", "epoch", "held", "passed", "busy");
+            Set.of("begin", "end", "fail", "b", "d", "t", "h", "epoch", "held", "passed", "busy");
 
     boolean bare() {
         return BARE.contains(tag);

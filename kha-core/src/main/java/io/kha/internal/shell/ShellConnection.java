@@ -1,5 +1,6 @@
 package io.kha.internal.shell;
 
+import io.kha.internal.handover.Share;
 import io.kha.internal.shell.Exchange.EndedException;
 import io.kha.transport.Batch;
 import io.kha.transport.Connection;
@@ -11,6 +12,7 @@ import io.kha.transport.TransportException.Kind;
 import io.kha.transport.Tunnel;
 import io.kha.transport.Watch;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -32,6 +34,7 @@ public final class ShellConnection implements Connection {
     private final String state;
     private final TimeLimits limits;
     private final SecureRandom random = new SecureRandom();
+    private volatile boolean handsOn;
 
     /**
      * Creates a connection through a host's shell.
@@ -53,25 +56,32 @@ public final class ShellConnection implements Connection {
         this.limits = limits;
     }
 
+    /** Sets whether the host may get programs and images from other hosts, and serve them. By default it may not. */
+    public ShellConnection handingOn(boolean allowed) {
+        handsOn = allowed;
+        return this;
+    }
+
     @Override
     public Reply execute(Batch batch, Watch watch) throws TransportException, InterruptedException {
         String mark = mark();
         var script = new Script(mark, state);
+        var share = Share.of(watch).filter(its -> handsOn).orElse(null);
         var questions = new Questions(batch.reads(), state);
         if (!batch.ops().isEmpty() || questions.needFolder()) {
             script.line("work");
         }
         script.line("sec begin");
         if (!batch.ops().isEmpty()) {
-            new OpScript(script, batch.epoch()).add(batch.ops());
+            new OpScript(script, batch.epoch(), share).add(batch.ops());
             questions.remember(script);
         }
         questions.ask(script);
         script.line("sec end");
 
-        long deadline = System.nanoTime() + limits.of(batch).toNanos();
+        var limit = limits.of(batch).plus(share == null ? Duration.ZERO : TimeLimits.handover(batch, share));
         try (Exchange exchange = batch.ops().isEmpty() ? ask(script, mark) : start(script, mark, true)) {
-            return new Conversation(batch, questions, watch).follow(exchange, deadline);
+            return new Conversation(batch, questions, watch).follow(exchange, limit);
         }
     }
 
@@ -93,7 +103,8 @@ public final class ShellConnection implements Connection {
             this.watch = watch;
         }
 
-        Reply follow(Exchange exchange, long deadline) throws InterruptedException {
+        Reply follow(Exchange exchange, Duration limit) throws InterruptedException {
+            long deadline = System.nanoTime() + limit.toNanos();
             long told = 0;
             while (true) {
                 Section section;
@@ -120,7 +131,7 @@ public final class ShellConnection implements Connection {
                     throw new TransportException(
                             Kind.TIMEOUT,
                             host.name(),
-                            "no answer within " + limits.of(batch).toSeconds()
+                            "no answer within " + limit.toSeconds()
                                     + " s; the running operation may have taken effect");
                 }
             }
@@ -151,6 +162,7 @@ public final class ShellConnection implements Connection {
                 case "begin" -> begun = true;
                 case "fail" -> throw new TransportException(Kind.REFUSED, host.name(), section.rest());
                 case "t" -> {} // a sign of life
+                case "h" -> {} // for the thread that writes the input
                 case "b" -> {
                     out = err = "";
                     watch.begin(index(section));

@@ -1,5 +1,6 @@
 package io.kha.internal.shell;
 
+import io.kha.internal.handover.Share;
 import io.kha.transport.Batch;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -16,6 +17,14 @@ import java.time.Duration;
 record TimeLimits(Duration network, Duration lock, Duration reads, Duration lease) {
     static final TimeLimits USUAL = new TimeLimits(
             Duration.ofSeconds(60), Duration.ofSeconds(30), Duration.ofSeconds(300), Duration.ofSeconds(120));
+
+    /** The further time for files that hosts hand on: the wait for a source, two peers, and a copy from the controller. */
+    static Duration handover(Batch batch, Share share) {
+        return batch.ops().stream()
+                .filter(share::covers)
+                .map(op -> op.timeout().multipliedBy(4))
+                .reduce(Duration.ZERO, Duration::plus);
+    }
 
     /** The time limit of a batch. */
     Duration of(Batch batch) {

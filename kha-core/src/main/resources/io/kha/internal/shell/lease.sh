@@ -52,6 +52,9 @@ $(date +%s)" && replace "$S/epoch" "$epoch"; } 2>&1) || fail "$S: $e"
     printf '%s\n' "$served" >"$S/served"
     exec 7>&- 9>&-
     [ -n "$mine" ] || { flock -w 5 8 && mine=yes; }
+    for left in "$S"/copies.*; do # by a loss of power
+        [ ! -e "$left" ] || rm -rf -- "$left"
+    done
     sec epoch "$epoch $last"
     ended=silent
     while beat=$(exec timeout 20 dd bs=1 count=1 2>/dev/null 8>&-); do
@@ -68,8 +71,11 @@ $(date +%s)" && replace "$S/epoch" "$epoch"; } 2>&1) || fail "$S: $e"
         }
         [ -n "$mine" ] || { flock -n 8 && mine=yes; }
     done
+    copies=$S/copies.$epoch # what this host has served to others: handover.sh
+    [ ! -s "$copies/pid" ] || { read -r server <"$copies/pid" && kill "$server"; } 2>/dev/null
     exec 8>&-
     [ "$ended" != silent ] || hangup "$served" # what waits there for more of a writer that is gone would keep others waiting
+    [ ! -d "$copies" ] || rm -rf -- "$copies"
 }
 
 # The process of sshd that serves the connection of this script, and when it started.

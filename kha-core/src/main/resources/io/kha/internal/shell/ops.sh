@@ -1,5 +1,5 @@
 # Operations. Set before: E, the epoch this writer was given. Standard input carries what the operations need, in their order.
-halt=
+halt= announced=
 syncing
 
 # Sets now: seconds since boot, which no change of the clock moves.
@@ -62,7 +62,7 @@ op() {
     [ -z "$halt" ] || return 0
     i=$1 t=$2
     shift 2
-    sec b "$i"
+    [ "$i" = "$announced" ] || sec b "$i"
     case $1 in
     put | files | folder | remove | setting) # these say little and leave nothing running
         g=0 r=1

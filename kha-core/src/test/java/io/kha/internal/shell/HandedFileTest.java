@@ -1,0 +1,306 @@
+package io.kha.internal.shell;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.kha.Host;
+import io.kha.internal.handover.Handover;
+import io.kha.internal.handover.Link;
+import io.kha.internal.handover.Receiver;
+import io.kha.internal.handover.Share;
+import io.kha.transport.Batch;
+import io.kha.transport.Content;
+import io.kha.transport.Digests;
+import io.kha.transport.Lease;
+import io.kha.transport.Op;
+import io.kha.transport.OpResult;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Hosts hand a file on with the real sshd and sftp. Each host is a folder and an address on loopback. */
+@Timeout(120)
+class HandedFileTest {
+    private final String network = "127." + (1 + new Random().nextInt(250)) + "." + new Random().nextInt(250) + ".";
+    private final List<Host> hosts = List.of(host(1), host(2), host(3));
+    private final List<AutoCloseable> open = new ArrayList<>();
+    private final List<String> warnings = new CopyOnWriteArrayList<>();
+    private final byte[] bytes = new byte[1_200_000]; // too few for the link to count as fast
+    private Path folder;
+    private Content.Local file;
+    private Handover handover;
+
+    private Host host(int number) {
+        return Host.of("h" + number, network + number);
+    }
+
+    @BeforeEach
+    void begin() throws IOException {
+        assumeTrue(System.getProperty("user.name").equals("root"), "only root can run sshd");
+        assumeTrue(Files.isExecutable(Path.of("/usr/sbin/sshd")), "needs Debian's package openssh-server");
+        Files.createDirectories(Path.of("/run/sshd"));
+        folder = Files.createTempDirectory(Path.of("/run"), "kha-test"); // sshd refuses a root below /tmp
+        new Random(1).nextBytes(bytes);
+        file = new Content.Local(Files.write(folder.resolve("program"), bytes), bytes.length, Digests.sha256(bytes));
+        handover = new Handover(Map.of(file.sha256(), Set.of("h1", "h2", "h3")), hosts, System::nanoTime);
+    }
+
+    @AfterEach
+    void end() throws Exception {
+        for (var each : open) {
+            each.close();
+        }
+        if (folder != null) {
+            run("rm", "-rf", folder.toString());
+        }
+    }
+
+    private final class Writer {
+        final Host host;
+        final Path state;
+        final ShellConnection connection;
+        final Lease lease;
+
+        Writer(int index, List<String> shell) throws InterruptedException {
+            host = hosts.get(index);
+            state = folder.resolve(host.name());
+            connection = new ShellConnection(Shells.host(shell), Elevation.NONE, state.toString()).handingOn(true);
+            lease = connection.lease("test", false);
+            open.addAll(List.of(lease, connection));
+        }
+
+        Writer(int index) throws InterruptedException {
+            this(index, List.of());
+        }
+
+        /** The second operation shows that the input stays in step. */
+        void install() throws InterruptedException, IOException {
+            var begun = new ArrayList<Integer>();
+            var ops = List.<Op>of(
+                    write(file, "program"),
+                    new Op.Exec(
+                            List.of("grep", "-qx", "after"),
+                            Content.of("after\n"),
+                            null,
+                            java.time.Duration.ofSeconds(30),
+                            Map.of()));
+            var reply = connection.execute(new Batch(ops, List.of(), lease.epoch()), new Share.Carrier() {
+                @Override
+                public Optional<Share> share() {
+                    return Optional.of(new Share(handover, host, warnings::add));
+                }
+
+                @Override
+                public void begin(int index) {
+                    begun.add(index);
+                }
+            });
+            assertEquals(
+                    List.of(0, 0), reply.results().stream().map(OpResult::exit).toList(), reply::toString);
+            assertEquals(List.of(0, 1), begun);
+            assertArrayEquals(bytes, Files.readAllBytes(state.resolve("program")));
+        }
+
+        Op write(Content content, String name) {
+            return new Op.WriteFile(state.resolve(name).toString(), "0755", "root:root", content);
+        }
+
+        Path copies() {
+            return state.resolve("copies." + lease.epoch());
+        }
+
+        List<String> left() throws IOException {
+            try (var files = Files.list(state)) {
+                return files.map(path -> path.getFileName().toString())
+                        .filter(name -> name.startsWith("copies"))
+                        .toList();
+            }
+        }
+
+        boolean listens() throws IOException {
+            try (var socket = new Socket(host.address(), Handover.PORT)) {
+                return socket.isConnected();
+            } catch (ConnectException e) {
+                return false;
+            }
+        }
+    }
+
+    static List<List<String>> shells() {
+        return Shells.all();
+    }
+
+    @ParameterizedTest
+    @MethodSource("shells")
+    void a_file_leaves_the_controller_once_and_the_server_ends_with_the_lease(List<String> shell) throws Exception {
+        var first = new Writer(0, shell);
+        first.install();
+        assertEquals(List.of(), warnings);
+        Files.delete(file.path());
+        var second = new Writer(1, shell);
+        second.install();
+
+        assertEquals(List.of(), warnings);
+        assertTrue(first.listens());
+        assertFalse(second.listens());
+        assertEquals(List.of(), second.left());
+        first.lease.close();
+        eventually(() -> !first.listens() && first.left().isEmpty());
+    }
+
+    @Test
+    void a_changed_copy_is_not_used_and_the_controller_sends_the_file() throws Exception {
+        var first = new Writer(0);
+        first.install();
+        var copy = first.copies().resolve("files").resolve(file.sha256());
+        Files.write(copy, new byte[bytes.length]);
+        new Writer(1).install();
+
+        assertEquals(1, warnings.size());
+        assertTrue(
+                warnings.get(0).contains("cannot fetch them from h1 at port 10222: what arrived has the sha256"),
+                warnings::toString);
+    }
+
+    @Test
+    void a_host_that_cannot_reach_another_says_why_and_gets_the_file() throws Exception {
+        var first = new Writer(0);
+        first.install();
+        first.lease.close();
+        eventually(() -> !first.listens());
+        new Writer(1).install();
+
+        assertEquals(1, warnings.size());
+        assertTrue(warnings.get(0).contains("port 10222: Connection refused"), warnings::toString);
+    }
+
+    @Test
+    void a_host_whose_port_is_taken_says_so_and_the_next_one_serves() throws Exception {
+        open.add(new java.net.ServerSocket(Handover.PORT, 1, java.net.InetAddress.getByName(network + 1)));
+        var first = new Writer(0);
+        first.install();
+        new Writer(1).install();
+        Files.delete(file.path());
+        new Writer(2).install();
+
+        assertEquals(
+                List.of("this host cannot hand files on to others: sshd does not listen on port 10222 of " + network
+                        + 1),
+                warnings);
+        assertEquals(List.of(), first.left());
+    }
+
+    @Test
+    void the_server_ends_when_the_lease_is_killed() throws Exception {
+        var first = new Writer(0);
+        first.install();
+        first.connection.close();
+
+        eventually(() -> !first.listens() && first.left().isEmpty());
+    }
+
+    @Test
+    void the_next_lease_removes_what_a_loss_of_power_has_left() throws Exception {
+        Files.createDirectories(folder.resolve("h1/copies.7/files"));
+        assertEquals(List.of(), new Writer(0).left());
+    }
+
+    @Test
+    void the_key_only_reads_files_by_their_digests_and_only_from_the_clusters_addresses() throws Exception {
+        var first = new Writer(0);
+        first.install();
+        var keys = keysFor(hosts.get(1), first.write(file, "program"));
+        var key = Files.write(folder.resolve("key"), Base64.getDecoder().decode(keys.login()));
+        Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
+        Files.writeString(folder.resolve("known"), "peer ecdsa-sha2-nistp256 " + keys.host() + "\n");
+        var get = "get /" + file.sha256() + " " + folder.resolve("got");
+
+        assertEquals(0, sftp(2, get));
+        assertEquals(255, sftp(9, get));
+        assertEquals(1, sftp(2, "get /../host " + folder.resolve("got")));
+        assertEquals(1, sftp(2, "get /* " + folder));
+        assertEquals(1, sftp(2, "put " + key + " /new"));
+        assertEquals(1, client("ssh", 2, "nobody@" + network + 1, "true"));
+    }
+
+    /** What a host is told when it asks for the file. */
+    private Receiver.Keys keysFor(Host host, Op op) throws Exception {
+        var told = new AtomicReference<Receiver.Keys>();
+        new Share(handover, host, warnings::add).obtain(op, new Receiver() {
+            @Override
+            public Room room() {
+                return Room.PASS;
+            }
+
+            @Override
+            public void stream(Link link) {
+                throw new AssertionError("no host serves the file: " + warnings);
+            }
+
+            @Override
+            public Answer send(Link link) {
+                throw new AssertionError("the host has no room to keep the file");
+            }
+
+            @Override
+            public Answer fetch(String address, Keys keys, boolean keep) {
+                told.set(keys);
+                return new Answer(State.HAS, null, "");
+            }
+        });
+        return told.get();
+    }
+
+    private int sftp(int from, String command) throws Exception {
+        var batch = Files.writeString(folder.resolve("batch"), command + "\n", StandardCharsets.UTF_8);
+        return client("sftp", from, "-b", batch.toString(), "nobody@" + network + 1);
+    }
+
+    private int client(String program, int from, String... more) throws Exception {
+        var words = new ArrayList<>(List.of(program, "-F", "/dev/null", "-i", folder + "/key"));
+        words.addAll(List.of("-oPort=" + Handover.PORT, "-oBindAddress=" + network + from, "-oBatchMode=yes"));
+        words.addAll(
+                List.of("-oHostKeyAlias=peer", "-oUserKnownHostsFile=" + folder + "/known", "-oIdentitiesOnly=yes"));
+        words.addAll(List.of(more));
+        return run(words.toArray(String[]::new));
+    }
+
+    private static int run(String... words) throws Exception {
+        var process = new ProcessBuilder(words)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        process.getOutputStream().close();
+        return process.waitFor();
+    }
+
+    /** The test's timeout ends the wait. */
+    private static void eventually(Callable<Boolean> condition) throws Exception {
+        while (!condition.call()) {
+            Thread.sleep(20);
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package io.kha.testing;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.Event;
+import io.kha.Kha;
+import io.kha.Programs;
+import io.kha.step.Recipe;
+import io.kha.transport.Op;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Simulated hosts hand programs on, and the bytes that leave the controller are counted. */
+class HandedOnTest {
+    private static final int SIZE = 300_000;
+    private static final List<String> PROGRAMS = List.of("kubeadm", "kubectl", "kubelet");
+    private static final long ONE_COPY = (long) SIZE * PROGRAMS.size();
+    private static final Recipe FILES = Recipe.of(Recipe.standard(null).placements().stream()
+            .filter(placement -> placement.step().id().equals("kubernetes/files"))
+            .toList());
+
+    private final List<String> warnings = new ArrayList<>();
+    private Cluster cluster;
+    private SimulatedFleet fleet;
+
+    @BeforeEach
+    void define(@TempDir Path folder) throws IOException {
+        for (var name : PROGRAMS) {
+            Files.writeString(folder.resolve(name), "#!/bin/sh\n#" + name + " ".repeat(SIZE - 11 - name.length()));
+        }
+        cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
+                .masters("10.0.0.1")
+                .workers(IntStream.range(11, 30).mapToObj(i -> "10.0.0." + i).toArray(String[]::new))
+                .network(Cni.none("10.244.0.0/16"))
+                .programs(Programs.folder(folder)));
+        fleet = SimulatedFleet.of(cluster);
+    }
+
+    private void apply(int parallelism) {
+        try (var kha = Kha.over(fleet, o -> (parallelism == 1 ? o.executor(Runnable::run) : o)
+                .parallelism(parallelism)
+                .recipe(FILES))) {
+            kha.apply(kha.plan(cluster), event -> {
+                        if (event instanceof Event.Warned) {
+                            warnings.add(event.toString());
+                        }
+                    })
+                    .orThrow();
+            assertTrue(kha.plan(cluster).isEmpty());
+        }
+        assertFalse(fleet.hosts().stream().anyMatch(Copies::listens));
+    }
+
+    private long sent() {
+        return fleet.hosts().stream()
+                .mapToLong(host -> host.parts().copies.fromController)
+                .sum();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 16})
+    void twentyHostsCostOneCopy(int parallelism) {
+        apply(parallelism);
+        assertEquals(ONE_COPY, sent());
+        assertEquals(List.of(), warnings);
+    }
+
+    @Test
+    void aBlockedHostGetsItsOwnCopy_withOneWarning() {
+        fleet.host("ip-10-0-0-20").parts().copies.blocked = true;
+        apply(1);
+        assertEquals(2 * ONE_COPY, sent());
+        assertEquals(1, warnings.size(), warnings::toString);
+        assertTrue(
+                warnings.get(0)
+                        .startsWith("ip-10-0-0-20: kubernetes/files: WARNING: the controller sends files to this host"
+                                + " itself, because it cannot fetch them from ip-10-0-0-"),
+                warnings::toString);
+    }
+
+    @Test
+    void ifNobodyReachesTheFirstHost_anotherServes() {
+        fleet.host("ip-10-0-0-1").parts().copies.blocked = true;
+        apply(1);
+        assertEquals(2 * ONE_COPY, sent());
+    }
+
+    @Test
+    void aSourceThatLosesItsLeaseIsReplaced() {
+        fleet.failAt(point -> writes(point, "ip-10-0-0-1", "/usr/bin/kubelet"), Failure.lostBefore());
+        apply(1);
+        assertTrue(sent() <= 2 * ONE_COPY, () -> sent() + " bytes");
+    }
+
+    @Test
+    void nothingListensAfterTheControllerWasKilled() {
+        fleet.killAt(point -> writes(point, "ip-10-0-0-15", "/usr/bin/kubectl")
+                && fleet.hosts().stream().anyMatch(Copies::listens));
+        assertThrows(Killed.class, () -> apply(1));
+        assertFalse(fleet.hosts().stream().anyMatch(Copies::listens));
+        apply(1);
+        assertEquals(2 * ONE_COPY, sent());
+    }
+
+    private static boolean writes(Point point, String host, String path) {
+        return point.host().equals(host)
+                && point.op() instanceof Op.WriteFile write
+                && write.path().equals(path);
+    }
+}
