@@ -145,6 +145,21 @@ class FilesDefinitionTest {
     }
 
     @Test
+    void moreFilesForHostsThanABackupHoldsAreRefused() {
+        var large = ConfigFile.text("a".repeat(1_000_000));
+        refusedAs(
+                "1.34.3",
+                c -> c.system(s -> {
+                    var with = s;
+                    for (int i = 0; i < 17; i++) {
+                        with = with.file("/etc/own/" + i, large);
+                    }
+                    return with;
+                }),
+                "a backup could not hold them");
+    }
+
+    @Test
     void yamlInBracesIsNotSentAsWhatAnApiserverWouldTakeForJson() {
         var files =
                 ControlPlaneFiles.all(cluster("1.34.3", c -> c.kubeadm(k -> k.authenticationConfig(AUTHENTICATION))));

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertThrowsExactly;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
@@ -14,6 +15,7 @@ import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Definition;
+import io.kha.DownloadFailedException;
 import io.kha.Endpoint;
 import io.kha.Etcd;
 import io.kha.Host;
@@ -253,6 +255,15 @@ class BundleTest {
         manifests.close();
         Files.delete(file(cluster));
         fails(() -> Definition.parse(yaml), "cannot download", "does not exist, so kha has asked the URLs");
+    }
+
+    @Test
+    void aSiteThatIsOverloaded_isAReasonToTryAgain() {
+        site.missing = ".*/kubelet";
+        var cluster = cluster("1.33.90");
+        assertThrowsExactly(KhaException.class, () -> withoutImages(cluster));
+        site.refusal = 503;
+        assertThrows(DownloadFailedException.class, () -> withoutImages(cluster));
     }
 
     @Test

@@ -29,6 +29,9 @@ final class ReleaseSite implements AutoCloseable {
     /** A pattern of the paths that the mirror does not have. */
     volatile String missing = "";
 
+    /** The status with which it answers those. */
+    volatile int refusal = 404;
+
     /** Lines of shell in the place of kubeadm; empty for none. */
     volatile String kubeadm = "";
 
@@ -65,7 +68,7 @@ final class ReleaseSite implements AutoCloseable {
         var body = path.endsWith(".sha256")
                 ? Digests.sha256(file(path.replace(".sha256", ""))).getBytes(ISO_8859_1)
                 : file(path);
-        exchange.sendResponseHeaders(path.matches(missing) ? 404 : 200, body.length);
+        exchange.sendResponseHeaders(path.matches(missing) ? refusal : 200, body.length);
         try (var out = exchange.getResponseBody()) {
             out.write(body);
         }
