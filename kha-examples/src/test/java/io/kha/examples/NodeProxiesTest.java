@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +22,10 @@ import org.junit.jupiter.api.Test;
 /** A proxy on every node, where VRRP is dropped: a master loses power and is replaced at another address. The second worker is the spare host. */
 @Tag("proof")
 class NodeProxiesTest extends OnTheLab {
-    /** Reads from etcd twice a second, each time on a new connection, and prints when it began and the answer. The image has curl. */
+    /**
+     * Reads from etcd twice a second, each time on a new connection, and prints when it began, the answer and how long it took. It waits
+     * as long as client-go does for a connection. The image has curl.
+     */
     private static final String POD = """
             apiVersion: v1
             kind: Pod
@@ -40,15 +44,17 @@ class NodeProxiesTest extends OnTheLab {
                   cd /var/run/secrets/kubernetes.io/serviceaccount
                   while sleep 0.5; do
                     read -r now idle </proc/uptime
-                    curl -s -o /dev/null -m 3 --cacert ca.crt -H "Authorization: Bearer $(cat token)" -w "$now %%{http_code} %%{errormsg}\\n" \\
-                      https://%s/api/v1/namespaces/default/configmaps/kube-root-ca.crt &
+                    curl -s -o /dev/null -m 30 --cacert ca.crt -H "Authorization: Bearer $(cat token)" \\
+                      -w "$now %%{http_code} %%{time_total} %%{errormsg}\\n" https://%s/api/v1/namespaces/default/configmaps/kube-root-ca.crt &
                   done
             """;
 
-    private static final double BY_PROXY = 6;
+    private static final double NO_FAILURE_FROM = 6;
+
+    private static final double LATE = 3;
 
     /** The Service keeps a dead apiserver until its lease of 15 s has ended, anew after an election in etcd, and another one looks, every 10 s. */
-    private static final double BY_SERVICE = 45;
+    private static final double SERVICE_FOLLOWS = 45;
 
     private static final String READY_SINCE = "jsonpath={range .items[*]}{.metadata.name}"
             + " {.status.conditions[?(@.type==\"Ready\")].status} {.status.conditions[?(@.type==\"Ready\")].lastTransitionTime}; {end}";
@@ -75,8 +81,8 @@ class NodeProxiesTest extends OnTheLab {
         double cut = uptime();
         pause(Duration.ofSeconds(40));
         takeAccess(three);
-        failures("by-proxy", cut);
-        failures("by-service", cut);
+        troubled("by-proxy", cut);
+        troubled("by-service", cut);
         var staying = List.of(cluster.host("master-2"), cluster.host("master-3"), cluster.host("worker-2"));
         var replaced = three.with(c -> c.masters(staying).leaving(List.of(cluster.host("master-1"))));
         eventually("the dead node is not Ready", Duration.ofMinutes(3), () -> {
@@ -87,16 +93,21 @@ class NodeProxiesTest extends OnTheLab {
         System.out.printf("    the replacement begins %.0f s after the cut%n", uptime() - cut);
         become(replaced);
 
-        var byProxy = failures("by-proxy", cut);
-        var byService = failures("by-service", cut);
+        var byProxy = troubled("by-proxy", cut);
+        var byService = troubled("by-service", cut);
         var ready = script.ssh("worker-1", "cut -d' ' -f2 /etc/kha/apiservers/ready.conf");
         assertAll(
                 () -> assertEquals(before, survivors(), "no node was NotReady, and the worker's nginx did not restart"),
                 () -> assertEquals(
-                        List.of(), byProxy.stream().filter(at -> at >= BY_PROXY).toList()),
+                        List.of(),
+                        byProxy.stream()
+                                .filter(it -> it.began() >= NO_FAILURE_FROM)
+                                .toList()),
                 () -> assertEquals(
                         List.of(),
-                        byService.stream().filter(at -> at >= BY_SERVICE).toList()),
+                        byService.stream()
+                                .filter(it -> it.began() >= (it.failed() ? NO_FAILURE_FROM : SERVICE_FOLLOWS))
+                                .toList()),
                 () -> assertEquals(
                         staying.stream()
                                 .map(master -> master.address() + ":6443")
@@ -127,7 +138,7 @@ class NodeProxiesTest extends OnTheLab {
         for (var pod : List.of("by-proxy", "by-service")) {
             eventually(pod + " gets answers", Duration.ofMinutes(1), () -> {
                 var last = kubectl("logs", "--tail=6", pod).out();
-                return last.matches("(\\S+ 200 ?\\n){6}") ? "" : "it printed: " + last;
+                return last.matches("(\\S+ 200 \\S+ ?\\n){6}") ? "" : "it printed: " + last;
             });
         }
     }
@@ -143,24 +154,35 @@ class NodeProxiesTest extends OnTheLab {
         return Double.parseDouble(Files.readString(Path.of("/proc/uptime")).split(" ", -1)[0]);
     }
 
-    /** The seconds after the cut at which a pod began those requests that failed. */
-    private List<Double> failures(String pod, double cut) throws IOException {
+    /** Those requests of a pod that failed or were late. */
+    private List<Request> troubled(String pod, double cut) throws IOException {
         double passed = uptime() - cut;
         var requests = persistently("logs", pod)
                 .lines()
-                .map(line -> line.split(" ", -1))
-                .filter(words -> Double.parseDouble(words[0]) > cut - 3)
+                .map(line -> line.split(" ", 4))
+                .map(words -> new Request(
+                        Math.round((Double.parseDouble(words[0]) - cut) * 10) / 10.0,
+                        words[1],
+                        Double.parseDouble(words[2]),
+                        words.length > 3 ? words[3] : ""))
+                .filter(request -> request.began() > -LATE)
+                .sorted(Comparator.comparingDouble(Request::began))
                 .toList();
-        var failed = requests.stream()
-                .filter(words -> !words[1].equals("200"))
-                .map(words -> Math.round((Double.parseDouble(words[0]) - cut) * 10) / 10.0)
-                .sorted()
+        var troubled = requests.stream()
+                .filter(request -> request.failed() || request.took() > LATE)
                 .toList();
-        System.out.printf("    %s: of %d requests in %.0f s these failed: %s%n", pod, requests.size(), passed, failed);
-        requests.stream()
-                .filter(words -> !words[1].equals("200"))
-                .forEach(words -> System.out.println("      " + String.join(" ", words)));
+        System.out.printf(
+                "    %s: %d of %d requests in %.0f s failed or were late%n",
+                pod, troubled.size(), requests.size(), passed);
+        troubled.forEach(request -> System.out.println("      " + request));
         assertTrue(requests.size() > passed, "the pod asked all along");
-        return failed;
+        return troubled;
+    }
+
+    /** It began so many seconds after the cut. */
+    private record Request(double began, String status, double took, String error) {
+        boolean failed() {
+            return !status.equals("200");
+        }
     }
 }
