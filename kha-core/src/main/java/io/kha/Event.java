@@ -22,7 +22,7 @@ public interface Event {
         }
     }
 
-    /** Part of the files for a host has been sent: {@code bytes} of {@code total}. */
+    /** Part of the files for a host has been sent, by this machine or by another host: {@code bytes} of {@code total}. */
     record Sent(String host, String step, long bytes, long total) implements Event {
         @Override
         public String toString() {

@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.handover.Serving;
 import io.kha.internal.model.Shown;
 import io.kha.internal.progress.Lines;
 import io.kha.internal.progress.Screen;
@@ -41,9 +42,9 @@ public final class Progress {
     }
 
     /**
-     * Returns a listener that logs every event in one line, with the cluster, the run, the host and the step. Finished steps are logged at
-     * INFO, warnings, lost connections and failed operations at WARN, failed steps at ERROR, and everything else at DEBUG. The slf4j logger is
-     * {@code io.kha.Progress}. Several {@link Kha} can share the listener.
+     * Returns a listener that logs every event in one line, with the cluster, the run, the host and the step. Finished steps, and that hosts
+     * begin to hand files on, are logged at INFO, warnings, lost connections and failed operations at WARN, failed steps at ERROR, and
+     * everything else at DEBUG. The slf4j logger is {@code io.kha.Progress}. Several {@link Kha} can share the listener.
      */
     public static Consumer<RunEvent> logged() {
         return event -> {
@@ -63,9 +64,9 @@ public final class Progress {
         }
         if (event instanceof Event.Warned
                 || event instanceof Event.Reconnected
-                || event instanceof Event.Ended e && e.exit() != 0) {
+                || (event instanceof Event.Ended e && e.exit() != 0)) {
             return Level.WARN;
         }
-        return event instanceof Event.Proven ? Level.INFO : Level.DEBUG;
+        return event instanceof Event.Proven || event instanceof Serving ? Level.INFO : Level.DEBUG;
     }
 }

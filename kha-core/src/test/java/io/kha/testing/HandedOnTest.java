@@ -2,6 +2,7 @@ package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,10 +10,15 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Event;
 import io.kha.Kha;
+import io.kha.Outcome;
 import io.kha.Programs;
+import io.kha.Progress;
 import io.kha.step.Recipe;
 import io.kha.transport.Op;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,6 +40,7 @@ class HandedOnTest {
             .toList());
 
     private final List<String> warnings = new ArrayList<>();
+    private final ByteArrayOutputStream progress = new ByteArrayOutputStream();
     private Cluster cluster;
     private SimulatedFleet fleet;
 
@@ -54,7 +61,9 @@ class HandedOnTest {
         try (var kha = Kha.over(fleet, o -> (parallelism == 1 ? o.executor(Runnable::run) : o)
                 .parallelism(parallelism)
                 .recipe(FILES))) {
+            var lines = Progress.to(new PrintStream(progress, true, StandardCharsets.UTF_8));
             kha.apply(kha.plan(cluster), event -> {
+                        lines.accept(event);
                         if (event instanceof Event.Warned) {
                             warnings.add(event.toString());
                         }
@@ -77,6 +86,24 @@ class HandedOnTest {
         apply(parallelism);
         assertEquals(ONE_COPY, sent());
         assertEquals(List.of(), warnings);
+        assertEquals(1, notices());
+    }
+
+    @Test
+    void aDefinitionThatUsesThePortGetsEverythingFromTheController() {
+        cluster = cluster.with(c -> c.kubeadm(k -> k.bindPort(10222)));
+        fleet = SimulatedFleet.of(cluster);
+        apply(1);
+        assertEquals(20 * ONE_COPY, sent());
+        assertEquals(List.of(), warnings);
+        assertEquals(0, notices());
+    }
+
+    private long notices() {
+        return progress.toString(StandardCharsets.UTF_8)
+                .lines()
+                .filter(line -> line.contains("sshd at port 10222") && line.contains("--no-handover"))
+                .count();
     }
 
     @Test
@@ -114,6 +141,15 @@ class HandedOnTest {
         assertFalse(fleet.hosts().stream().anyMatch(Copies::listens));
         apply(1);
         assertEquals(2 * ONE_COPY, sent());
+    }
+
+    @Test
+    void nothingListensAfterAFailedStep_whileKhaIsStillOpen() {
+        fleet.failAlways(point -> writes(point, "ip-10-0-0-15", "/usr/bin/kubectl"), Failure.exit(1, "no"));
+        try (var kha = Kha.over(fleet, o -> o.recipe(FILES))) {
+            assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(cluster)));
+            assertFalse(fleet.hosts().stream().anyMatch(Copies::listens));
+        }
     }
 
     private static boolean writes(Point point, String host, String path) {

@@ -2,6 +2,7 @@ package io.kha.internal.engine;
 
 import io.kha.Event;
 import io.kha.Host;
+import io.kha.internal.handover.Serving;
 import io.kha.internal.handover.Share;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Batch;
@@ -125,7 +126,11 @@ final class StepBatch {
 
             @Override
             public Optional<Share> share() {
-                return handover.map(its -> new Share(its, host, this::warn));
+                return handover.map(its -> new Share(its, host, this::warn, this::serving));
+            }
+
+            private void serving() {
+                tell(now.get(), new Serving(host.name(), step(current)));
             }
 
             private void warn(String what) {

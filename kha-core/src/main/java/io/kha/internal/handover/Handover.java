@@ -53,8 +53,8 @@ public final class Handover {
 
     /** A file that several hosts need. */
     private static final class File {
-        /** The names of the hosts that have not asked for it yet, or are waiting. */
-        final Set<String> open = new HashSet<>();
+        /** A host's name for each time that it has yet to get the file. An upgrade may need a kubelet twice. */
+        final List<String> open = new ArrayList<>();
 
         final List<Server> servers = new ArrayList<>();
 
@@ -102,16 +102,20 @@ public final class Handover {
     private final LongSupplier nanos;
     private final Link link;
     private int failures;
+    private boolean announced;
 
     public Handover(Plan plan) {
-        this(needs(plan), plan.cluster().hosts(), System::nanoTime);
+        this(
+                UsedPorts.include(plan.cluster(), PORT) ? Map.of() : needs(plan),
+                plan.cluster().hosts(),
+                System::nanoTime);
     }
 
-    /** @param needs the names of the hosts that need a file, by its digest */
-    public Handover(Map<String, Set<String>> needs, List<Host> hosts, LongSupplier nanos) {
+    /** @param needs the names of the hosts that need a file, once for each operation, by its digest */
+    public Handover(Map<String, List<String>> needs, List<Host> hosts, LongSupplier nanos) {
         var names = new HashSet<String>();
         needs.forEach((digest, needing) -> {
-            if (needing.size() > 1) {
+            if (Set.copyOf(needing).size() > 1) {
                 files.computeIfAbsent(digest, d -> new File()).open.addAll(needing);
                 names.addAll(needing);
             }
@@ -124,12 +128,12 @@ public final class Handover {
         this.link = new Link(nanos);
     }
 
-    private static Map<String, Set<String>> needs(Plan plan) {
-        var needs = new HashMap<String, Set<String>>();
+    private static Map<String, List<String>> needs(Plan plan) {
+        var needs = new HashMap<String, List<String>>();
         for (var step : plan.steps()) {
             for (var op : step.ops()) {
                 if (isHandedOn(op)) {
-                    needs.computeIfAbsent(op.sha256(), digest -> new HashSet<>())
+                    needs.computeIfAbsent(op.sha256(), digest -> new ArrayList<>())
                             .add(step.host());
                 }
             }
@@ -159,7 +163,7 @@ public final class Handover {
         var file = Objects.requireNonNull(
                 files.get(Objects.requireNonNull(op.content()).sha256()));
         var deadline = nanos.getAsLong() + op.timeout().toNanos();
-        var trouble = receiver.room() == Room.NONE ? "the disk has no room for a copy" : "";
+        var trouble = receiver.room() == Room.NONE ? "its disk has too little room for a copy" : "";
         while (true) {
             var way = choose(host, file, receiver.room(), deadline);
             var from = way.from();
@@ -177,6 +181,9 @@ public final class Handover {
             } finally {
                 ended(host, file, way, answer);
             }
+            if (answer.state() == State.SERVES) {
+                announce(share);
+            }
             if (answer.state() != State.FAILED) {
                 if (way.keep() && answer.state() == State.HAS) {
                     warn(share, "this host cannot hand files on to others: " + answer.why());
@@ -186,6 +193,13 @@ public final class Handover {
             trouble = from == null
                     ? "it cannot keep a copy: " + answer.why()
                     : "it cannot fetch them from " + from.host.name() + " at port " + PORT + ": " + answer.why();
+        }
+    }
+
+    private synchronized void announce(Share share) {
+        if (!announced) {
+            announced = true;
+            share.serving().run();
         }
     }
 

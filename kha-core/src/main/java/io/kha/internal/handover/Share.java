@@ -13,8 +13,9 @@ import java.util.function.Consumer;
  * transport that knows nothing of it sends every file itself.
  *
  * @param warn takes a warning, from any thread
+ * @param serving is run, by any thread, if this host is the first of the run to serve
  */
-public record Share(Handover handover, Host host, Consumer<String> warn) {
+public record Share(Handover handover, Host host, Consumer<String> warn, Runnable serving) {
 
     /** A watch that may bring a share. */
     public interface Carrier extends Watch {

@@ -19,9 +19,14 @@ handed() {
             return
         fi
         clock
-        end=$((now + $2)) all=$copy
+        end=$((now + $2)) all=$copy taken=0
+        [ "$how" = fetch ] || how=send taken=1
         ! { "$how" && unchanged; } 2>"$W/why" || break
         rm -f -- "$copy"
+        if [ "$taken" != 0 ]; then # the rest of the file is still in the input, and must not be read as a line of kha
+            op "$1" "$2" untaken
+            return
+        fi
         sec h failed "$(why)"
     done
     { # the copy is open before it moves: the end of the lease may remove it
@@ -41,14 +46,21 @@ offer() {
     fi
 }
 
+untaken() {
+    why >&2
+    return "${taken:-1}"
+}
+
 why() { head -c 300 "$W/why" | tr -s '\r\n' '  '; }
 
-# What the disk has room for: a copy to keep, a copy for the time of one operation, or none. A kubelet evicts pods below 15%.
+# What the disk has room for: a copy to keep, a copy for the time of one operation, or none. Below 15%, a kubelet evicts pods and deletes
+# unused images. An archive is there as the copy, in the runtime's store, and unpacked; a copy to keep leaves 2 GiB for later steps.
 room() {
     set -- $(stat -f -c '%a %b %S' -- "$S") 0 0 0
-    if [ "$(($1 * $3 - 3 * size))" -le 0 ]; then
+    spare=$(($1 * $3 - $2 * $3 / 6 - 5 * size))
+    if [ "$spare" -le 0 ]; then
         echo none
-    elif [ "$(($1 * $3 - 3 * size))" -le "$(($2 * $3 / 6))" ]; then
+    elif [ "$spare" -le 2147483648 ]; then
         echo pass
     else
         echo keep
@@ -57,7 +69,8 @@ room() {
 
 # What cannot be written is read all the same: the next line of kha comes after it.
 send() {
-    take "$size" | { cat >"$copy" || cat >/dev/null; }
+    { take "$size"; echo "$?" >"$W/taken"; } | { cat >"$copy" || cat >/dev/null; }
+    read -r taken <"$W/taken" && [ "$taken" = 0 ]
 }
 
 # The peer is not trusted: the file cannot grow beyond its size.
@@ -94,7 +107,7 @@ serve() {
         read -r type public rest <"$W/new.pub" && read -r type own rest <"$copies/host.pub" &&
         printf '%s\n' "Port $HP" "ListenAddress $HA" "HostKey $copies/host" "PidFile $copies/pid" \
             'KexAlgorithms ecdh-sha2-nistp256' 'Ciphers aes128-gcm@openssh.com' 'LoginGraceTime 20' 'ClientAliveInterval 10' \
-            'UsePAM no' 'AuthenticationMethods publickey' 'PasswordAuthentication no' 'PermitRootLogin no' 'AuthorizedKeysFile none' \
+            'UsePAM no' 'UseDNS no' 'AuthenticationMethods publickey' 'PasswordAuthentication no' 'PermitRootLogin no' 'AuthorizedKeysFile none' \
             "AuthorizedKeysCommand /bin/echo restrict $type $public" 'AuthorizedKeysCommandUser nobody' 'DisableForwarding yes' \
             "ChrootDirectory $copies/files" 'Subsystem sftp internal-sftp' 'ForceCommand internal-sftp -R -P opendir' >"$copies/config" &&
         printf 'AllowUsers nobody@%s\n' $peers >>"$copies/config" || {

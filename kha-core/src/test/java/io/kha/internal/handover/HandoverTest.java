@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Host;
+import io.kha.internal.util.Lists;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import java.io.IOException;
@@ -16,7 +17,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -36,8 +36,8 @@ class HandoverTest {
     private final AtomicInteger copies = new AtomicInteger();
     private final AtomicInteger fetches = new AtomicInteger();
     private final AtomicInteger servers = new AtomicInteger();
-    private final Handover handover = new Handover(
-            Map.of(FILE.sha256(), hosts.stream().map(Host::name).collect(Collectors.toSet())), hosts, nanos::get);
+    private Handover handover =
+            new Handover(Map.of(FILE.sha256(), hosts.stream().map(Host::name).toList()), hosts, nanos::get);
 
     private class Getting implements Receiver {
         private final long seconds;
@@ -82,7 +82,7 @@ class HandoverTest {
         try {
             for (var done : pool.invokeAll(these.stream()
                     .<Callable<Host>>map(host -> () -> {
-                        new Share(handover, host, warning -> {}).obtain(OP, receiver);
+                        new Share(handover, host, warning -> {}, () -> {}).obtain(OP, receiver);
                         return host;
                     })
                     .toList())) {
@@ -103,6 +103,15 @@ class HandoverTest {
     }
 
     @Test
+    void threeHostsThatNeedAFileTwiceCostThreeCopies() throws Exception {
+        var twice = Lists.concat(hosts.subList(0, 3), hosts.subList(0, 3));
+        handover = new Handover(
+                Map.of(FILE.sha256(), twice.stream().map(Host::name).toList()), hosts, nanos::get);
+        obtain(twice, 1, new Getting(1));
+        assertEquals(3, copies.get());
+    }
+
+    @Test
     void whereNoHostReachesAnother_theyStopTrying() throws Exception {
         obtain(hosts, 1, new Getting(8) {
             @Override
@@ -117,8 +126,8 @@ class HandoverTest {
 
     @Test
     void nobodyWaitsForAHostWhoseConnectionBroke() throws Exception {
-        assertThrows(
-                IOException.class, () -> new Share(handover, hosts.get(0), warning -> {}).obtain(OP, new Getting(8) {
+        assertThrows(IOException.class, () -> new Share(handover, hosts.get(0), warning -> {}, () -> {})
+                .obtain(OP, new Getting(8) {
                     @Override
                     public void stream(Link link) throws IOException {
                         throw new IOException("broken");

@@ -17,6 +17,7 @@ import io.kha.transport.Digests;
 import io.kha.transport.Lease;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
+import io.kha.transport.Reply;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Socket;
@@ -30,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
@@ -39,13 +39,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Hosts hand a file on with the real sshd and sftp. Each host is a folder and an address on loopback. */
 @Timeout(120)
 class HandedFileTest {
     private final String network = "127." + (1 + new Random().nextInt(250)) + "." + new Random().nextInt(250) + ".";
-    private final List<Host> hosts = List.of(host(1), host(2), host(3));
+    private List<Host> hosts = List.of(host(1), host(2), host(3));
     private final List<AutoCloseable> open = new ArrayList<>();
     private final List<String> warnings = new CopyOnWriteArrayList<>();
     private final byte[] bytes = new byte[1_200_000]; // too few for the link to count as fast
@@ -64,8 +65,12 @@ class HandedFileTest {
         Files.createDirectories(Path.of("/run/sshd"));
         folder = Files.createTempDirectory(Path.of("/run"), "kha-test"); // sshd refuses a root below /tmp
         new Random(1).nextBytes(bytes);
+        offer();
+    }
+
+    private void offer() throws IOException {
         file = new Content.Local(Files.write(folder.resolve("program"), bytes), bytes.length, Digests.sha256(bytes));
-        handover = new Handover(Map.of(file.sha256(), Set.of("h1", "h2", "h3")), hosts, System::nanoTime);
+        handover = new Handover(Map.of(file.sha256(), List.of("h1", "h2", "h3")), hosts, System::nanoTime);
     }
 
     @AfterEach
@@ -84,21 +89,29 @@ class HandedFileTest {
         final ShellConnection connection;
         final Lease lease;
 
-        Writer(int index, List<String> shell) throws InterruptedException {
+        Writer(int index, LocalShell shell) throws InterruptedException {
             host = hosts.get(index);
             state = folder.resolve(host.name());
-            connection = new ShellConnection(Shells.host(shell), Elevation.NONE, state.toString()).handingOn(true);
+            connection = new ShellConnection(shell, Elevation.NONE, state.toString()).handingOn(true);
             lease = connection.lease("test", false);
             open.addAll(List.of(lease, connection));
         }
 
         Writer(int index) throws InterruptedException {
-            this(index, List.of());
+            this(index, Shells.host(List.of()));
         }
 
         /** The second operation shows that the input stays in step. */
         void install() throws InterruptedException, IOException {
             var begun = new ArrayList<Integer>();
+            var reply = attempt(begun);
+            assertEquals(
+                    List.of(0, 0), reply.results().stream().map(OpResult::exit).toList(), reply::toString);
+            assertEquals(List.of(0, 1), begun);
+            assertArrayEquals(bytes, Files.readAllBytes(state.resolve("program")));
+        }
+
+        Reply attempt(List<Integer> begun) throws InterruptedException {
             var ops = List.<Op>of(
                     write(file, "program"),
                     new Op.Exec(
@@ -107,10 +120,10 @@ class HandedFileTest {
                             null,
                             java.time.Duration.ofSeconds(30),
                             Map.of()));
-            var reply = connection.execute(new Batch(ops, List.of(), lease.epoch()), new Share.Carrier() {
+            return connection.execute(new Batch(ops, List.of(), lease.epoch()), new Share.Carrier() {
                 @Override
                 public Optional<Share> share() {
-                    return Optional.of(new Share(handover, host, warnings::add));
+                    return Optional.of(new Share(handover, host, warnings::add, () -> {}));
                 }
 
                 @Override
@@ -118,10 +131,6 @@ class HandedFileTest {
                     begun.add(index);
                 }
             });
-            assertEquals(
-                    List.of(0, 0), reply.results().stream().map(OpResult::exit).toList(), reply::toString);
-            assertEquals(List.of(0, 1), begun);
-            assertArrayEquals(bytes, Files.readAllBytes(state.resolve("program")));
         }
 
         Op write(Content content, String name) {
@@ -156,11 +165,11 @@ class HandedFileTest {
     @ParameterizedTest
     @MethodSource("shells")
     void a_file_leaves_the_controller_once_and_the_server_ends_with_the_lease(List<String> shell) throws Exception {
-        var first = new Writer(0, shell);
+        var first = new Writer(0, Shells.host(shell));
         first.install();
         assertEquals(List.of(), warnings);
         Files.delete(file.path());
-        var second = new Writer(1, shell);
+        var second = new Writer(1, Shells.host(shell));
         second.install();
 
         assertEquals(List.of(), warnings);
@@ -214,6 +223,64 @@ class HandedFileTest {
     }
 
     @Test
+    void a_transfer_that_takes_too_long_fails_its_operation_and_no_line_of_the_file_is_run() throws Exception {
+        var line = "named-in-the-file\n".getBytes(StandardCharsets.US_ASCII);
+        System.arraycopy(line, 0, bytes, 0, line.length);
+        offer();
+        standIn("named-in-the-file", "touch " + folder.resolve("ran"));
+        var first = new Writer(0, standIn("dd", "[ \"$1\" != bs=1048576 ] || exit 137; exec /bin/dd \"$@\""));
+        var reply = first.attempt(new ArrayList<>());
+
+        assertFalse(Files.exists(folder.resolve("ran")));
+        assertEquals(List.of(137), reply.results().stream().map(OpResult::exit).toList(), reply::toString);
+        assertEquals(List.of(), first.left());
+    }
+
+    /** The disk has 60 GiB, in blocks of one MiB. */
+    @ParameterizedTest
+    @CsvSource({"10244, false, 1", "12000, false, 0", "12400, true, 0"})
+    void no_copy_brings_a_disk_near_the_kubelets_limit(int free, boolean serves, int warned) throws Exception {
+        var stat = "[ \"$3\" != '%a %b %S' ] || exec echo " + free + " 61440 1048576; exec /bin/stat \"$@\"";
+        var first = new Writer(0, standIn("stat", stat));
+        first.install();
+
+        assertEquals(serves, first.listens());
+        assertEquals(warned, warnings.size(), warnings::toString);
+    }
+
+    @Test
+    void hosts_without_sshd_or_sftp_say_so_and_get_the_file() throws Exception {
+        new Writer(0, Shells.after("mount --bind /dev/null /usr/sbin/sshd")).install();
+        new Writer(1).install();
+        new Writer(2, Shells.after("mount --bind /dev/null /usr/bin/sftp")).install();
+
+        assertEquals(2, warnings.size(), warnings::toString);
+        assertTrue(warnings.get(0).endsWith("there is no program sshd"), warnings::toString);
+        assertTrue(warnings.get(1).contains("'sftp'"), warnings::toString);
+    }
+
+    @Test
+    void a_file_is_handed_on_over_ipv6() throws Exception {
+        var loopback = Path.of("/proc/net/if_inet6");
+        assumeTrue(Files.exists(loopback) && Files.readString(loopback).contains(" lo"), "needs IPv6 on loopback");
+        hosts = List.of(Host.of("h1", "::1"), Host.of("h2", "::1"));
+        offer();
+        new Writer(0).install();
+        Files.delete(file.path());
+        new Writer(1).install();
+
+        assertEquals(List.of(), warnings);
+    }
+
+    /** A host on which a script takes the place of a program. */
+    private LocalShell standIn(String program, String script) throws IOException {
+        var programs = Files.createDirectories(folder.resolve("programs"));
+        var path = Files.writeString(programs.resolve(program), "#!/bin/sh\n" + script + "\n");
+        Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
+        return Shells.after("mount --bind " + programs + " /usr/local/sbin");
+    }
+
+    @Test
     void the_server_ends_when_the_lease_is_killed() throws Exception {
         var first = new Writer(0);
         first.install();
@@ -249,7 +316,7 @@ class HandedFileTest {
     /** What a host is told when it asks for the file. */
     private Receiver.Keys keysFor(Host host, Op op) throws Exception {
         var told = new AtomicReference<Receiver.Keys>();
-        new Share(handover, host, warnings::add).obtain(op, new Receiver() {
+        new Share(handover, host, warnings::add, () -> {}).obtain(op, new Receiver() {
             @Override
             public Room room() {
                 return Room.PASS;

@@ -42,9 +42,14 @@ final class Shells {
      */
     private static LocalShell rust() {
         assumeTrue(Files.isDirectory(RUST), "needs Debian's package rust-coreutils");
+        return after("mount -t tmpfs none /usr/local/sbin && ln -s " + RUST + "/* /usr/local/sbin"
+                + " && (cd /usr/local/sbin && rm cp dd df mv rm true)");
+    }
+
+    /** This machine, as it is after some mounts that only the script sees. */
+    static LocalShell after(String mounts) {
         assumeTrue(System.getProperty("user.name").equals("root"), "only root can mount");
-        var start = "mount -t tmpfs none /usr/local/sbin && ln -s " + RUST + "/* /usr/local/sbin"
-                + " && (cd /usr/local/sbin && rm cp dd df mv rm true) && exec /bin/sh -c \"$0\"";
+        var start = mounts + " && exec /bin/sh -c \"$0\"";
         return new LocalShell("here", List.of("unshare", "--mount", "/bin/sh", "-c", start));
     }
 }

@@ -1,0 +1,13 @@
+package io.kha.internal.handover;
+
+import io.kha.Event;
+
+/** The first host of a run has started its server. The plan does not show that, so the progress does. */
+public record Serving(String host, String step) implements Event {
+    @Override
+    public String toString() {
+        return host + ": " + step
+                + ": until this apply ends, this host and maybe others hand programs and images on, by a second sshd"
+                + " at port " + Handover.PORT + ". To turn that off, use --no-handover or Ssh.withoutHandover()";
+    }
+}
