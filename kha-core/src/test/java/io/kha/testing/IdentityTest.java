@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Cluster;
 import io.kha.Etcd;
+import io.kha.Hosts;
 import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Outcome;
@@ -174,6 +175,22 @@ class IdentityTest {
         site.apply(kha -> kha.resetCluster(moved));
         site.apply(moved);
         assertNotEquals(identity, identity(moved));
+    }
+
+    /** Among many, most workers do not know the one that the definition lacks. */
+    @ParameterizedTest
+    @ValueSource(ints = {2, 11})
+    void withoutAMasterNoWorkerIsResetWhileTheDefinitionLacksOne(int workers) {
+        var all = first.with(c -> c.workers(Hosts.range("10.0.0.11", workers)));
+        var fleet = SimulatedFleet.of(all);
+        try (var kha = new Lab(all, fleet).kha()) {
+            kha.apply(kha.plan(all)).orThrow();
+            fleet.crash(fleet.host("h1"));
+            var lacking = kha.resetCluster(all.with(c -> c.workers(all.workers().subList(1, workers))), "h1");
+            assertEquals(List.of(), lacking.steps());
+            assertHas("hosts that the definition lacks: 10.0.0.11", lacking.problems());
+            assertEquals(workers, kha.resetCluster(all, "h1").steps().size());
+        }
     }
 
     @Test

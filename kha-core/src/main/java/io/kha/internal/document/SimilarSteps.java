@@ -21,7 +21,7 @@ final class SimilarSteps {
 
     private SimilarSteps() {}
 
-    /** The positions at which two diffs differ; empty unless they are equally long, and agree in three lines of four. */
+    /** The positions at which two diffs differ; empty unless they are equally long, and agree in half of their lines. */
     static Optional<List<Integer>> differences(List<String> first, List<String> other) {
         if (first.size() != other.size()) {
             return Optional.empty();
@@ -30,7 +30,7 @@ final class SimilarSteps {
                         .filter(i -> !first.get(i).equals(other.get(i)))
                         .boxed()
                         .toList())
-                .filter(positions -> positions.size() * 4 <= first.size());
+                .filter(positions -> positions.size() * 2 <= first.size());
     }
 
     /** The steps as a saved plan has them. */

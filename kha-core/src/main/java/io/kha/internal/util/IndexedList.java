@@ -1,19 +1,21 @@
 package io.kha.internal.util;
 
 import java.util.AbstractList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.RandomAccess;
-import java.util.Set;
 
-/** A list that cannot be changed, and tells without a search whether it has an element. */
+/** A list that cannot be changed, and tells without a search whether and where it has an element. */
 public final class IndexedList<T> extends AbstractList<T> implements RandomAccess {
     private final List<T> elements;
-    private final Set<T> index;
+    private final Map<Object, Integer> positions = new HashMap<>();
 
     public IndexedList(List<T> elements) {
         this.elements = List.copyOf(elements);
-        this.index = new HashSet<>(elements);
+        for (int i = 0; i < size(); i++) {
+            positions.putIfAbsent(get(i), i);
+        }
     }
 
     @Override
@@ -28,7 +30,12 @@ public final class IndexedList<T> extends AbstractList<T> implements RandomAcces
 
     @Override
     public boolean contains(Object element) {
-        return index.contains(element);
+        return positions.containsKey(element);
+    }
+
+    @Override
+    public int indexOf(Object element) {
+        return positions.getOrDefault(element, -1);
     }
 
     @Override

@@ -37,16 +37,16 @@ class ManyHostsTest {
     @ValueSource(strings = {"flannel", "bridge"})
     void a_further_worker_costs_a_plan_the_same_among_many(String network) {
         planned(network, 1); // what is made once
-        var few = planned(network, 10);
-        var more = planned(network, 30);
+        var few = planned(network, 15);
+        var more = planned(network, 35);
         var many = planned(network, 200);
         few.forEach((what, least) -> {
             long first = (more.get(what) - least) / 20;
-            long later = (many.get(what) - more.get(what)) / 170;
+            long later = (many.get(what) - more.get(what)) / 165;
             // Saved plans repeat the routes up to a limit, which is not reached here.
             double factor = what.equals("toJson") && network.equals("bridge") ? 2 : 1.2;
             assertTrue(
-                    later < first * factor, what + ": " + first + " bytes a worker up to 30, " + later + " up to 200");
+                    later < first * factor, what + ": " + first + " bytes a worker up to 35, " + later + " up to 200");
         });
     }
 
@@ -68,14 +68,14 @@ class ManyHostsTest {
 
     @Test
     void a_new_worker_changes_nothing_on_the_others() {
-        var cluster = Definition.parse(ScaleBench.definition("flannel", 3));
-        var grown = Definition.parse(ScaleBench.definition("flannel", 4));
+        var cluster = Definition.parse(ScaleBench.definition("flannel", 11));
+        var grown = Definition.parse(ScaleBench.definition("flannel", 12));
         var fleet = SimulatedFleet.of(grown);
         try (var kha = Kha.over(fleet, o -> o.executor(Runnable::run))) {
             kha.apply(kha.plan(cluster)).orThrow();
             fleet.forget();
             kha.apply(kha.plan(grown)).orThrow();
-            assertEquals(grown.workers().subList(3, 4), ScaleBench.changed(fleet, grown));
+            assertEquals(grown.workers().subList(11, 12), ScaleBench.changed(fleet, grown));
             assertTrue(kha.plan(grown).isUpToDate());
         }
     }

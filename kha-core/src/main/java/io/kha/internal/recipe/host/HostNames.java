@@ -7,8 +7,8 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.render.HostsFile;
+import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -17,14 +17,16 @@ import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
- * Writes the hosts' names into kha's block of /etc/hosts. A worker gets no names of other workers, or each new one would be a write on all
- * the others. It keeps those that it has.
+ * Writes the hosts' names into kha's block of /etc/hosts. Among many workers each gets only its neighbours in the definition, or each new
+ * one would be a write on all the others. It keeps the names that it has.
  */
 public final class HostNames extends NamedStep {
 
@@ -35,6 +37,12 @@ public final class HostNames extends NamedStep {
     public static final String TEMPLATE = "/etc/cloud/templates/hosts.debian.tmpl";
 
     private static final String MANAGED = "manage_etc_hosts";
+
+    /** Up to so many workers all know each other. */
+    private static final int FEW = 10;
+
+    /** How many workers on each side a worker knows. Without masters, {@code Ownership} learns the cluster's workers from this ring. */
+    private static final int BESIDE = 2;
 
     public HostNames() {
         super("host/hosts", "the hosts know each other by name");
@@ -57,7 +65,7 @@ public final class HostNames extends NamedStep {
                     "replace the link by a regular file with the same lines");
         }
         var now = seen.text(Names.ETC_HOSTS);
-        var hosts = listed(seen, fleet.cluster());
+        var hosts = listed(seen, fleet);
         var wanted = HostsFile.merge(now, hosts);
         var ops = new ArrayList<Op>();
         if (!now.equals(wanted)) {
@@ -86,17 +94,30 @@ public final class HostNames extends NamedStep {
                 ops);
     }
 
-    private static List<Host> listed(Seen seen, Cluster cluster) {
+    private static List<Host> listed(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
         var central = Where.mastersAndEtcd(cluster);
-        if (central.contains(seen.host())) {
+        if (cluster.workers().size() <= FEW || central.contains(seen.host())) {
             return cluster.hosts();
         }
-        var names = new HashSet<>(HostsFile.byName(seen.text(Names.ETC_HOSTS)).keySet());
-        Lists.with(central, seen.host()).forEach(host -> names.add(host.name()));
-        var few = cluster.hosts().stream()
-                .filter(host -> names.contains(host.name()))
-                .toList();
-        return few.size() < cluster.hosts().size() && trustsAll(seen, cluster) ? cluster.hosts() : few;
+        var byName = FleetCache.forRun(fleet, HostNames.class, () -> cluster.hosts().stream()
+                .collect(Collectors.toMap(Host::name, host -> host)));
+        var known = HostsFile.byName(seen.text(Names.ETC_HOSTS)).keySet();
+        var hosts = new HashSet<>(central);
+        known.stream().filter(byName::containsKey).map(byName::get).forEach(hosts::add);
+        // Only a new worker, and one that loses a name, looks for neighbours.
+        if (!hosts.contains(seen.host()) || !byName.keySet().containsAll(known)) {
+            var workers = cluster.workers();
+            int own = workers.indexOf(seen.host());
+            for (int i = own - BESIDE; i <= own + BESIDE; i++) {
+                hosts.add(workers.get(Math.floorMod(i, workers.size())));
+            }
+        }
+        return hosts.size() == byName.size() || trustsAll(seen, cluster)
+                ? cluster.hosts()
+                : hosts.stream()
+                        .sorted(Comparator.comparingInt(cluster.hosts()::indexOf))
+                        .toList();
     }
 
     /** firewalld is told of all hosts, and only this file shows later which address a host has given up. */

@@ -10,6 +10,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.HostsFile;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -18,6 +19,7 @@ import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,12 +45,14 @@ public final class Ownership {
             ClusterIdentity.AUTHORITIES,
             Roles.reads());
 
+    private final Fleet planned;
     private final Fleet fleet;
     private final Cluster cluster;
     private final Map<Host, ClusterIdentity> identities = new HashMap<>();
 
     /** Judges by what hosts have now: a plan's own changes must not make a host change sides. */
     public Ownership(Fleet planned) {
+        this.planned = planned;
         fleet = PlannedFleet.unchanged(planned);
         cluster = planned.cluster();
     }
@@ -128,7 +132,7 @@ public final class Ownership {
         var others = known(masters.get(0));
         masters.forEach(master -> others.remove(master.address()));
         var unknown = undefined(others);
-        return unknown.isEmpty() || !strictly && unknown.size() < others.size()
+        return unknown.isEmpty() || (!strictly && unknown.size() < others.size())
                 ? Optional.empty()
                 : Optional.of(
                         new Decision.Refused(
@@ -140,7 +144,7 @@ public final class Ownership {
                                 "if the definition is out of date, take the host out of it. If this is the cluster that you mean, add those hosts to the definition, or name them in .leaving(..)"));
     }
 
-    /** The addresses of the hosts that the last definition of a host's cluster had. */
+    /** The addresses of the hosts that the last definition of a host's cluster had. A worker among many knows only some. */
     private Set<String> known(Host host) {
         return new TreeSet<>(HostsFile.addresses(fleet.seen(host).text(Names.ETC_HOSTS)));
     }
@@ -149,6 +153,28 @@ public final class Ownership {
         var unknown = new TreeSet<>(addresses);
         Where.withLeaving(cluster).forEach(each -> unknown.remove(each.address()));
         return unknown;
+    }
+
+    /** The hosts of a host's cluster that the definition lacks, as far as any of its hosts knows them. */
+    private Set<String> lacking(Host host) {
+        var lacking = undefined(known(host));
+        FleetCache.forRun(planned, Ownership.class, this::lackingByCluster).forEach((identity, addresses) -> {
+            if (!identity.differsFrom(of(host))) {
+                lacking.addAll(addresses);
+            }
+        });
+        return lacking;
+    }
+
+    private Map<ClusterIdentity, Set<String>> lackingByCluster() {
+        var all = new HashMap<ClusterIdentity, Set<String>>();
+        for (var host : Where.withLeaving(cluster)) {
+            if (hasName(host, fleet) && isInUse(host)) {
+                all.computeIfAbsent(of(host), identity -> new HashSet<>()).addAll(known(host));
+            }
+        }
+        all.replaceAll((identity, addresses) -> undefined(addresses));
+        return all;
     }
 
     /** Whether a host is all that is left of an earlier cluster: the definition has all hosts of that one, and none is its master or has its data. */
@@ -193,7 +219,7 @@ public final class Ownership {
 
     private Optional<Decision.Refused> undescribed(Host host) {
         var defined = Where.withLeaving(cluster);
-        var unknown = undefined(known(host));
+        var unknown = lacking(host);
         var elsewhere = defined.stream()
                 .filter(each -> isMaster(each) && !of(each).differsFrom(of(host)))
                 .findFirst();
@@ -201,8 +227,8 @@ public final class Ownership {
                 "no master of the definition that answers has a cluster, and the host belongs to a cluster of the name "
                         + cluster.name();
         if (elsewhere.isPresent()
-                || !cluster.etcdMembers().contains(host)
-                        && fleet.seen(host).file(Notes.ETCD_FORMED).exists()) {
+                || (!cluster.etcdMembers().contains(host)
+                        && fleet.seen(host).file(Notes.ETCD_FORMED).exists())) {
             return Optional.of(
                     new Decision.Refused(
                             host.name(),
@@ -253,7 +279,7 @@ public final class Ownership {
 
     /** Why a reset leaves a host alone, if the user would not expect that. A leaving host may long have gone to a cluster of another name. */
     public Optional<Problem> whyNotReset(Host host) {
-        return ifKnown(() -> isLeftOver(host) || cluster.leaving().contains(host) && !hasName(host, fleet)
+        return ifKnown(() -> isLeftOver(host) || (cluster.leaving().contains(host) && !hasName(host, fleet))
                 ? Optional.empty()
                 : refusal(host, fleet));
     }
