@@ -14,21 +14,26 @@ final class RoutesScript {
     private RoutesScript() {}
 
     static CommandAnswer run(SimulatedHost host, List<String> argv, byte[] input) {
-        var own = SUBNET.matcher(host.text(BRIDGE))
+        var subnets = SUBNET.matcher(host.text(BRIDGE))
                 .results()
-                .map(found -> found.group(1) + " via ")
+                .map(found -> ROUTE + found.group(1) + " via ")
                 .toList();
-        if (own.isEmpty()) {
-            return host.file(BRIDGE).exists()
-                    ? Program.failed(1, "")
-                    : Program.failed(2, "grep: " + BRIDGE + ": No such file or directory\n");
-        }
+        var own = subnets.isEmpty()
+                ? host.addresses().stream()
+                        .map(address -> " via " + address + " ")
+                        .toList()
+                : subnets;
+        var script = host.text(argv.get(0));
+        var ownLines = own.stream()
+                .map(script::indexOf)
+                .filter(at -> at >= 0)
+                .map(at -> script.lastIndexOf(ROUTE, at))
+                .toList();
         var tables = new TreeMap<String, StringBuilder>();
         var device = " dev " + host.fleet().networkInterface() + " \n";
-        var script = host.text(argv.get(0));
         for (int at = script.indexOf(ROUTE); at >= 0; at = script.indexOf(ROUTE, at + 1)) {
             var route = script.substring(at + ROUTE.length(), script.indexOf(" proto ", at));
-            if (!isOwn(route, own)) {
+            if (!ownLines.contains(at)) {
                 tables.computeIfAbsent(family(route), family -> new StringBuilder())
                         .append(route)
                         .append(device);
@@ -39,15 +44,6 @@ final class RoutesScript {
         host.parts().routes.clear();
         tables.forEach((family, table) -> host.parts().routes.put(family, table.toString()));
         return unreachable ? Program.failed(1, "RTNETLINK answers: No route to host\n") : Program.ok("");
-    }
-
-    private static boolean isOwn(String route, List<String> own) {
-        for (var subnet : own) {
-            if (route.startsWith(subnet)) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private static String family(String address) {

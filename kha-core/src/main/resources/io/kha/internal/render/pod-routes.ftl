@@ -24,8 +24,9 @@ exec 9>/run/kha-pod-routes.lock
 flock 9
 
 # All hosts have the same list. This host's own subnets are on its bridge, and get no route.
-subnets=$(grep -o '"subnet" *: *"[^"]*"' ${bridge})
-own=$(echo "$subnets" | sed 's/.*"\(.*\)"/ \1 via /')
+own=$(grep -so '"subnet" *: *"[^"]*"' ${bridge} | sed 's/.*"\(.*\)"/ \1 via /')
+# Pods go on running without the bridge's configuration. Then the host's addresses tell which routes are its own.
+[ -n "$own" ] || own=$(ip -o addr show | sed -n 's/.* inet6* \([^ /]*\).*/ via \1 /p')
 <#list families as family>
 <#if !family?is_first>
 

@@ -66,18 +66,30 @@ class RoutesRunTest {
     }
 
     @Test
+    void withoutTheBridgesConfigurationItsAddressesTellTheHostsOwnSubnets() throws IOException {
+        Tool.of("ip");
+        Tool.of("ip6tables");
+        Files.writeString(folder.resolve("routes"), ofFirstMaster(bothFamilies()));
+        var output = new Namespace().run(folder, """
+                mount -t tmpfs none /run
+                ip link add eth0 type veth peer name other
+                ip link set other up; ip link set eth0 up
+                ip addr add 10.0.0.11/24 dev eth0
+                ip addr add 10.0.0.2/24 dev eth0
+                ip addr add fd00::11/64 dev eth0 nodad
+                cd %s
+                rm bridge
+                sh routes
+                for family in -4 -6; do ip $family route show proto 107 | cut -d' ' -f1-3; done
+                """.formatted(folder));
+        assertEquals("10.244.21.0/24 via 10.0.0.21\nfd00:10:244:21::/64 via fd00::21\n", output);
+    }
+
+    @Test
     void aRouteOfOneFamilyThatFailsKeepsNoneOfTheOtherOut() throws IOException {
         Tool.of("ip");
         Tool.of("ip6tables");
-        var dual = DualStack.of("fd00:10:244::/56", "fd00:10:96::/112")
-                .address("m1", "fd00::11")
-                .address("w1", "fd00::21");
-        var cluster = Samples.cluster("1.36.2").with(c -> c.masters(Samples.M1)
-                .network(Cni.bridge("10.244.0.0/16"))
-                .dualStack(dual));
-        var shares = new LinkedHashMap<IpFamily, Map<Host, String>>();
-        IpFamily.of(cluster).forEach(family -> shares.put(family, PodSubnets.assign(cluster, family, Map.of())));
-        Files.writeString(folder.resolve("routes"), ofFirstMaster(shares));
+        Files.writeString(folder.resolve("routes"), ofFirstMaster(bothFamilies()));
         var output = new Namespace().run(folder, """
                 mount -t tmpfs none /run
                 ip link add eth0 type veth peer name other
@@ -135,6 +147,18 @@ class RoutesRunTest {
                 """.formatted(folder, command));
 
         assertEquals("3 routes, 2 rules\n0 routes, 2 rules\n3 routes, 2 rules\n", output);
+    }
+
+    private static Map<IpFamily, Map<Host, String>> bothFamilies() {
+        var dual = DualStack.of("fd00:10:244::/56", "fd00:10:96::/112")
+                .address("m1", "fd00::11")
+                .address("w1", "fd00::21");
+        var cluster = Samples.cluster("1.36.2").with(c -> c.masters(Samples.M1)
+                .network(Cni.bridge("10.244.0.0/16"))
+                .dualStack(dual));
+        var shares = new LinkedHashMap<IpFamily, Map<Host, String>>();
+        IpFamily.of(cluster).forEach(family -> shares.put(family, PodSubnets.assign(cluster, family, Map.of())));
+        return shares;
     }
 
     /** The program as on m1, whose bridge has its configuration in the test's folder. */
