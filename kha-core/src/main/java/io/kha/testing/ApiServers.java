@@ -30,7 +30,7 @@ final class ApiServers {
 
     private List<ApiServer> look() {
         var all = new ArrayList<ApiServer>();
-        for (var host : fleet.hosts()) {
+        for (var host : fleet.world().hosts.of("kube-apiserver")) {
             if (host.reachable()) {
                 Processes.of(host, "kube-apiserver").forEach(l -> of(host, l).ifPresent(all::add));
             }
@@ -60,8 +60,8 @@ final class ApiServers {
         var own = all().stream()
                 .filter(server -> server.etcd().objects == objects)
                 .toList();
-        return !own.isEmpty() && own.stream().allMatch(server -> Trust.differ(host, server.host(), "ca.crt"))
-                || own.size() < all().size() && of(host).stream().limit(1).anyMatch(server -> !own.contains(server));
+        return (!own.isEmpty() && own.stream().allMatch(server -> Trust.differ(host, server.host(), "ca.crt")))
+                || (own.size() < all().size() && of(host).stream().limit(1).anyMatch(server -> !own.contains(server)));
     }
 
     /** The apiserver that answers a host at an address, which may be that of the host's own proxy. */
@@ -82,12 +82,13 @@ final class ApiServers {
 
     /** The apiserver that answers for an address: a host's own, the one behind a VIP, or any behind an address nobody here has. */
     Optional<ApiServer> at(String address, int port) {
-        var own =
-                fleet.hosts().stream().filter(h -> h.address().equals(address)).findFirst();
+        var own = fleet.hosts.values().stream()
+                .filter(h -> h.address().equals(address))
+                .findFirst();
         if (own.isPresent()) {
             return of(own.get()).stream()
-                    .filter(s -> s.host() == own.get() && s.port() == port
-                            || own.get().reachable() && Vips.balances(own.get(), port))
+                    .filter(s -> (s.host() == own.get() && s.port() == port)
+                            || (own.get().reachable() && Vips.balances(own.get(), port)))
                     .findFirst();
         }
         if (vips.known(address)) {

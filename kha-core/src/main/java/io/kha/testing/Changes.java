@@ -1,27 +1,41 @@
 package io.kha.testing;
 
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Counts what changes in a fleet, so that what follows from it is worked out once. Guarded by the fleet's lock. */
 final class Changes {
     private final @Nullable Changes whole;
+    private final String host;
+    private Set<String> touched = new HashSet<>();
     private long count;
 
     Changes() {
         whole = null;
+        host = "";
     }
 
-    /** Counts the changes of one part, which are changes of the whole too. */
-    Changes(Changes whole) {
+    /** Counts the changes of one host, which are changes of the whole too. */
+    Changes(Changes whole, String host) {
         this.whole = whole;
+        this.host = host;
     }
 
     void mark() {
         count++;
         if (whole != null) {
             whole.mark();
+            whole.touched.add(host);
         }
+    }
+
+    /** The names of the hosts that have changed since the last call. */
+    Set<String> takeTouched() {
+        var taken = touched;
+        touched = new HashSet<>();
+        return taken;
     }
 
     /** Something that holds until the next change. */

@@ -41,7 +41,7 @@ final class EtcdClusters {
         while (more) {
             var before = List.copyOf(all);
             all.clear();
-            for (var host : fleet.hosts()) {
+            for (var host : fleet.world().hosts.of("etcd")) {
                 if (host.reachable()) {
                     Processes.of(host, "etcd")
                             .forEach(l -> member(host, settings(l), before).ifPresent(all::add));

@@ -71,7 +71,7 @@ final class HostParts {
     int boots;
 
     HostParts(SimulatedHost host, Repository repository, Changes ofFleet, Map<String, Files.Node> written) {
-        var changes = new Changes(ofFleet);
+        var changes = new Changes(ofFleet, host.name());
         programs = changes.new Memo<>();
         files = new Files(changes, written);
         kernel = new Kernel(host.name(), files);

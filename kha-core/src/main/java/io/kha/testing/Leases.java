@@ -23,7 +23,7 @@ final class Leases {
     /** Makes a running process the leader for as long as it runs; false when none runs. */
     boolean lead(String component) {
         var running = new ArrayList<String>();
-        for (var host : fleet.hosts()) {
+        for (var host : fleet.world().hosts.of(component)) {
             var kubeconfig = "/etc/kubernetes/" + component.replace("kube-", "") + ".conf";
             if (host.reachable()
                     && Processes.runs(host, component)

@@ -15,7 +15,7 @@ final class Processes {
     static List<Launch> of(SimulatedHost host, String program) {
         var all = new ArrayList<Launch>();
         var parts = host.parts();
-        if (parts.up && parts.programs.get(() -> started(host)).contains(program)) {
+        if (parts.up && mayRun(host, program)) {
             add(parts.units.processes(), program, all);
             add(parts.containers.launches().values(), program, all);
             if (!program.equals("kubelet")) {
@@ -23,6 +23,10 @@ final class Processes {
             }
         }
         return all;
+    }
+
+    static boolean mayRun(SimulatedHost host, String program) {
+        return host.parts().programs.get(() -> started(host)).contains(program);
     }
 
     /** The programs that may run, whatever other hosts do. So a look for etcd or an apiserver costs a worker next to nothing. */

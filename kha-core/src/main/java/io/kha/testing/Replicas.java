@@ -160,7 +160,7 @@ final class Replicas {
         var template = owner.at("/spec/template");
         var pod = template instanceof ObjectNode t ? t.deepCopy() : Json.object();
         Credentials.mount(pod);
-        var hash = hash(template);
+        var hash = replicas ? hash(template) : "";
         var controller = name(owner) + (replicas ? "-" + hash : "");
         pod.put("apiVersion", "v1").put("kind", "Pod");
         pod.withObject("/metadata")

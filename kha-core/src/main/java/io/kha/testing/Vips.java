@@ -24,7 +24,9 @@ final class Vips {
     /** The host that has an address now. */
     Optional<SimulatedHost> holder(String address) {
         var able = new LinkedHashMap<String, SimulatedHost>();
-        fleet.hosts().stream().filter(h -> able(h, address)).forEach(h -> able.put(h.name(), h));
+        fleet.world().hosts.of("keepalived").stream()
+                .filter(h -> able(h, address))
+                .forEach(h -> able.put(h.name(), h));
         var holder = able.containsKey(holders.getOrDefault(address, ""))
                 ? holders.get(address)
                 : able.keySet().stream().findFirst().orElse("");

@@ -7,9 +7,11 @@ import io.kha.internal.util.Lists;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Checks that every host has a valid name, address and port, and is listed once. */
 final class HostCheck implements Check {
@@ -91,26 +93,31 @@ final class HostCheck implements Check {
                 .flatMap(Endpoint::vip)
                 .flatMap(vip -> Ip.interfaceAddress(vip.notation()))
                 .map(IPAddress::toPrefixBlock);
+        var addresses = new LinkedHashMap<Named, IPAddress>();
+        var members = new HashMap<IPAddress, List<Named>>();
         for (Named named : all) {
-            var address = Ip.address(named.host().address()).filter(IPAddress::isIPv4);
-            if (address.isEmpty()) {
+            Ip.address(named.host().address()).filter(IPAddress::isIPv4).ifPresent(address -> {
+                addresses.put(named, address);
+                Stream.concat(given.filter(n -> n.contains(address)).stream(), Stream.of(address.toPrefixBlock(24)))
+                        .forEach(network -> members.computeIfAbsent(network, n -> new ArrayList<>())
+                                .add(named));
+            });
+        }
+        for (var entry : addresses.entrySet()) {
+            var named = entry.getKey();
+            var address = entry.getValue();
+            var known = given.filter(n -> n.contains(address));
+            var network = known.orElse(address.toPrefixBlock(24));
+            if (!EndpointCheck.isEdge(address, network, network.getNetworkPrefixLength())) {
                 continue;
             }
-            var known = given.filter(n -> n.contains(address.get()));
-            var network = known.orElse(address.get().toPrefixBlock(24));
-            if (!EndpointCheck.isEdge(address.get(), network, network.getNetworkPrefixLength())) {
-                continue;
-            }
-            var other = all.stream()
+            var other = members.getOrDefault(network, List.of()).stream()
                     .filter(n -> !n.host().address().equals(named.host().address()))
-                    .filter(n -> Ip.address(n.host().address())
-                            .filter(network::contains)
-                            .isPresent())
                     .findFirst();
             if (other.isEmpty()) {
                 continue;
             }
-            var what = address.get() + " cannot be a host address in " + network + ", the network of "
+            var what = address + " cannot be a host address in " + network + ", the network of "
                     + Shown.plain(other.get().host().name());
             if (known.isPresent()) {
                 findings.error(named.where(), what, "use the host's own address");

@@ -52,12 +52,7 @@ final class FlannelHealthy extends ApiCheck {
                 NodesAsDefined.withPods(api, fleet),
                 "kubectl -n kube-flannel describe pod",
                 findings);
-        var nodes = Doc.list(api, NodesReady.NODES);
-        for (var host : NodesReady.nodes(fleet.cluster())) {
-            nodes.stream()
-                    .filter(node -> node.name().equals(host.name()))
-                    .forEach(node -> address(host, node, findings));
-        }
+        NodesAsDefined.nodes(api, fleet.cluster()).forEach((host, node) -> address(host, node, findings));
     }
 
     /** Finds another address than the node's, unless somebody has set one on the node, as flannel lets them. */

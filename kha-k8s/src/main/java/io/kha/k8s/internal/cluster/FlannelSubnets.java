@@ -37,14 +37,14 @@ final class FlannelSubnets extends ApiCheck {
         if (!FlannelHealthy.wanted(fleet.cluster())) {
             return;
         }
-        var nodes = Doc.list(api, NodesReady.NODES);
+        var nodes = NodesAsDefined.nodes(api, fleet.cluster());
         for (var host : fleet.answering(NodesReady.nodes(fleet.cluster()))) {
             var subnets = SUBNET.matcher(fleet.seen(host).text(SUBNETS.path()))
                     .results()
                     .map(found -> found.group(1))
                     .toList();
-            nodes.stream()
-                    .filter(node -> node.name().equals(host.name()) && !subnets.isEmpty())
+            Stream.ofNullable(nodes.get(host))
+                    .filter(node -> !subnets.isEmpty())
                     .flatMap(node -> Stream.concat(
                             Stream.of(node.at("spec", "podCIDR")), node.at("spec", "podCIDRs").items().stream()))
                     .map(Doc::text)

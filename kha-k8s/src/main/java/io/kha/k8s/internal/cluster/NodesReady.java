@@ -7,8 +7,9 @@ import io.kha.k8s.internal.json.Doc;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
-import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -57,9 +58,11 @@ public final class NodesReady extends AwaitReady {
         var ready = Doc.list(seen, NODES).stream()
                 .filter(node -> node.is("Ready")) // a dead one tells of what was: a join makes it anew
                 .collect(Collectors.toMap(Doc::name, Function.identity(), (a, b) -> a));
+        var byAddress = new HashMap<String, Doc>();
+        ready.values().forEach(node -> NodesAsDefined.addresses(node).forEach(at -> byAddress.putIfAbsent(at, node)));
         for (var host : fleet.answering(nodes(fleet.cluster()))) {
             var own = ready.get(host.name());
-            var refusal = own == null ? otherName(host, ready.values()) : otherVersion(host, own, fleet.cluster());
+            var refusal = own == null ? otherName(host, byAddress) : otherVersion(host, own, fleet.cluster());
             if (refusal.isPresent()) {
                 return refusal.get();
             }
@@ -74,12 +77,8 @@ public final class NodesReady extends AwaitReady {
                 : Optional.of(Decision.refused(host.name(), otherVersion(version, cluster), KEEP));
     }
 
-    private static Optional<Decision> otherName(Host host, Collection<Doc> nodes) {
-        return nodes.stream()
-                .filter(n -> n.at("status", "addresses").items().stream()
-                        .anyMatch(a -> a.text("type").equals("InternalIP")
-                                && a.text("address").equals(host.address())))
-                .findFirst()
+    private static Optional<Decision> otherName(Host host, Map<String, Doc> byAddress) {
+        return Optional.ofNullable(byAddress.get(host.address()))
                 .map(n -> Decision.refused(
                         host.name(),
                         "the node at " + host.address() + " has the name " + n.name(),

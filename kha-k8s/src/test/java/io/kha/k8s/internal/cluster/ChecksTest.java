@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cni;
 import io.kha.DualStack;
+import io.kha.Hosts;
 import io.kha.k8s.ApiDocs;
 import io.kha.k8s.Examples;
 import io.kha.k8s.KubernetesApi;
@@ -14,6 +15,7 @@ import io.kha.k8s.internal.json.Warnings;
 import io.kha.step.Check;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.FileState;
+import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -299,6 +301,31 @@ class ChecksTest {
                         + " node has the subnet 10.244.2.0/24, so other nodes do not reach these pods: drain the node,"
                         + " reboot it, then run `kubectl uncordon m1`"),
                 found(new FlannelSubnets(), subnet(given, "10.244.5.1/24")));
+    }
+
+    /** Counted in bytes that are allocated, which no other load on the machine changes. */
+    @Test
+    void flannelsChecksCostANodeTheSameAmongMany() {
+        for (var check : List.of(new FlannelSubnets(), new FlannelHealthy())) {
+            allocated(check, 1); // what is made once
+            long few = allocated(check, 25);
+            long many = allocated(check, 250);
+            assertTrue(many < few * 12, check.id() + ": " + few + " bytes for 25 workers, " + many + " for 250");
+        }
+    }
+
+    private static long allocated(Check check, int workers) {
+        var cluster = Examples.ha().with(c -> c.workers(Hosts.range("10.1.0.1", workers)));
+        var nodes = cluster.workers().stream().map(host -> "{\"metadata\":{\"name\":\"" + host.name() + "\"}}");
+        var given = new Given(cluster)
+                .there(NodesReady.NODES, ApiDocs.list(nodes.toArray(String[]::new)))
+                .there(FlannelHealthy.DAEMON_SET, "{}")
+                .there(FlannelHealthy.PODS, ApiDocs.list());
+        cluster.hosts().forEach(host -> given.told(host.name(), FlannelSubnets.SUBNETS, FileState.ABSENT));
+        var threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long began = threads.getCurrentThreadAllocatedBytes();
+        check.findings(given);
+        return threads.getCurrentThreadAllocatedBytes() - began;
     }
 
     @Test
