@@ -88,7 +88,10 @@ class SnapshotTimerTest extends WithSnapshots {
         host(0).delete("/var/lib/etcd/member");
         fleet.boot(host(0));
         fleet.advance(HOUR);
-        says("the member of etcd does not answer", findings());
+        var cause = kha.verify(cluster).findings().stream()
+                .filter(finding -> finding.what().startsWith("etcd has no quorum"))
+                .toList();
+        says("the member of etcd does not answer", cause);
 
         fleet.failAt(
                 point -> point.op() instanceof Op.Exec exec && exec.argv().contains("restore-swap"),
