@@ -37,6 +37,8 @@ public interface Step {
         return Decision.refused(
                 id(),
                 "the step cannot be planned: " + unknown.getMessage(),
-                "make the host reachable, then plan again");
+                unknown.why() == UnknownRead.Why.UNSETTLED
+                        ? "apply the definition's other changes first, then plan again"
+                        : "make the host reachable, then plan again");
     }
 }

@@ -94,7 +94,9 @@ final class ApiServers {
         if (vips.known(address)) {
             var holder = vips.holder(address);
             return holder.isPresent() && Vips.balances(holder.get(), port)
-                    ? of(holder.get()).stream().findFirst()
+                    ? of(holder.get()).stream()
+                            .filter(server -> Vips.leads(holder.get(), server))
+                            .findFirst()
                     : Optional.empty();
         }
         return all().stream().findFirst();

@@ -1,6 +1,7 @@
 package io.kha.testing;
 
 import io.kha.internal.nodes.RunningPods;
+import io.kha.internal.recipe.endpoint.VipTaken;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.RunState;
 import java.util.List;
@@ -164,6 +165,11 @@ final class ClusterPrograms {
         }
         if (argv.indexOf("stays-up") == 3) {
             return host.unit("kubelet.service").isActive() ? Program.ok("") : Program.failed(3, "activating\n");
+        }
+        if (argv.indexOf(VipTaken.NAME) == 3) {
+            return fleet.world().vips.answers(argv.get(4), Integer.parseInt(argv.get(5)))
+                    ? Program.ok("")
+                    : Program.failed(1, "");
         }
         if (argv.indexOf("reset-scope") == 3) {
             return ResetScript.survey(host, argv.get(4));

@@ -1,5 +1,6 @@
 package io.kha.testing;
 
+import io.kha.internal.model.Ip;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,19 @@ final class Vips {
                 : able.keySet().stream().findFirst().orElse("");
         holders.put(address, holder == null ? "" : holder);
         return Optional.ofNullable(able.get(holders.getOrDefault(address, "")));
+    }
+
+    /** Whether a load balancer takes connections at an address that keepalived has given to its host. */
+    boolean answers(String address, int port) {
+        return known(address)
+                && holder(address).filter(host -> balances(host, port)).isPresent();
+    }
+
+    /** Whether a host's load balancer may lead to an apiserver. kha-apiservers tells it only of those that it was given. */
+    static boolean leads(SimulatedHost host, ApiServer server) {
+        var apiserver = Ip.bracketed(server.host().address()) + ":" + server.port();
+        return Processes.of(host, "kha-apiservers").stream()
+                .allMatch(launch -> launch.argv().contains(apiserver));
     }
 
     /** Whether the keepalived of any host is or was told of an address, also one that does not run. */

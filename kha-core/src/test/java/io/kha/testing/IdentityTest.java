@@ -313,4 +313,19 @@ class IdentityTest {
         site.apply(all);
         assertEquals("[]", site.findings(all));
     }
+
+    @Test
+    void noClusterIsFoundedWithTheVipOfAnother() {
+        site.apply(Site.cluster(0, "h1", ""));
+        var copied = Site.cluster(0, "h2", "");
+        var taken =
+                "a host that is no master of this definition answers at the VIP 10.0.0.80:8443: choose an unused address";
+        assertHas(taken, site.plan(copied).errors());
+
+        site.fleet.crash(site.fleet.host("h1"));
+        site.apply(copied);
+        site.fleet.boot(site.fleet.host("h1"));
+        site.fleet.host("h2").stop("kha-keepalived.service");
+        assertHas(taken, site.findings(copied));
+    }
 }

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Backup;
 import io.kha.Cluster;
+import io.kha.Endpoint;
+import io.kha.Etcd;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.KhaException;
@@ -162,6 +164,19 @@ final class Operator {
                                                     .contains(cluster.endpoint().address())))
                     .toList();
             return with(cluster, masters, cluster.workers(), List.of());
+        } else if (saying(problems, "choose an unused address for the VIP").isPresent()) {
+            var former = Site.hosts(Site.NAMES).stream()
+                    .filter(host -> !cluster.masters().contains(host))
+                    .map(Host::name)
+                    .filter(name -> site.fleet
+                            .host(name)
+                            .text("/etc/kha/keepalived.conf")
+                            .contains(cluster.endpoint().address()))
+                    .toList();
+            log.add("installed anew: " + former);
+            former.forEach(site::reinstall);
+        } else if (asItRuns(cluster, problems).isPresent()) {
+            return asItRuns(cluster, problems).get();
         } else if ((found = saying(problems, "define (1\\.\\S+) or a later")).isPresent()) {
             var version = word(found.get(), "define (\\S+)");
             return cluster.with(c -> c.kubernetes(version));
@@ -186,6 +201,25 @@ final class Operator {
         return cluster;
     }
 
+    /** The definition as a remedy wants it, where its masters run another cluster than it describes. */
+    private Optional<Cluster> asItRuns(Cluster cluster, List<Problem> problems) {
+        return saying(problems, "define Etcd\\.")
+                .map(found -> cluster.with(
+                        c -> c.etcd(found.remedy().contains("stacked") ? Etcd.stacked() : Etcd.external())))
+                .or(() -> saying(problems, "keep the endpoint nodeProxy")
+                        .map(found -> cluster.with(c -> c.endpoint(Endpoint.nodeProxy()))))
+                .or(() -> saying(problems, "with the present endpoint ")
+                        .map(found -> word(found, "endpoint ([^:]+):"))
+                        .map(vip ->
+                                cluster.with(c -> c.endpoint(Endpoint.vip(vip).on("eth0")))))
+                .or(() -> saying(problems, "the settings and the version one after the other")
+                        .flatMap(found -> cluster.masters().stream()
+                                .filter(master -> site.stored(master.name()).isPresent())
+                                .findFirst())
+                        .map(master -> KubernetesPrograms.version(site.fleet.host(master.name()), "kubelet"))
+                        .map(version -> cluster.with(c -> c.kubernetes(version))));
+    }
+
     /** An operation that a remedy names may be refused with a remedy of its own. */
     private Cluster inTurn(Cluster cluster, String what, boolean loses, Function<Kha, Plan> planning) {
         log.add(what);
@@ -205,6 +239,7 @@ final class Operator {
         try {
             site.with(kha -> kha.backup(cluster, file, survivor));
         } catch (KhaException refused) {
+            log.add("  refused: " + refused.getMessage());
             return follow(cluster, List.of(Problem.error("", "", refused.getMessage())));
         }
         backups.add(0, Map.entry(file, cluster.kubernetes()));

@@ -74,7 +74,7 @@ class VipCheckTest {
 
     @Test
     void a_vip_that_is_on_no_host_is_an_error() {
-        lab.fleet.program("ip", (host, argv, input) -> Program.ok("1: lo    inet 127.0.0.1/8 scope host lo\n"));
+        lab.cluster.masters().forEach(master -> lab.fleet.host(master.name()).delete("/etc/kha/keepalived-check"));
         assertEquals(
                 List.of(
                         "ERROR endpoint/vip: the VIP 10.0.0.80 is on no host:"

@@ -326,7 +326,7 @@ final class Walk {
 
     private List<Problem> outcome(Kha kha, Plan plan, boolean crash) {
         if (!plan.errors().isEmpty()) {
-            log.add("  refused: " + plan.errors().get(0));
+            log.add("  refused: " + plan.errors());
             return List.of();
         }
         if (crash) {

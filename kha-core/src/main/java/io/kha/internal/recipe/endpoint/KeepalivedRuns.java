@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Runs keepalived on every master, so that the VIP is on a master whose load balancer answers. After a restart, waits until this master
@@ -126,6 +127,7 @@ public record KeepalivedRuns(boolean keepsPeers) implements Step {
         reads.addAll(service(scope.cluster(), scope.cluster().masters(), scope.host(), "", "", Map.of())
                 .reads());
         reads.addAll(List.of(Read.text(Keepalived.PACKAGES_CHECK), MasterOrder.READ));
+        reads.addAll(VipTaken.reads(scope));
         if (vip.get().interfaceName().isEmpty()) {
             reads.add(HostAddresses.READ);
         }
@@ -158,6 +160,20 @@ public record KeepalivedRuns(boolean keepsPeers) implements Step {
             }
         }
         return Optional.empty();
+    }
+
+    /** Whether the first keepalived of a new cluster would compete for the VIP with another host. */
+    private static boolean isTaken(Seen seen, Fleet fleet, Vip vip) {
+        var masters = fleet.cluster().masters();
+        return seen.host().equals(masters.get(0))
+                && ControlPlane.allAnswer(fleet)
+                && masters.stream()
+                        .map(fleet::seen)
+                        .flatMap(master ->
+                                Stream.of(master.text(Keepalived.CONFIG), master.text(Keepalived.PACKAGES_CONFIG)))
+                        .noneMatch(config -> Keepalived.has(config, vip.address()))
+                && ControlPlane.existing(fleet).isEmpty()
+                && VipTaken.isAnswered(fleet);
     }
 
     @Override
@@ -212,6 +228,9 @@ public record KeepalivedRuns(boolean keepsPeers) implements Step {
                             + Keepalived.PACKAGES_CONFIG,
                     "remove the address from that file and restart keepalived; or, if the file has nothing else, run"
                             + " `systemctl disable --now keepalived` and remove the file");
+        }
+        if (isTaken(seen, fleet, vip.get())) {
+            return Decision.refused("endpoint", VipTaken.byStranger(fleet.cluster()), VipTaken.REMEDY);
         }
         var ops = withPackages(
                 seen,

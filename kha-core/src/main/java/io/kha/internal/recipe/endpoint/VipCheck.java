@@ -30,10 +30,10 @@ public final class VipCheck extends NamedCheck {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-
         return Lists.concat(
                 NginxRuns.states(Balancer.of(scope.cluster()).orElseThrow()),
                 KeepalivedRuns.states(),
+                VipTaken.reads(scope),
                 List.of(ADDRESSES));
     }
 
@@ -82,6 +82,8 @@ public final class VipCheck extends NamedCheck {
                     untold.isEmpty() ? silent.get(0).name() : "", // a report tells it together with that host's silence
                     "the VIP " + address + " is on no master whose addresses are known",
                     "check these masters, because one of them may have the VIP: " + silent));
+        } else if (holders.isEmpty() && VipTaken.isAnswered(fleet)) {
+            findings.add(error("", VipTaken.byStranger(fleet.cluster()), VipTaken.REMEDY));
         } else if (holders.size() != 1) {
             findings.add(
                     error(

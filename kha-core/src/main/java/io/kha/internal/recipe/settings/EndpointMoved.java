@@ -68,7 +68,11 @@ public final class EndpointMoved extends SettingsStep implements BatchedStep, Di
             return Optional.of(Decision.refused(
                     "endpoint",
                     "a move of the endpoint needs all nodes, and some do not answer or are leaving",
-                    "make these hosts reachable, or take them out first"));
+                    "make these hosts reachable, or take them out first, by an apply with the present endpoint"
+                            + inUse(seen, fleet)
+                                    .findFirst()
+                                    .map(former -> " " + former)
+                                    .orElse("")));
         }
         var proxy = inUse(seen, fleet)
                 .filter(former -> former.startsWith(Endpoint.nodeProxy().address() + ":")

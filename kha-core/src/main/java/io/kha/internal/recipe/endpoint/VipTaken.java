@@ -1,0 +1,46 @@
+package io.kha.internal.recipe.endpoint;
+
+import io.kha.Cluster;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.List;
+
+/** Finds out whether somebody answers at the VIP. The first master asks, because only the masters' network is sure to reach it. */
+public final class VipTaken {
+    /** The name that follows the script. */
+    public static final String NAME = "vip-taken";
+
+    static final String REMEDY =
+            "choose an unused address for the VIP. If that host is a master that you have left out,"
+                    + " add it to the definition; if nobody needs its cluster, reset it or switch it off";
+
+    /** A neighbour answers in milliseconds. Nobody answers for an unused address, and every new cluster would wait for that. */
+    private static final String SCRIPT = "timeout 0.5 bash -c 'exec 3<>\"/dev/tcp/$0/$1\"' \"$1\" \"$2\" || exit 1";
+
+    private VipTaken() {}
+
+    private static Read.Command read(Cluster cluster) {
+        var endpoint = cluster.endpoint();
+        return new Read.Command(
+                List.of("bash", "-c", SCRIPT, NAME, endpoint.address(), String.valueOf(endpoint.port())),
+                Duration.ofSeconds(10),
+                true);
+    }
+
+    static List<Read<?>> reads(Scope scope) {
+        return scope.host().equals(scope.cluster().masters().get(0)) ? List.of(read(scope.cluster())) : List.of();
+    }
+
+    static boolean isAnswered(Fleet fleet) {
+        return fleet.seen(fleet.cluster().masters().get(0))
+                .get(read(fleet.cluster()))
+                .ok();
+    }
+
+    static String byStranger(Cluster cluster) {
+        return "a host that is no master of this definition answers at the VIP "
+                + cluster.endpoint().hostPort();
+    }
+}
