@@ -79,6 +79,13 @@ class ErrorsTest extends OnTheLab {
     }
 
     @Test
+    void vipOfAnotherCluster() {
+        var copied = cluster.with(c -> c.masters(cluster.workers()).workers(List.of()));
+        var errors = kha.plan(copied).errors().toString();
+        assertTrue(errors.contains("answers at the VIP " + lab.get("LAB_VIP")), errors);
+    }
+
+    @Test
     void etcdOfTwo() {
         var e = assertThrows(
                 InvalidClusterException.class,
