@@ -315,12 +315,14 @@ class IdentityTest {
     }
 
     @Test
-    void noClusterIsFoundedWithTheVipOfAnother() {
+    void noClusterTakesTheVipOfAnother() {
         site.apply(Site.cluster(0, "h1", ""));
         var copied = Site.cluster(0, "h2", "");
         var taken =
                 "a host that is no master of this definition answers at the VIP 10.0.0.80:8443: choose an unused address";
         assertHas(taken, site.plan(copied).errors());
+        site.apply(Site.cluster(1, "h3", ""));
+        assertHas(taken, site.plan(Site.cluster(0, "h3", "")).errors());
 
         site.fleet.crash(site.fleet.host("h1"));
         site.apply(copied);

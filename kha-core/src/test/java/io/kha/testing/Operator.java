@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Endpoint;
-import io.kha.Etcd;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.KhaException;
@@ -203,15 +202,9 @@ final class Operator {
 
     /** The definition as a remedy wants it, where its masters run another cluster than it describes. */
     private Optional<Cluster> asItRuns(Cluster cluster, List<Problem> problems) {
-        return saying(problems, "define Etcd\\.")
-                .map(found -> cluster.with(
-                        c -> c.etcd(found.remedy().contains("stacked") ? Etcd.stacked() : Etcd.external())))
-                .or(() -> saying(problems, "keep the endpoint nodeProxy")
-                        .map(found -> cluster.with(c -> c.endpoint(Endpoint.nodeProxy()))))
-                .or(() -> saying(problems, "with the present endpoint ")
-                        .map(found -> word(found, "endpoint ([^:]+):"))
-                        .map(vip ->
-                                cluster.with(c -> c.endpoint(Endpoint.vip(vip).on("eth0")))))
+        return saying(problems, "with the present endpoint ")
+                .map(found -> word(found, "endpoint ([^:]+):"))
+                .map(vip -> cluster.with(c -> c.endpoint(Endpoint.vip(vip).on("eth0"))))
                 .or(() -> saying(problems, "the settings and the version one after the other")
                         .flatMap(found -> cluster.masters().stream()
                                 .filter(master -> site.stored(master.name()).isPresent())

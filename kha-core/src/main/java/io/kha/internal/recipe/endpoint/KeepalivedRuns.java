@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Runs keepalived on every master, so that the VIP is on a master whose load balancer answers. After a restart, waits until this master
@@ -162,20 +161,6 @@ public record KeepalivedRuns(boolean keepsPeers) implements Step {
         return Optional.empty();
     }
 
-    /** Whether the first keepalived of a new cluster would compete for the VIP with another host. */
-    private static boolean isTaken(Seen seen, Fleet fleet, Vip vip) {
-        var masters = fleet.cluster().masters();
-        return seen.host().equals(masters.get(0))
-                && ControlPlane.allAnswer(fleet)
-                && masters.stream()
-                        .map(fleet::seen)
-                        .flatMap(master ->
-                                Stream.of(master.text(Keepalived.CONFIG), master.text(Keepalived.PACKAGES_CONFIG)))
-                        .noneMatch(config -> Keepalived.has(config, vip.address()))
-                && ControlPlane.existing(fleet).isEmpty()
-                && VipTaken.isAnswered(fleet);
-    }
-
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         return decide(seen, fleet, former(seen, fleet));
@@ -229,7 +214,7 @@ public record KeepalivedRuns(boolean keepsPeers) implements Step {
                     "remove the address from that file and restart keepalived; or, if the file has nothing else, run"
                             + " `systemctl disable --now keepalived` and remove the file");
         }
-        if (isTaken(seen, fleet, vip.get())) {
+        if (seen.host().equals(fleet.cluster().masters().get(0)) && VipTaken.keepsMastersOut(fleet)) {
             return Decision.refused("endpoint", VipTaken.byStranger(fleet.cluster()), VipTaken.REMEDY);
         }
         var ops = withPackages(

@@ -1,11 +1,15 @@
 package io.kha.internal.recipe.endpoint;
 
 import io.kha.Cluster;
+import io.kha.internal.recipe.base.HostAddresses;
+import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.render.Keepalived;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Finds out whether somebody answers at the VIP. The first master asks, because only the masters' network is sure to reach it. */
 public final class VipTaken {
@@ -31,6 +35,22 @@ public final class VipTaken {
 
     static List<Read<?>> reads(Scope scope) {
         return scope.host().equals(scope.cluster().masters().get(0)) ? List.of(read(scope.cluster())) : List.of();
+    }
+
+    /** Whether no master has been given the VIP yet, and they would compete for it with another host. */
+    static boolean keepsMastersOut(Fleet fleet) {
+        var vip = fleet.cluster().endpoint().address();
+        var masters = fleet.cluster().masters();
+        return ControlPlane.allAnswer(fleet)
+                && masters.stream()
+                        .map(fleet::seen)
+                        .flatMap(master ->
+                                Stream.of(master.text(Keepalived.CONFIG), master.text(Keepalived.PACKAGES_CONFIG)))
+                        .noneMatch(config -> Keepalived.has(config, vip))
+                && isAnswered(fleet)
+                && masters.stream()
+                        .noneMatch(master -> VipCheck.has(
+                                fleet.seen(master).get(HostAddresses.READ).out(), vip));
     }
 
     static boolean isAnswered(Fleet fleet) {

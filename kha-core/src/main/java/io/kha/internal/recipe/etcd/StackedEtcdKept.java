@@ -109,6 +109,7 @@ public final class StackedEtcdKept extends NamedStep implements MaintenanceStep 
         return Decision.refused(
                 seen.host().name(),
                 "the cluster's etcd is " + has + ", but the definition's is not",
-                "define Etcd." + has + "(); kha does not convert a running etcd");
+                "define Etcd." + has
+                        + "(); kha does not convert a running etcd. If that is not your cluster, take the host out of the definition");
     }
 }
