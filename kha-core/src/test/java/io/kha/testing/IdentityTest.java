@@ -319,7 +319,7 @@ class IdentityTest {
         site.apply(Site.cluster(0, "h1", ""));
         var copied = Site.cluster(0, "h2", "");
         var taken =
-                "a host that is no master of this definition answers at the VIP 10.0.0.80:8443: choose an unused address";
+                "a host that is no master of this definition answers at the VIP 10.0.0.80:8443: if that host is a master";
         assertHas(taken, site.plan(copied).errors());
         site.apply(Site.cluster(1, "h3", ""));
         assertHas(taken, site.plan(Site.cluster(0, "h3", "")).errors());

@@ -83,7 +83,10 @@ public final class VipCheck extends NamedCheck {
                     "the VIP " + address + " is on no master whose addresses are known",
                     "check these masters, because one of them may have the VIP: " + silent));
         } else if (holders.isEmpty() && VipTaken.isAnswered(fleet)) {
-            findings.add(error("", VipTaken.byStranger(fleet.cluster()), VipTaken.REMEDY));
+            var first = fleet.cluster().leaving().isEmpty()
+                    ? ""
+                    : "apply a plan, which takes the VIP from leaving hosts; otherwise, ";
+            findings.add(error("", VipTaken.byStranger(fleet.cluster()), first + VipTaken.REMEDY));
         } else if (holders.size() != 1) {
             findings.add(
                     error(

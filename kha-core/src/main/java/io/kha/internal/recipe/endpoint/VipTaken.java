@@ -17,8 +17,8 @@ public final class VipTaken {
     public static final String NAME = "vip-taken";
 
     static final String REMEDY =
-            "choose an unused address for the VIP. If that host is a master that you have left out,"
-                    + " add it to the definition; if nobody needs its cluster, reset it or switch it off";
+            "if that host is a master of this cluster, add it to the definition, or switch it off if it is"
+                    + " not needed any more. If it belongs to another cluster, choose an unused address for the VIP";
 
     /** A neighbour answers in milliseconds. Nobody answers for an unused address, and every new cluster would wait for that. */
     private static final String SCRIPT = "timeout 0.5 bash -c 'exec 3<>\"/dev/tcp/$0/$1\"' \"$1\" \"$2\" || exit 1";
