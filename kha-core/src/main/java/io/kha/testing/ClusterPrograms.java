@@ -168,7 +168,7 @@ final class ClusterPrograms {
         }
         if (argv.indexOf(VipTaken.NAME) == 3) {
             return fleet.world().vips.answers(argv.get(4), Integer.parseInt(argv.get(5)))
-                    ? Program.ok("")
+                    ? Program.ok(VipTaken.NAME + "\n")
                     : Program.failed(1, "");
         }
         if (argv.indexOf("reset-scope") == 3) {

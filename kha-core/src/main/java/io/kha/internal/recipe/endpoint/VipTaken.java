@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** Finds out whether somebody answers at the VIP. The first master asks, because only the masters' network is sure to reach it. */
 public final class VipTaken {
-    /** The name that follows the script. */
+    /** The name that follows the script, which prints it if somebody answers. */
     public static final String NAME = "vip-taken";
 
     static final String REMEDY =
@@ -21,7 +21,8 @@ public final class VipTaken {
                     + " not needed any more. If it belongs to another cluster, choose an unused address for the VIP";
 
     /** A neighbour answers in milliseconds. Nobody answers for an unused address, and every new cluster would wait for that. */
-    private static final String SCRIPT = "timeout 0.5 bash -c 'exec 3<>\"/dev/tcp/$0/$1\"' \"$1\" \"$2\" || exit 1";
+    private static final String SCRIPT =
+            "timeout 0.5 bash -c 'exec 3<>\"/dev/tcp/$0/$1\"' \"$1\" \"$2\" || exit 1; echo \"$0\"";
 
     private VipTaken() {}
 
@@ -56,7 +57,8 @@ public final class VipTaken {
     static boolean isAnswered(Fleet fleet) {
         return fleet.seen(fleet.cluster().masters().get(0))
                 .get(read(fleet.cluster()))
-                .ok();
+                .out()
+                .startsWith(NAME);
     }
 
     static String byStranger(Cluster cluster) {
