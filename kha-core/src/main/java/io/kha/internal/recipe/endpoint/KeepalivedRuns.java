@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.PackageUnit;
 import io.kha.internal.recipe.base.Service;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.render.Keepalived;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -214,7 +215,9 @@ public record KeepalivedRuns(boolean keepsPeers) implements Step {
                     "remove the address from that file and restart keepalived; or, if the file has nothing else, run"
                             + " `systemctl disable --now keepalived` and remove the file");
         }
-        if (seen.host().equals(fleet.cluster().masters().get(0)) && VipTaken.keepsMastersOut(fleet)) {
+        // A saved plan is not bound to what the unchanged fleet is asked, and a half-done step asks less.
+        if (seen.host().equals(fleet.cluster().masters().get(0))
+                && VipTaken.keepsMastersOut(PlannedFleet.unchanged(fleet))) {
             return Decision.refused("endpoint", VipTaken.byStranger(fleet.cluster()), VipTaken.REMEDY);
         }
         var ops = withPackages(
