@@ -141,6 +141,14 @@ final class Operator {
                             .filter(master ->
                                     !identities[masters.indexOf(master) + 1].startsWith(identities[1].substring(0, 8)))
                             .toList());
+        } else if (saying(problems, "leave the host out of the definition until")
+                .isPresent()) {
+            return without(
+                    cluster,
+                    problems.stream()
+                            .filter(problem -> problem.remedy().startsWith("leave the host out"))
+                            .flatMap(problem -> hostsIn(problem.where()).stream())
+                            .toList());
         } else if ((found = saying(
                         problems, "take the host out of|To reset the host|keep the host's role|leave the host out"))
                 .isPresent()) {
