@@ -58,12 +58,14 @@ build() { # [tests]
   classpath=$root/kha-examples/target/classes:$(cat "$root/kha-examples/target/classpath")
 }
 
-# Builds an earlier commit in target/released, and prints its class path.
+# Builds an earlier commit in target/released, unless that was the last one built there, and prints its class path.
 build_commit() { # COMMIT
   local old=$root/target/released
-  rm -rf "$old" && mkdir -p "$old" && git -C "$root" archive "$1" | tar -x -C "$old" &&
-    mvn -B -q -f "$old/pom.xml" -Dmaven.test.skip -Dspotless.check.skip package >&2 &&
-    echo "$old/kha-examples/target/classes:$(cat "$old/kha-examples/target/classpath")"
+  [ -f "$old/built-$1" ] || {
+    rm -rf "$old" && mkdir -p "$old" && git -C "$root" archive "$1" | tar -x -C "$old" &&
+      mvn -B -q -f "$old/pom.xml" -Dmaven.test.skip -Dspotless.check.skip package >&2 && touch "$old/built-$1"
+  } || return
+  echo "$old/kha-examples/target/classes:$(cat "$old/kha-examples/target/classpath")"
 }
 
 changed() { # main|tests
