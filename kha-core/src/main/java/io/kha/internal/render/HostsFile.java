@@ -3,7 +3,6 @@ package io.kha.internal.render;
 import io.kha.Host;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,12 +31,8 @@ public final class HostsFile {
     }
 
     private static Stream<List<String>> entries(String text) {
-        var others = Set.copyOf(KhaBlock.in(text).others());
-        return text.lines()
-                .filter(line -> !others.contains(line)
-                        && !others.contains(line + "\r")
-                        && !line.isBlank()
-                        && !line.startsWith("#"))
+        return KhaBlock.in(text).own().stream()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .map(line -> List.of(line.strip().split("\\s+")));
     }
 }
