@@ -40,6 +40,7 @@ public final class Firewall extends NamedStep {
     public static final Read.Command ZONES = Read.command(
             "grep", "-rhs", "--include=*.xml", "=", "/etc/firewalld/zones"); // beside them are earlier ones
 
+    private static final Pattern SOURCE = Pattern.compile("source address=\"([^\"]*)\"");
     private static final Pattern PORT = Pattern.compile("<port [^>]*\\bport=\"(\\d{1,5})(?:-(\\d{1,5}))?\"[^>]*>");
 
     public Firewall() {
@@ -66,10 +67,10 @@ public final class Firewall extends NamedStep {
             return Decision.satisfied();
         }
         var zones = seen.get(ZONES).out();
+        var untrusted = sources(fleet);
+        untrusted.removeAll(trusted(seen));
         var ops = new ArrayList<Op>();
-        ops.addAll(added(
-                sources(fleet).stream().filter(source -> !trusts(seen, source)).map("--add-source="::concat),
-                "--zone=trusted"));
+        ops.addAll(added(untrusted.stream().map("--add-source="::concat), "--zone=trusted"));
         ops.addAll(added(ports(seen.host(), fleet.cluster()).stream()
                 .filter(port -> !isOpen(port, zones))
                 .map(port -> "--add-port=" + port + "/tcp")));
@@ -89,7 +90,14 @@ public final class Firewall extends NamedStep {
     }
 
     public static boolean trusts(Seen seen, String source) {
-        return seen.get(ZONES).out().contains("source address=\"" + source + "\"");
+        return trusted(seen).contains(source);
+    }
+
+    private static Set<String> trusted(Seen seen) {
+        return SOURCE.matcher(seen.get(ZONES).out())
+                .results()
+                .map(found -> found.group(1))
+                .collect(Collectors.toSet());
     }
 
     /**
