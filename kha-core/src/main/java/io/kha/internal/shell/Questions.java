@@ -87,7 +87,9 @@ final class Questions {
 
     /** Has a script that writes note the digests of the programs that it is about to read. */
     void remember(Script script) {
-        var programs = paths().stream().filter(path -> path.contains("/bin/")).toList();
+        var programs = paths().stream()
+                .filter(path -> path.contains("/bin/") || path.contains("/sbin/"))
+                .toList();
         if (!programs.isEmpty()) {
             script.include("remember").call("remember", programs);
         }

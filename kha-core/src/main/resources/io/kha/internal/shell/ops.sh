@@ -181,7 +181,7 @@ put() {
     }
     case $1 in
     *[!A-Za-z0-9/._+-]*) ;;
-    */bin/*) arrived "$5" "$1" $(stamps "$1") 2>/dev/null || : ;; # without the note, reads are only slower
+    */bin/* | */sbin/*) arrived "$5" "$1" $(stamps "$1") 2>/dev/null || : ;; # without the note, reads are only slower
     esac
 }
 

@@ -113,7 +113,7 @@ recall() {
     for f; do
         case $f in
         *[!A-Za-z0-9/._+-]*) ;;
-        */bin/*) [ -h "$f" ] || [ ! -f "$f" ] || programs="$programs $f" ;;
+        */bin/* | */sbin/*) [ -h "$f" ] || [ ! -f "$f" ] || programs="$programs $f" ;;
         esac
     done
     [ -n "$programs" ] || return 0

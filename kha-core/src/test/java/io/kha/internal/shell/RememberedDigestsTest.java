@@ -43,7 +43,8 @@ class RememberedDigestsTest {
         note = Files.createDirectory(folder.resolve("state")).resolve("digests");
         var bin = Files.createDirectory(folder.resolve("bin"));
         kubelet = Files.writeString(bin.resolve("kubelet"), "one");
-        kubeadm = Files.writeString(bin.resolve("kubeadm"), "two");
+        var sbin = Files.createDirectory(folder.resolve("sbin"));
+        kubeadm = Files.writeString(sbin.resolve("kubeadm"), "two");
     }
 
     private static String sha(String text) {
