@@ -123,6 +123,7 @@ final class Operator {
     private Cluster follow(Cluster cluster, List<Problem> all) {
         var problems = errors(all);
         Optional<Problem> found;
+        Optional<Cluster> running;
         var unmounted = Site.NAMES.stream()
                 .filter(site::isUnmounted)
                 .filter(name -> problems.toString().contains(name))
@@ -182,8 +183,8 @@ final class Operator {
                     .toList();
             log.add("installed anew: " + former);
             former.forEach(site::reinstall);
-        } else if (asItRuns(cluster, problems).isPresent()) {
-            return asItRuns(cluster, problems).get();
+        } else if ((running = asItRuns(cluster, problems)).isPresent()) {
+            return running.get();
         } else if ((found = saying(problems, "define (1\\.\\S+) or a later")).isPresent()) {
             var version = word(found.get(), "define (\\S+)");
             return cluster.with(c -> c.kubernetes(version));
