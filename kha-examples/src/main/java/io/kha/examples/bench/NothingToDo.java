@@ -10,10 +10,7 @@ final class NothingToDo {
     public static void main(String[] args) {
         var lab = Lab.ofThisProcess();
         try (var kha = Kha.over(lab.ssh())) {
-            var plan = kha.plan(lab.cluster());
-            if (!plan.isEmpty() || !plan.errors().isEmpty()) {
-                throw new IllegalStateException("the plan has something to do:\n" + plan.diff());
-            }
+            System.out.printf("%6.2f s  the plan%n", PlanBench.seconds(kha, lab.cluster()));
         }
     }
 }

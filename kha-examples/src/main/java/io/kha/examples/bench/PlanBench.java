@@ -36,7 +36,8 @@ final class PlanBench {
         }
     }
 
-    private static double seconds(Kha kha, Cluster cluster) {
+    /** How long a plan takes. Fails if it is not empty. */
+    static double seconds(Kha kha, Cluster cluster) {
         long begun = System.nanoTime();
         var plan = kha.plan(cluster);
         double took = (System.nanoTime() - begun) / 1e9;
