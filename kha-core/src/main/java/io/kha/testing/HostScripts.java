@@ -24,6 +24,9 @@ final class HostScripts implements Program {
             case "helm" -> HelmScripts.helm(host, arguments);
             case "helm-objects" -> HelmScripts.objects(host, arguments);
             case "uncordon" -> cordon(host, false);
+            case "kubeadm-join" -> {
+                return host.fleet().runProgram(host, arguments, new byte[0]);
+            }
             case "upgrade" -> new KubeadmUpgrade(host).upgrade(arguments);
             case "upgrade-addons" -> new ChangeScripts(host).upgradeAddons(input);
             case "forget-cgroup-driver" -> new KubeadmUpgrade(host).forgetCgroupDriver();

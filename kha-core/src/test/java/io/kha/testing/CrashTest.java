@@ -311,7 +311,7 @@ class CrashTest {
     }
 
     private static boolean kubeadm(Point point) {
-        return point.op() instanceof Op.Exec exec && exec.argv().get(0).equals("kubeadm");
+        return point.op() instanceof Op.Exec exec && exec.describe().startsWith("run kubeadm");
     }
 
     /** kubeadm is interrupted as it begins any of its phases, on any host. */

@@ -14,14 +14,15 @@ public final class CommandText {
 
     /**
      * The command itself; for {@code bash -s NAME ARGUMENT..}, the script's line {@code # plan: ..}. There {@code $2} stands for the second
-     * argument, and {@code $2..} for all from the second on.
+     * argument, and {@code $2..} for all from the second on. A line that begins with {@code run} says that the script is there for one
+     * command, and is shown without the script's name.
      */
     public static String of(List<String> argv, String input) {
         var title = TITLE.matcher(input);
         if (argv.size() < 3 || !argv.subList(0, 2).equals(List.of("bash", "-s")) || !title.find()) {
             return "run " + String.join(" ", argv);
         }
-        return "script " + argv.get(2) + ": "
+        return (title.group(1).startsWith("run ") ? "" : "script " + argv.get(2) + ": ")
                 + ARGUMENT.matcher(title.group(1))
                         .replaceAll(found -> Matcher.quoteReplacement(argv.stream()
                                 .skip(2L + Integer.parseInt(found.group(1)))

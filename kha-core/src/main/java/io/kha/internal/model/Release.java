@@ -98,6 +98,11 @@ public record Release(Version version) {
         return since(12);
     }
 
+    /** Whether the kubelet of a joining master asks its own apiserver, by the feature gate {@code ControlPlaneKubeletLocalMode}. */
+    public boolean kubeletAsksOwnApiserver() {
+        return since(33);
+    }
+
     /** Whether {@code kubeadm join} can skip phases. */
     public boolean joinSkipsPhases() {
         return since(15);

@@ -49,9 +49,12 @@ public record StaticPods(Cluster cluster) implements Components {
                 .detached(Duration.ofMinutes(10), ApiLists.REPLACED);
     }
 
-    /** Restarts a master's kubelet. One of another minor version replaces the static pods with two seconds of grace, which would cut requests off. */
+    /**
+     * Restarts a master's kubelet. One of another minor version replaces the static pods with two seconds of grace, which would cut requests
+     * off. It also starts the new pods before it ends the former ones, and their programs would fail on the ports.
+     */
     private static Op restartKubelet() {
-        return HostScript.of("end-control-plane", "restart", "kube-apiserver")
+        return HostScript.of("end-control-plane", "restart", "kube-scheduler", MANAGER, "kube-apiserver")
                 .detached(Duration.ofMinutes(3), Map.of());
     }
 

@@ -1,8 +1,10 @@
 package io.kha.internal.recipe.kubeadm;
 
 import io.kha.Cluster;
+import io.kha.Host;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
@@ -46,6 +48,8 @@ public record KubeadmRun(String verb, String mark) {
             "Port-10250",
             "Port-10257",
             "Port-10259");
+
+    private static final Duration LIMIT = Duration.ofMinutes(10);
 
     public static final KubeadmRun INIT = new KubeadmRun("init", Notes.MASTER);
 
@@ -162,11 +166,12 @@ public record KubeadmRun(String verb, String mark) {
             if (!Release.of(cluster).joins()) { // kubeadm starts it only after preflight checks, which are skipped
                 ops.add(new Op.Unit(Names.KUBELET, Op.Unit.Action.START_NO_WAIT));
             }
-            var first = exec(cluster, options, false, false);
-            var again = exec(cluster, options, true, false);
+            var first = exec(seen.host(), cluster, argv(cluster, options, false, false));
+            var again = exec(seen.host(), cluster, argv(cluster, options, true, false));
             // A node that has its certificate does not get a second one: kubeadm would refuse its name. A kubelet that
             // boots in the middle of a join fetches it by itself, maybe between plan and apply.
-            var joined = exec(cluster, options, true, true).partOf(again);
+            var joined = exec(seen.host(), cluster, argv(cluster, options, true, true))
+                    .partOf(again);
             // A restore gives the first master etcd's data before kubeadm runs.
             var restored = verb.equals("init")
                     && cluster.etcd().isStacked()
@@ -191,10 +196,10 @@ public record KubeadmRun(String verb, String mark) {
 
     /** The command that an operator can run again on a master. */
     public List<String> again(Cluster cluster) {
-        return exec(cluster, List.of(), false, false).argv();
+        return argv(cluster, List.of(), false, false);
     }
 
-    private Op.Exec exec(Cluster cluster, List<String> options, boolean again, boolean started) {
+    private List<String> argv(Cluster cluster, List<String> options, boolean again, boolean started) {
         var release = Release.of(cluster);
         var argv = new ArrayList<String>();
         var environment = release.environment(cluster.images().repository());
@@ -225,6 +230,11 @@ public record KubeadmRun(String verb, String mark) {
         if (started) {
             argv.add("--skip-phases=preflight,kubelet-start");
         }
+        return argv;
+    }
+
+    private Op.Exec exec(Host host, Cluster cluster, List<String> argv) {
+        var release = Release.of(cluster);
         var makes = new HashMap<Read<?>, Object>(Map.of(
                 Roles.ADMIN,
                 Op.Unsettled.UNSETTLED,
@@ -239,6 +249,8 @@ public record KubeadmRun(String verb, String mark) {
         if (verb.equals("init") && release.leavesSuperAdmin(cluster.programs())) {
             makes.put(Roles.SUPER_ADMIN, Roles.WRITTEN);
         }
-        return new Op.Exec(argv, null, id(), Duration.ofMinutes(10), makes);
+        return equals(JOIN) && release.kubeletAsksOwnApiserver()
+                ? HostScript.of(id()).with(argv).restarting(host, cluster).detached(LIMIT, makes)
+                : new Op.Exec(argv, null, id(), LIMIT, makes);
     }
 }

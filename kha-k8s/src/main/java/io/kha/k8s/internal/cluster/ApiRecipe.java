@@ -47,13 +47,14 @@ public final class ApiRecipe {
                 on(
                         ApiRecipe::fromBinaries,
                         new Manifest("binaries/addons", "rights on kubelets, and the cluster's DNS", Addons::manifest)),
-                on(kubeadm(api), new ControlPlaneReady()).after("kubeadm/join-control-plane"),
                 on(kubeadm(ApiRecipe::withKubeProxy), AddonReady.kubeProxy()).after("kubeadm/join"),
                 on(ApiRecipe::withFlannel, AddonReady.flannel()),
                 on(ApiRecipe::withCoreDns, new DnsSet()),
                 on(ApiRecipe::withDns, AddonReady.dns()),
                 on(kubeadm(ApiRecipe::withOneDnsPod), new DnsReplicas()),
-                on(ApiRecipe::withSeveralNodes, new DnsSpread()));
+                on(ApiRecipe::withSeveralNodes, new DnsSpread()),
+                // Last, because these pods work for up to ten seconds before a probe tells.
+                on(kubeadm(api), new ControlPlaneReady()).after("kubeadm/join-control-plane"));
         return today.stream().map(OlderApi::of).toList();
     }
 

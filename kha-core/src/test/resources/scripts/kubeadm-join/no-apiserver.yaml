@@ -1,0 +1,12 @@
+# kubeadm's own error ends the join.
+use: ordinary
+answers:
+  kubeadm join: |
+    echo '[kubelet-start] Starting the kubelet'
+    echo 'error execution phase kubelet-wait-bootstrap' >&2
+    exit 3
+  as_master get --raw /readyz: echo refused >&2; exit 1
+reliable: {'*': it fails anyway}
+calls: [kubeadm join, as_master get --raw /readyz]
+exit: 3
+output: [error execution phase, 'the apiserver is not ready yet: refused']
