@@ -9,4 +9,4 @@ answers:
 reliable: {'*': it fails anyway}
 calls: [kubeadm join, as_master get --raw /readyz]
 exit: 3
-output: [error execution phase, 'the apiserver is not ready yet: refused']
+output: 'the apiserver is not ready yet: refused*error execution phase'

@@ -18,7 +18,8 @@ final class Shapes {
     static String of(List<String> argv) {
         var words = new ArrayList<String>();
         boolean program = false;
-        for (int i = argv.contains("etcd-health") ? argv.indexOf("etcd-health") + 1 : 0; i < argv.size(); i++) {
+        int wrapper = Math.max(argv.indexOf("etcd-health"), argv.indexOf("kubeadm-join"));
+        for (int i = wrapper + 1; i < argv.size(); i++) {
             var word = argv.get(i);
             if (List.of("env", "docker", "exec", "-e", "kha-etcd").contains(word)
                             && !program

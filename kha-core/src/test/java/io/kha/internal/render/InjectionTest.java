@@ -297,8 +297,9 @@ class InjectionTest {
                         .toList());
         var commands = new ArrayList<Op>();
         for (var op : operations) {
-            if (op instanceof Op.Exec e && e.argv().get(0).equals("kubeadm")) {
-                commands.add(new Op.Exec(e.argv(), null, null, e.limit(), Map.of()));
+            if (op instanceof Op.Exec e && e.describe().startsWith("run kubeadm")) {
+                var argv = e.argv().subList(e.argv().indexOf("kubeadm"), e.argv().size());
+                commands.add(new Op.Exec(argv, null, null, e.limit(), Map.of()));
             }
         }
         assertEquals(commands.stream().map(op -> ((Op.Exec) op).argv()).toList(), shell.done(commands));

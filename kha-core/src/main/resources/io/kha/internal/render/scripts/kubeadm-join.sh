@@ -6,9 +6,9 @@ follow() {
   while IFS= read -r line || [ -n "$line" ]; do
     printf '%s\n' "$line"
     # This only saves time: kubeadm waits longer, and it tells what does not start.
-    [[ $line != *'Starting the kubelet'* ]] || (within 60 'the apiserver is not ready yet' ready && systemctl restart kubelet) || true
+    [[ $line != *'Starting the kubelet'* ]] || (within 60 'the apiserver is not ready yet' ready && systemctl restart kubelet) 2>&1 || true
   done
 }
 # shellcheck disable=SC2154 # HostScript sets the path
 ready() { as_master get --raw "$readiness"; }
-"$@" | follow
+"$@" 2>&1 | follow

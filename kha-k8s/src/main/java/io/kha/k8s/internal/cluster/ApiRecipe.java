@@ -47,7 +47,8 @@ public final class ApiRecipe {
                 on(
                         ApiRecipe::fromBinaries,
                         new Manifest("binaries/addons", "rights on kubelets, and the cluster's DNS", Addons::manifest)),
-                on(kubeadm(ApiRecipe::withKubeProxy), AddonReady.kubeProxy()).after("kubeadm/join"),
+                on(kubeadm(ApiRecipe::withKubeProxy), AddonReady.kubeProxy())
+                        .after("kubeadm/join-control-plane", "kubeadm/join"),
                 on(ApiRecipe::withFlannel, AddonReady.flannel()),
                 on(ApiRecipe::withCoreDns, new DnsSet()),
                 on(ApiRecipe::withDns, AddonReady.dns()),
