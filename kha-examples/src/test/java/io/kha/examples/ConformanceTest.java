@@ -55,7 +55,8 @@ class ConformanceTest extends OnTheLab {
                 () -> "see " + reports + "\n"
                         + results.entrySet().stream()
                                 .filter(result -> !result.getKey().equals("passed"))
-                                .flatMap(result -> result.getValue().stream().map(name -> result.getKey() + ": " + name + "\n"))
+                                .flatMap(result ->
+                                        result.getValue().stream().map(name -> result.getKey() + ": " + name + "\n"))
                                 .reduce("", String::concat));
         assertEquals(TESTS, results.get("passed").size());
         assertEquals(0, status, "the suite has failed outside of its tests, see " + reports);
@@ -92,8 +93,10 @@ class ConformanceTest extends OnTheLab {
                         "--report-dir=" + reports)
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
-        ginkgo.environment().keySet().removeIf(name -> name.toLowerCase(Locale.ROOT).endsWith("_proxy"));
-        ginkgo.environment().put("KUBECACHEDIR", Path.of(lab.get("LAB_STATE"), "kubectl").toString());
+        ginkgo.environment().keySet().removeIf(name -> name.toLowerCase(Locale.ROOT)
+                .endsWith("_proxy"));
+        ginkgo.environment()
+                .put("KUBECACHEDIR", Path.of(lab.get("LAB_STATE"), "kubectl").toString());
         var running = ginkgo.start();
         try {
             return running.waitFor();

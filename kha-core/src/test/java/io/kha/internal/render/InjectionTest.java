@@ -298,7 +298,8 @@ class InjectionTest {
         var commands = new ArrayList<Op>();
         for (var op : operations) {
             if (op instanceof Op.Exec e && e.describe().startsWith("run kubeadm")) {
-                var argv = e.argv().subList(e.argv().indexOf("kubeadm"), e.argv().size());
+                var argv =
+                        e.argv().subList(e.argv().indexOf("kubeadm"), e.argv().size());
                 commands.add(new Op.Exec(argv, null, null, e.limit(), Map.of()));
             }
         }
