@@ -104,7 +104,8 @@ class SupportPageTest {
     /** "real" for each part of the proof that builds hosts, and "simulated" for each test that the build runs. */
     private static Map<String, String> evidence() throws IOException {
         var kinds = new HashMap<String, String>();
-        Pattern.compile("(?m)^  \"\\$1\" (\\S+) \\d+ \".*?\".* (life|hosts|upgrades|quickstart|released|conformance)\\b")
+        Pattern.compile(
+                        "(?m)^  \"\\$1\" (\\S+) \\d+ \".*?\".* (life|hosts|upgrades|quickstart|released|conformance)\\b")
                 .matcher(Files.readString(ROOT.resolve("bin/proof")))
                 .results()
                 .forEach(part -> kinds.put(part.group(1), "real"));
