@@ -444,13 +444,13 @@ class StepsTest {
                         "apply ConfigMap kube-flannel/kube-flannel-cfg",
                         "apply DaemonSet kube-flannel/kube-flannel-ds",
                         "wait until 4 nodes are Ready",
-                        "wait until the control plane's 9 pods are Ready",
                         "wait until kube-proxy is Ready on every node",
                         "wait until flannel is Ready on every node",
                         "wait until the cluster's DNS is Ready",
                         "restart the DNS pods if all are on one node",
                         "wait until the restarted DNS is Ready",
-                        "wait until all DNS pods are Ready"),
+                        "wait until all DNS pods are Ready",
+                        "wait until the control plane's 9 pods are Ready"),
                 shown);
         assertEquals("prod", cluster.name());
     }
