@@ -38,7 +38,7 @@ final class AuthenticationCheck implements Check {
         }
         kubeadm.oidc().ifPresent(oidc -> oidc(oidc, draft, findings));
         if (!kubeadm.authenticationConfig().isEmpty()) {
-            draft.version().map(Release::new).ifPresent(release -> configuration(release, draft, findings));
+            draft.version().map(AcceptedSettings::new).ifPresent(accepted -> configuration(accepted, draft, findings));
         }
     }
 
@@ -58,9 +58,9 @@ final class AuthenticationCheck implements Check {
                         OIDC, "the apiserver also has the flag " + flag, "remove either the flag or this setting"));
     }
 
-    private static void configuration(Release release, Draft draft, Findings findings) {
+    private static void configuration(AcceptedSettings accepted, Draft draft, Findings findings) {
         var kubeadm = draft.kubeadm();
-        if (release.authenticationConfigs().isEmpty()) {
+        if (accepted.authenticationConfigs().isEmpty()) {
             findings.error(
                     CONFIG, "the setting needs Kubernetes 1.30 or later", "remove it; " + OIDC + " takes one issuer");
             return;
@@ -78,13 +78,13 @@ final class AuthenticationCheck implements Check {
                         CONFIG,
                         kubeadm.authenticationConfig(),
                         "AuthenticationConfiguration",
-                        release.authenticationConfigs(),
+                        accepted.authenticationConfigs(),
                         findings)
                 .ifPresent(document -> {
                     fields(CONFIG, document, "apiVersion kind jwt anonymous", findings);
                     issuers(document.path("jwt"), draft, findings);
                     if (document.hasNonNull("anonymous")) {
-                        anonymous(document.path("anonymous"), release, draft, findings);
+                        anonymous(document.path("anonymous"), accepted, draft, findings);
                     }
                 });
     }
@@ -165,12 +165,12 @@ final class AuthenticationCheck implements Check {
         }
     }
 
-    private static void anonymous(JsonNode anonymous, Release release, Draft draft, Findings findings) {
+    private static void anonymous(JsonNode anonymous, AcceptedSettings accepted, Draft draft, Findings findings) {
         var where = CONFIG + ".anonymous";
         fields(where, anonymous, "enabled conditions", findings);
         var paths = anonymous.path("conditions").findValuesAsText("path");
         var enabled = anonymous.path("enabled").asBoolean();
-        if (!release.limitsAnonymous()) {
+        if (!accepted.limitsAnonymous()) {
             findings.error(where, "the field needs Kubernetes 1.32 or later", "remove the field");
         } else if (draft.kubeadm().extraArgs(Component.APISERVER).containsKey(ANONYMOUS)) {
             findings.error(where, "the apiserver also has the flag " + ANONYMOUS, "remove the flag");

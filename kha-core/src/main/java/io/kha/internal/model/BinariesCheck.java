@@ -109,7 +109,7 @@ final class BinariesCheck implements Check {
                 findings.error(
                         where, "the flag " + flag + " follows from the rest of the definition", "remove the flag");
             } else if (draft.version()
-                    .filter(v -> new Release(v).removedFlags(component).contains(flag))
+                    .filter(v -> new AcceptedSettings(v).removedFlags(component).contains(flag))
                     .isPresent()) {
                 findings.error(
                         where,

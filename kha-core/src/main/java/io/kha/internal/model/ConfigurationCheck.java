@@ -17,8 +17,8 @@ final class ConfigurationCheck implements Check {
     @Override
     public void check(Draft draft, Findings findings) {
         var kubeadm = draft.kubeadm();
-        var release = draft.version().map(Release::new).orElse(null);
-        if (release == null) {
+        var accepted = draft.version().map(AcceptedSettings::new).orElse(null);
+        if (accepted == null) {
             return;
         }
         if (!kubeadm.admissionConfig().isEmpty()) {
@@ -28,7 +28,7 @@ final class ConfigurationCheck implements Check {
                             ADMISSION,
                             kubeadm.admissionConfig(),
                             "AdmissionConfiguration",
-                            release.admissionConfigs(),
+                            accepted.admissionConfigs(),
                             findings)
                     .ifPresent(document -> plugins(document.path("plugins"), kubeadm, findings));
         }
@@ -41,14 +41,14 @@ final class ConfigurationCheck implements Check {
                     "the scheduler's flag config names another file",
                     "remove either the flag or this setting");
         }
-        if (release.schedulerConfigs().isEmpty()) {
+        if (accepted.schedulerConfigs().isEmpty()) {
             findings.error(SCHEDULER, "the setting needs Kubernetes 1.19 or later", "remove the setting");
         } else {
             GivenDocuments.configuration(
                     SCHEDULER,
                     kubeadm.schedulerConfig(),
                     "KubeSchedulerConfiguration",
-                    release.schedulerConfigs(),
+                    accepted.schedulerConfigs(),
                     findings);
         }
     }

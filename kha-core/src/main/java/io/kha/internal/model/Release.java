@@ -1,7 +1,6 @@
 package io.kha.internal.model;
 
 import io.kha.Cluster;
-import io.kha.Kubeadm;
 import io.kha.Programs;
 import io.kha.Version;
 import io.kha.internal.nodes.NodeRoles;
@@ -12,11 +11,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * What differs between releases of Kubernetes on hosts and for kubeadm. Each line names the minor version that changed something, so "what
- * changed in 1.11?" is a search in this file. What differs in the API is in kha-k8s ({@code ApiRelease}).
+ * changed in 1.11?" is a search in this file. Which of the user's flags and configurations a release accepts is in {@link
+ * AcceptedSettings}, and what differs in the API is in kha-k8s ({@code ApiRelease}).
  */
 public record Release(Version version) {
     /** The oldest minor version that kha installs. */
@@ -268,40 +267,6 @@ public record Release(Version version) {
         return since(22) ? "policy/v1" : "policy/v1beta1";
     }
 
-    /** Well-known flags with which a program of this release no longer starts. */
-    public List<String> removedFlags(Kubeadm.Component component) {
-        var logging = List.of("logtostderr", "alsologtostderr", "log-dir", "log-file", "stderrthreshold");
-        var removed = new TreeMap<>(
-                component != Kubeadm.Component.KUBELET
-                        ? Map.of(24, List.of("address", "port", "insecure-bind-address", "insecure-port"), 26, logging)
-                        : Map.of(
-                                24,
-                                List.of(
-                                        "network-plugin",
-                                        "network-plugin-mtu",
-                                        "cni-bin-dir",
-                                        "cni-conf-dir",
-                                        "cni-cache-dir",
-                                        "docker-endpoint",
-                                        "image-pull-progress-deadline",
-                                        "dynamic-config-dir"),
-                                26,
-                                logging,
-                                27,
-                                List.of("container-runtime"),
-                                31,
-                                List.of("keep-terminated-pod-volumes", "iptables-masquerade-bit", "iptables-drop-bit"),
-                                34,
-                                List.of("cloud-config", "register-schedulable"),
-                                35,
-                                List.of("pod-infra-container-image"),
-                                37,
-                                List.of("containerd", "boot-id-file", "event-storage-age-limit")));
-        return removed.headMap(version.minor(), true).values().stream()
-                .flatMap(List::stream)
-                .toList();
-    }
-
     // The control plane
 
     /**
@@ -316,52 +281,6 @@ public record Release(Version version) {
         return since(11)
                 ? Map.of()
                 : since(9) ? Map.of("endpoint-reconciler-type", "lease") : Map.of("etcd-quorum-read", "true");
-    }
-
-    /** The versions of an AuthenticationConfiguration that an apiserver reads without a feature gate, the newest first. */
-    public List<String> authenticationConfigs() {
-        var versions = since(34) ? "v1 v1beta1 v1alpha1" : since(30) ? "v1beta1 v1alpha1" : "";
-        return inGroup("apiserver.config.k8s.io", versions);
-    }
-
-    /** Whether an AuthenticationConfiguration can limit anonymous requests to some paths. */
-    public boolean limitsAnonymous() {
-        return since(32);
-    }
-
-    /** The versions of an AdmissionConfiguration, the newest first. */
-    public List<String> admissionConfigs() {
-        var first = "apiserver.k8s.io/v1alpha1";
-        return since(17) ? List.of("apiserver.config.k8s.io/v1", first) : List.of(first);
-    }
-
-    /** The versions of a KubeSchedulerConfiguration, the newest first. None before it was beta. */
-    public List<String> schedulerConfigs() {
-        var versions = new TreeMap<>(Map.of(
-                0,
-                "",
-                19,
-                "v1beta1",
-                22,
-                "v1beta2 v1beta1",
-                23,
-                "v1beta3 v1beta2",
-                25,
-                "v1 v1beta3 v1beta2",
-                28,
-                "v1 v1beta3",
-                29,
-                "v1"));
-        return inGroup(
-                "kubescheduler.config.k8s.io",
-                versions.floorEntry(version.minor()).getValue());
-    }
-
-    private static List<String> inGroup(String group, String versions) {
-        return Stream.of(versions.split(" "))
-                .filter(each -> !each.isEmpty())
-                .map((group + "/")::concat)
-                .toList();
     }
 
     /** The path at which an apiserver tells whether it is ready. */

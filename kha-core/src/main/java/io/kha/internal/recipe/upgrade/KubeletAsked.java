@@ -2,8 +2,8 @@ package io.kha.internal.recipe.upgrade;
 
 import io.kha.Kubeadm;
 import io.kha.internal.adoption.NodeFiles;
+import io.kha.internal.model.AcceptedSettings;
 import io.kha.internal.model.Artifacts;
-import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Names;
@@ -72,9 +72,10 @@ public final class KubeletAsked extends NamedStep implements MaintenanceStep {
     }
 
     private static Optional<Decision> removed(Set<String> flags, Seen seen, Fleet fleet) {
-        var removed = Release.of(fleet.cluster()).removedFlags(Kubeadm.Component.KUBELET).stream()
-                .filter(flags::contains)
-                .toList();
+        var removed = new AcceptedSettings(fleet.cluster().kubernetes())
+                .removedFlags(Kubeadm.Component.KUBELET).stream()
+                        .filter(flags::contains)
+                        .toList();
         if (removed.isEmpty()) {
             return Optional.empty();
         }
