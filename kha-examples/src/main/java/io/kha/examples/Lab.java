@@ -155,6 +155,22 @@ public record Lab(Map<String, String> env) {
                         .toArray(Path[]::new))));
     }
 
+    /** The cluster on all hosts in the layout that {@code KHA_LAB_LAYOUT} names: external (the default), stacked or binaries. */
+    Cluster inLayout() {
+        return switch (layout()) {
+            case "external" -> cluster();
+            case "stacked" -> stacked(cluster());
+            case "binaries" -> fromBinaries();
+            default ->
+                throw new IllegalStateException(
+                        "KHA_LAB_LAYOUT is '" + layout() + "': set it to external, stacked or binaries");
+        };
+    }
+
+    String layout() {
+        return env.getOrDefault("KHA_LAB_LAYOUT", "external");
+    }
+
     /** The same cluster with kubeadm's own etcd. */
     Cluster stacked(Cluster cluster) {
         return cluster.with(c -> c.etcd(Etcd.stacked())

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * Hosts that reach packages and images only through squid, with passwords for it and for the registry. Their {@code /etc/environment} names the
- * proxy without a login and without exceptions. Runs with either runtime and family, and from binaries with {@code KHA_LAB_BINARIES=1}.
+ * proxy without a login and without exceptions. Runs with either runtime and family, and from binaries with {@code KHA_LAB_LAYOUT=binaries}.
  */
 @Tag("proof")
 @Tag("bare")
@@ -94,9 +94,8 @@ class BehindProxyTest extends OnTheLab {
         Stream.of("LAB_APT", "LAB_RPM", "LAB_DOCKER_RPM")
                 .forEach(name -> env.computeIfPresent(name, (key, uri) -> uri.replace(GATEWAY, Squid.PACKAGES)));
         var far = new Lab(env);
-        var base = env.containsKey("KHA_LAB_BINARIES")
-                ? far.fromBinaries()
-                : env.containsKey("LAB_RPM") ? far.rpms(cluster) : far.packages(cluster);
+        var base =
+                binaries ? far.fromBinaries() : env.containsKey("LAB_RPM") ? far.rpms(cluster) : far.packages(cluster);
         var repository = PrivateRegistry.REGISTRY + "/k8s";
         var images = Images.pulled().repository(repository);
         if (docker()) {

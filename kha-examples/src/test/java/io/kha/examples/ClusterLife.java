@@ -130,9 +130,9 @@ final class ClusterLife {
 
     private static Cluster defined(Lab lab) {
         var busybox = Path.of(lab.get("LAB_IMAGES"), "busybox.tar");
-        return lab.cluster()
-                .with(c -> c.images(i -> i.archives(
-                        Stream.concat(i.archives().stream(), Stream.of(busybox)).toArray(Path[]::new))));
+        var cluster = lab.env().containsKey("LAB_RPM") ? lab.rpms(lab.cluster()) : lab.cluster();
+        return cluster.with(c -> c.images(i -> i.archives(
+                Stream.concat(i.archives().stream(), Stream.of(busybox)).toArray(Path[]::new))));
     }
 
     private void build() {

@@ -34,12 +34,12 @@ class ConformanceTest extends OnTheLab {
     private static final int TESTS = 424;
 
     private final Path suite = Path.of(lab.get("KHA_LAB_CONFORMANCE"));
-    private final String layout = lab.env().getOrDefault("KHA_LAB_LAYOUT", "external");
-    private final Path reports = Path.of("target", "conformance-" + layout).toAbsolutePath();
+    private final Path reports =
+            Path.of("target", "conformance-" + lab.layout()).toAbsolutePath();
 
     @Test
     void allPass() throws Exception {
-        var defined = withSuitesImages(layout.equals("binaries") ? lab.fromBinaries() : cluster);
+        var defined = withSuitesImages(cluster);
         giveNameServers();
         become(defined);
         var kubeconfig = Files.write(

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** The drill on real hosts: whole, killed in the middle of each part, and on clusters whose other hosts cannot take over. */
+/** The drill on real hosts: whole, killed in the middle of each part, and on clusters whose other hosts cannot take over. {@code KHA_LAB_LAYOUT} is external or binaries. */
 @Tag("proof")
 @Order(6)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -112,7 +112,7 @@ class DrilledClusterTest extends OnTheLab {
         public static void main(String[] part) {
             var lab = Lab.ofThisProcess();
             try (var kha = io.kha.Kha.over(lab.ssh())) {
-                kha.run(kha.drill(lab.cluster(), d -> d.parts(part)), System.out::println, Cancellation.create());
+                kha.run(kha.drill(lab.inLayout(), d -> d.parts(part)), System.out::println, Cancellation.create());
             }
         }
     }
@@ -167,13 +167,17 @@ class DrilledClusterTest extends OnTheLab {
     @Order(3)
     void withoutAnotherControllerManagerNothingIsStopped() {
         var others = masters().subList(1, 3);
-        others.forEach(
-                master -> script.ssh(master, "mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root/"));
+        var stop = binaries
+                ? "systemctl stop kube-controller-manager"
+                : "mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root/";
+        var start = binaries
+                ? "systemctl start kube-controller-manager"
+                : "mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests/";
+        others.forEach(master -> script.ssh(master, stop));
         found("nobody can take over", Duration.ofMinutes(2), f -> f.what().contains("no other process"));
         var refused = assertThrows(KhaException.class, () -> kha.drill(cluster));
         System.out.println(refused.getMessage());
-        others.forEach(
-                master -> script.ssh(master, "mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests/"));
+        others.forEach(master -> script.ssh(master, start));
         clean("mended", Duration.ofMinutes(3));
     }
 

@@ -3,9 +3,6 @@ package io.kha.examples;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.Cluster;
-import io.kha.Etcd;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -36,34 +33,22 @@ class ExpiredTest extends OnTheLab {
             done
             """;
 
-    private final Cluster defined =
-            switch (lab.env().getOrDefault("KHA_LAB_LAYOUT", "external")) {
-                case "stacked" ->
-                    cluster.with(c -> c.etcd(Etcd.stacked())
-                            .images(i -> i.archives(Stream.concat(
-                                            i.archives().stream(),
-                                            Stream.of(Path.of(lab.get("LAB_IMAGES"), "etcd.tar")))
-                                    .toArray(Path[]::new))));
-                case "binaries" -> lab.fromBinaries();
-                default -> cluster;
-            };
-
     @Test
     void oneApplyBringsTheClusterBack() {
-        become(defined);
-        var kubeadm = defined.binaries().isEmpty();
-        var worker = defined.workers().get(0).name();
-        defined.hosts().forEach(host -> script.ssh(host.name(), "systemctl stop kubelet"));
+        become(cluster);
+        var kubeadm = !binaries;
+        var worker = cluster.workers().get(0).name();
+        cluster.hosts().forEach(host -> script.ssh(host.name(), "systemctl stop kubelet"));
         if (kubeadm) {
-            defined.hosts().forEach(host -> expireKubelet(host.name()));
+            cluster.hosts().forEach(host -> expireKubelet(host.name()));
         } else {
             Stream.of("kubelet", "proxy").forEach(program -> expireUnit(worker, program));
         }
         masters().forEach(master -> script.ssh(master, FUNCTIONS + MASTER + "sync"));
-        defined.hosts().forEach(host -> script.crash(host.name()));
-        defined.hosts().forEach(host -> script.boot(host.name()));
+        cluster.hosts().forEach(host -> script.crash(host.name()));
+        cluster.hosts().forEach(host -> script.boot(host.name()));
 
-        var report = kha.verify(defined);
+        var report = kha.verify(cluster);
         System.out.println(report);
         var cause = report.findings().get(0);
         assertTrue(
@@ -71,7 +56,7 @@ class ExpiredTest extends OnTheLab {
                         && cause.remedy().startsWith("apply a plan"),
                 report::toString);
 
-        become(defined);
+        become(cluster);
         assertEquals(
                 "",
                 script.ssh(worker, "find /etc/kubernetes /var/lib/kubelet -name ca.key")

@@ -24,20 +24,10 @@ import org.junit.jupiter.api.Test;
 @Tag("proof")
 @Tag("kept")
 class HardeningTest extends OnTheLab {
-    private final String layout = lab.env().getOrDefault("KHA_LAB_LAYOUT", "external");
-
     private final List<Load> loads = new ArrayList<>();
 
-    private Cluster plain(Lab at) {
-        return switch (layout) {
-            case "stacked" -> at.stacked(at.cluster());
-            case "binaries" -> at.fromBinaries();
-            default -> at.cluster();
-        };
-    }
-
     private Cluster hardened(Lab at) {
-        return plain(at)
+        return at.inLayout()
                 .with(c -> c.hardening(Hardening.cis().podSecurity("restricted").exempt("kube-public")));
     }
 
@@ -49,7 +39,7 @@ class HardeningTest extends OnTheLab {
             System.out.println("    left out: hardening under load, because of this release; it is built hardened");
             become(hardened);
         } else {
-            kha.apply(kha.plan(plain(lab)), Progress.console()).orThrow();
+            kha.apply(kha.plan(cluster), Progress.console()).orThrow();
             underLoad(hardened);
         }
         isHardened();

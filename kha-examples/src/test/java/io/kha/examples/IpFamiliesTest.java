@@ -51,14 +51,9 @@ class IpFamiliesTest extends OnTheLab {
               ports: [{port: 80, targetPort: 8080, nodePort: 30080}]
             """;
 
-    private final Cluster defined = (switch (lab.env().getOrDefault("KHA_LAB_LAYOUT", "external")) {
-                case "stacked" -> lab.stacked(cluster);
-                case "binaries" -> lab.fromBinaries();
-                default -> cluster;
-            })
-            .with(c -> c.images(i -> i.archives(
-                    Stream.concat(i.archives().stream(), Stream.of(Path.of(lab.get("LAB_IMAGES"), "busybox.tar")))
-                            .toArray(Path[]::new))));
+    private final Cluster defined = cluster.with(c -> c.images(i ->
+            i.archives(Stream.concat(i.archives().stream(), Stream.of(Path.of(lab.get("LAB_IMAGES"), "busybox.tar")))
+                    .toArray(Path[]::new))));
 
     private final List<Boolean> families = defined.dualStack().isPresent()
             ? List.of(isV6(defined.serviceSubnet()), !isV6(defined.serviceSubnet()))

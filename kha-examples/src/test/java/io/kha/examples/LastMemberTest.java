@@ -6,22 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Backup;
 import io.kha.Cancellation;
-import io.kha.Cluster;
-import io.kha.Etcd;
 import io.kha.Event;
 import io.kha.Finding;
 import io.kha.KeptSnapshot;
 import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Progress;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -35,17 +31,10 @@ import org.junit.jupiter.api.TestMethodOrder;
 class LastMemberTest extends OnTheLab {
     private static final String SURVIVOR = "master-3";
 
-    private final Cluster defined = !"stacked".equals(lab.env().get("KHA_LAB_LAYOUT"))
-            ? cluster
-            : cluster.with(c -> c.etcd(Etcd.stacked())
-                    .images(i -> i.archives(
-                            Stream.concat(i.archives().stream(), Stream.of(Path.of(lab.get("LAB_IMAGES"), "etcd.tar")))
-                                    .toArray(Path[]::new))));
-
     @Test
     @Order(1)
     void theClusterIsWholeAgainWithTheLastConfirmedWrite() {
-        kha.apply(kha.plan(defined), Progress.console()).orThrow();
+        kha.apply(kha.plan(cluster), Progress.console()).orThrow();
         var confirmed = writeUntilTwoAreWiped();
         kha.close();
         kha = Kha.over(lab.ssh()); // with the new host keys
@@ -53,15 +42,15 @@ class LastMemberTest extends OnTheLab {
         var backup = Backup.at(file("survivor"));
         var way = "kha.backup(cluster, backup, \"" + SURVIVOR + "\")";
         for (var said : List.of(
-                assertThrows(KhaException.class, () -> kha.backup(defined, backup))
+                assertThrows(KhaException.class, () -> kha.backup(cluster, backup))
                         .getMessage(),
-                kha.plan(defined).errors().toString(),
-                kha.verify(defined).findings().toString())) {
+                kha.plan(cluster).errors().toString(),
+                kha.verify(cluster).findings().toString())) {
             System.out.println("    " + said);
             assertTrue(said.contains(way), said);
         }
-        System.out.println("    " + kha.backup(defined, backup, SURVIVOR) + " bytes from the surviving member");
-        var plan = kha.restore(defined, backup);
+        System.out.println("    " + kha.backup(cluster, backup, SURVIVOR) + " bytes from the surviving member");
+        var plan = kha.restore(cluster, backup);
         System.out.print(plan.summary());
         kha.apply(plan, Progress.console()).orThrow();
 
@@ -75,8 +64,8 @@ class LastMemberTest extends OnTheLab {
     }
 
     private List<String> writeUntilTwoAreWiped() {
-        var server = "--server=https://" + defined.host(SURVIVOR).address() + ":"
-                + defined.kubeadm().bindPort();
+        var server = "--server=https://" + cluster.host(SURVIVOR).address() + ":"
+                + cluster.kubeadm().bindPort();
         persistently("get", "nodes"); // fetches the kubeconfig, on this thread
         var confirmed = new CopyOnWriteArrayList<String>();
         var over = new AtomicBoolean();
@@ -110,7 +99,7 @@ class LastMemberTest extends OnTheLab {
         persistently("create", "configmap", "before-the-snapshot");
         var cancellation = Cancellation.create();
         kha.apply(
-                kha.restore(defined, Backup.at(file("survivor"))),
+                kha.restore(cluster, Backup.at(file("survivor"))),
                 event -> {
                     System.out.println(event);
                     if (event instanceof Event.Proven && event.step().equals("snapshot/restore")) {
@@ -118,21 +107,21 @@ class LastMemberTest extends OnTheLab {
                     }
                 },
                 cancellation);
-        var kept = kha.snapshots(defined);
+        var kept = kha.snapshots(cluster);
         System.out.println("    " + kept);
         assertEquals(List.of("restore"), kept.stream().map(KeptSnapshot::before).toList());
         assertEquals(
                 "700 root",
                 script.ssh(kept.get(0).master().name(), "stat -c '%a %U' /var/lib/kha/backups")
                         .strip());
-        assertTrue(kha.copy(defined, kept.get(0), Backup.at(file("copy"))) > 0);
+        assertTrue(kha.copy(cluster, kept.get(0), Backup.at(file("copy"))) > 0);
         persistently("create", "configmap", "after-the-snapshot");
 
-        kha.apply(kha.restore(defined, kept.get(0)), Progress.console()).orThrow();
+        kha.apply(kha.restore(cluster, kept.get(0)), Progress.console()).orThrow();
         assertEquals(
                 List.of("before-the-snapshot"),
                 maps().stream().filter(name -> name.endsWith("-snapshot")).toList());
-        assertEquals(2, kha.snapshots(defined).size());
+        assertEquals(2, kha.snapshots(cluster).size());
         healthy();
     }
 
@@ -142,7 +131,7 @@ class LastMemberTest extends OnTheLab {
     }
 
     private void healthy() {
-        eventually("healthy", Duration.ofMinutes(4), () -> kha.verify(defined).findings().stream()
+        eventually("healthy", Duration.ofMinutes(4), () -> kha.verify(cluster).findings().stream()
                 .map(Finding::toString)
                 .filter(finding -> !finding.contains("all DNS pods are on this node")) // the scheduler's choice
                 .collect(Collectors.joining("\n")));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** One cluster's life on a lab of five masters and a worker; each test goes on from the one before. */
+/** One cluster's life on a lab of five masters and a worker; each test goes on from the one before. {@code KHA_LAB_LAYOUT} is external or binaries. */
 @Tag("proof")
 @Tag("kept")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -118,6 +118,7 @@ class MembersTest extends OnTheLab {
                 () -> serials(three).equals(Set.of("serial=07"))
                         ? ""
                         : serials(three).toString());
+        publishClusterInfo();
         try (var api = Load.onApi(three, script.ssh("master-2", "cat /etc/kubernetes/pki/ca.crt"))) {
             become(three);
             System.out.println("    API: " + api + "; " + serials(three));

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Backup;
-import io.kha.Cluster;
 import io.kha.KhaException;
 import java.time.Duration;
 import java.util.List;
@@ -19,12 +18,9 @@ import org.junit.jupiter.api.Test;
 class MissingDiskTest extends OnTheLab {
     private static final String PODS = "pgrep -x pause | sort";
 
-    private final Cluster defined =
-            lab.env().getOrDefault("KHA_LAB_LAYOUT", "").equals("stacked") ? lab.stacked(cluster) : cluster;
-
     @Test
     void noPodEndsAndMountingTheDisksBringsEverythingBack() {
-        become(defined);
+        become(cluster);
         persistently("create", "configmap", "orders", "--from-literal=a=b");
         var pause = persistently(
                         "-n", "kube-system", "get", "nodes", "worker-1", "-o", "jsonpath={.status.images[*].names[*]}")
@@ -41,14 +37,14 @@ class MissingDiskTest extends OnTheLab {
         // A kubelet ends its pods within three minutes of meeting an empty API.
         pause(Duration.ofSeconds(Long.parseLong(lab.env().getOrDefault("KHA_LAB_SECONDS", "200"))));
 
-        var plan = kha.plan(defined);
+        var plan = kha.plan(cluster);
         System.out.print(plan.summary());
         assertTrue(
                 plan.errors().stream().allMatch(error -> error.remedy().contains("mount it"))
                         && !plan.errors().isEmpty(),
                 plan::summary);
-        assertTrue(kha.verify(defined).findings().toString().contains("has no etcd data"));
-        var refused = assertThrows(KhaException.class, () -> kha.backup(defined, Backup.at(file("backup"))));
+        assertTrue(kha.verify(cluster).findings().toString().contains("has no etcd data"));
+        var refused = assertThrows(KhaException.class, () -> kha.backup(cluster, Backup.at(file("backup"))));
         assertTrue(refused.getMessage().contains("has no etcd data"), refused::getMessage);
         masters()
                 .forEach(master -> assertEquals(
@@ -56,10 +52,10 @@ class MissingDiskTest extends OnTheLab {
         assertEquals(pods, script.ssh("worker-1", PODS));
 
         masters().forEach(master -> script.ssh(master, "mount --bind /srv/disk /var/lib/etcd"));
-        clean(defined, "healthy with the disks back", Duration.ofMinutes(6));
+        clean(cluster, "healthy with the disks back", Duration.ofMinutes(6));
         assertEquals("b", persistently("get", "configmap", "orders", "-o", "jsonpath={.data.a}"));
         assertEquals(
                 "0", persistently("get", "pod", "shop", "-o", "jsonpath={.status.containerStatuses[0].restartCount}"));
-        assertEquals(List.of(), kha.plan(defined).errors());
+        assertEquals(List.of(), kha.plan(cluster).errors());
     }
 }

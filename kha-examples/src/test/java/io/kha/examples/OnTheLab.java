@@ -34,7 +34,8 @@ import org.junit.jupiter.api.TestInstance;
 abstract class OnTheLab {
     final Lab lab = Lab.ofThisProcess();
     final LabScript script = new LabScript();
-    final Cluster cluster = lab.cluster();
+    final Cluster cluster = lab.inLayout();
+    final boolean binaries = cluster.binaries().isPresent();
     final Timeline timeline = Timeline.create();
     Kha kha;
     private Path folder;
@@ -258,6 +259,21 @@ abstract class OnTheLab {
                                         + " ip route | grep 10.24; nft list ruleset 2>/dev/null | grep -iE 'kube|10.24'; ip -o link | grep -E 'cni|veth'; true")
                         .strip(),
                 host);
+    }
+
+    /** Lets everybody read what {@link Load#onApi} asks for. kubeadm does that by itself. */
+    void publishClusterInfo() {
+        if (binaries) {
+            persistently("-n", "kube-public", "create", "configmap", "cluster-info");
+            persistently(
+                    "-n",
+                    "kube-public",
+                    "create",
+                    "rolebinding",
+                    "everybody",
+                    "--clusterrole=view",
+                    "--user=system:anonymous");
+        }
     }
 
     /** A real CoreDNS does not start on a host without a name server. The lab's gateway refuses each question. */

@@ -16,12 +16,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** All authorities and the service-account keys are rotated under load, and the controller dies in each stage. With {@code KHA_LAB_BINARIES}, from binaries. */
+/** All authorities and the service-account keys are rotated under load, and the controller dies in each stage. With {@code KHA_LAB_LAYOUT=binaries}, from binaries. */
 @Tag("proof")
 @Tag("kept")
 class RotationTest extends OnTheLab {
-    private static final boolean BINARIES = System.getenv("KHA_LAB_BINARIES") != null;
-
     /** A pod that reads its authority and token only once, and asks with its host's curl. */
     private static final String OBJECTS = """
         apiVersion: apps/v1
@@ -64,11 +62,10 @@ class RotationTest extends OnTheLab {
         """;
 
     private Cluster defined() {
-        var base = BINARIES ? lab.fromBinaries() : cluster;
         var archives = Stream.concat(
-                        base.images().archives().stream(), Stream.of(Path.of(lab.get("LAB_IMAGES"), "busybox.tar")))
+                        cluster.images().archives().stream(), Stream.of(Path.of(lab.get("LAB_IMAGES"), "busybox.tar")))
                 .toArray(Path[]::new);
-        return base.with(c -> c.images(i -> i.archives(archives)).kubeadm(k -> k.kubectlUsers("root")));
+        return cluster.with(c -> c.images(i -> i.archives(archives)).kubeadm(k -> k.kubectlUsers("root")));
     }
 
     @Test

@@ -26,12 +26,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Two upgrades, by packages or with {@code KHA_LAB_BINARIES} from binaries, to the versions in {@code KHA_LAB_UPGRADES}: one under load, and one that is interrupted again and again. */
+/** Two upgrades, by packages or with {@code KHA_LAB_LAYOUT=binaries} from binaries, to the versions in {@code KHA_LAB_UPGRADES}: one under load, and one that is interrupted again and again. */
 @Tag("proof")
 @Tag("kept")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class UpgradeTest extends OnTheLab {
-    private static final boolean BINARIES = System.getenv("KHA_LAB_BINARIES") != null;
     static final String APPLICATION = """
             apiVersion: v1
             kind: ConfigMap
@@ -70,11 +69,11 @@ class UpgradeTest extends OnTheLab {
             """;
 
     /** The cluster after so many upgrades. */
-    private static Cluster after(int upgrades) {
+    private Cluster after(int upgrades) {
         var first = Lab.ofThisProcess();
         var version = Version.parse((first.version() + " " + first.get("KHA_LAB_UPGRADES")).split(" ", -1)[upgrades]);
         var lab = labAt(version);
-        if (BINARIES) {
+        if (binaries) {
             return lab.fromBinaries();
         }
         var archives = Stream.concat(
@@ -93,17 +92,7 @@ class UpgradeTest extends OnTheLab {
         try (var client = ClusterClient.through(lab.ssh(), cluster, kha.access(cluster))) {
             Application.deploy(client.api(), APPLICATION);
         }
-        if (BINARIES) { // what kubeadm lets everybody read
-            persistently("-n", "kube-public", "create", "configmap", "cluster-info");
-            persistently(
-                    "-n",
-                    "kube-public",
-                    "create",
-                    "rolebinding",
-                    "everybody",
-                    "--clusterrole=view",
-                    "--user=system:anonymous");
-        }
+        publishClusterInfo();
         budget(3);
         eventually(
                 "a budget that never allows is named",
@@ -137,7 +126,7 @@ class UpgradeTest extends OnTheLab {
     private void isAt(Cluster wanted) {
         var version = "v" + wanted.kubernetes();
         assertFalse(persistently("get", "nodes").contains("SchedulingDisabled"));
-        if (BINARIES) {
+        if (binaries) {
             wanted.hosts()
                     .forEach(host -> assertEquals(
                             "Kubernetes " + version,
@@ -161,11 +150,11 @@ class UpgradeTest extends OnTheLab {
     @Test
     @Order(2)
     void anInterruptedUpgradeGoesOn() throws IOException {
-        Dying.in(after(2), "master-1", BINARIES ? "restart kube-apiserver" : "upgrade apply", 10);
-        Dying.in(after(2), "master-2", BINARIES ? "restart kube-apiserver" : "upgrade node", 10);
+        Dying.in(after(2), "master-1", binaries ? "restart kube-apiserver" : "upgrade apply", 10);
+        Dying.in(after(2), "master-2", binaries ? "restart kube-apiserver" : "upgrade node", 10);
         script.crash("master-2");
         script.boot("master-2");
-        Dying.in(after(2), "master-3", BINARIES ? "reload kubelet" : "install kubelet", 0);
+        Dying.in(after(2), "master-3", binaries ? "reload kubelet" : "install kubelet", 0);
         Dying.in(after(2), "worker-1", "script drain", 2);
         Dying.in(after(2), "worker-2", "restart kubelet", 0);
         become(after(2));
