@@ -63,4 +63,15 @@ class RhelHostsTest extends OnTheLab {
         onAll("firewall-cmd --reload");
         isDone("healthy after a reload of firewalld");
     }
+
+    @Test
+    @Order(4)
+    void onlyHostsThatNeedItAreRebootedByAnUpdate() {
+        onAll("touch /run/not-rebooted");
+        script.ssh("master-2", "touch /run/reboot-required");
+        become(packaged.with(c -> c.maintenance(m -> m.hostUpdate("first"))));
+        script.ssh("master-2", "test ! -e /run/not-rebooted");
+        script.ssh("master-3", "test -e /run/not-rebooted");
+        assertEquals("", unreached());
+    }
 }
