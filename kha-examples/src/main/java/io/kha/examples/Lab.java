@@ -129,8 +129,7 @@ public record Lab(Map<String, String> env) {
                     .images(i -> i.archives(archives))
                     .kubeadm(kubeadm());
             if (docker) {
-                c.etcd(cluster.etcd()
-                        .image(core ? "k8s.gcr.io/etcd:3.4.13-0" : "gcr.io/google_containers/etcd-amd64:3.0.17"));
+                c.etcd(cluster.etcd().image(imageOf("etcd")));
                 cluster.endpoint().vip().ifPresent(v -> c.endpoint(v.nginx(n -> n.image("kha.lab/nginx:1"))));
             }
             if (cluster.network().kind() == Cni.Kind.FLANNEL) {
@@ -144,7 +143,7 @@ public record Lab(Map<String, String> env) {
         var folder = Path.of(get("LAB_IMAGES"));
         var dns = Files.exists(folder.resolve("real-coredns.tar")) ? "real-coredns" : "coredns";
         var flanneld = get("LAB_RUNTIME").equals("docker") && Files.exists(Path.of(get("LAB_PROGRAMS"), "flanneld"));
-        var units = Binaries.units().dnsImage(dns.equals("coredns") ? dnsImage(folder) : "kha.lab/coredns:1");
+        var units = Binaries.units().dnsImage(dns.equals("coredns") ? imageOf("coredns") : "kha.lab/coredns:1");
         return cluster().with(c -> c.binaries(
                         flanneld ? units.flanneld(env.getOrDefault("KHA_LAB_FLANNELD", "0.14.0")) : units)
                 .network(flanneld ? Cni.flannel("10.244.0.0/16") : cluster().network())
@@ -180,12 +179,13 @@ public record Lab(Map<String, String> env) {
                                 .toArray(Path[]::new))));
     }
 
-    private static String dnsImage(Path images) {
-        try (var names = Files.lines(images.resolveSibling("image-names"))) {
-            return names.filter(name -> name.contains("coredns"))
+    /** The name under which the lab has the image of a program in this release. */
+    String imageOf(String program) {
+        try (var names = Files.lines(Path.of(get("LAB_IMAGES")).resolveSibling("image-names"))) {
+            return names.filter(name -> name.contains("/" + program))
                     .findFirst()
                     .orElseThrow(() -> new IllegalStateException(
-                            "the lab has no CoreDNS: put the program into kubernetes/extras of the lab's cache"));
+                            "the lab has no image of " + program + " for Kubernetes " + version()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -99,8 +99,7 @@ class BehindProxyTest extends OnTheLab {
         var repository = PrivateRegistry.REGISTRY + "/k8s";
         var images = Images.pulled().repository(repository);
         if (docker()) {
-            var etcd = Command.run(List.of("grep", "-o", "/etcd:.*", lab.get("LAB_IMAGES") + "/../image-names"))
-                    .orFail("grep");
+            var etcd = lab.imageOf("etcd").replaceFirst(".*/", "/");
             return base.with(c -> c.images(i -> images)
                     .etcd(base.etcd().image(repository + etcd))
                     .endpoint(base.endpoint().vip().orElseThrow().nginx(n -> n.image(repository + "/nginx:1"))));

@@ -48,7 +48,7 @@ class JoinedHostTest extends OnTheLab {
                             .mirror("docker.io", "http://" + gateway + ":" + PORT))
                     .kubeadm(k -> k.kubectlUsers("root", "ops"));
             if (docker()) {
-                c.etcd(cluster.etcd().image(REPOSITORY + "/etcd:3.4.13-0"));
+                c.etcd(cluster.etcd().image(REPOSITORY + lab.imageOf("etcd").replaceFirst(".*/", "/")));
                 c.endpoint(cluster.endpoint().vip().orElseThrow().nginx(n -> n.image(REPOSITORY + "/nginx:1")));
             } else { // the lab's containerd names its pause there
                 c.images(i -> i.mirror("registry.k8s.io", "http://" + gateway + ":" + PORT));
