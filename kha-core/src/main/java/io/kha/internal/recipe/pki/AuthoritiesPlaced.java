@@ -54,7 +54,8 @@ public final class AuthoritiesPlaced extends NamedStep {
                     return Decision.refused(
                             "pki",
                             "the given CA is not the cluster's " + ca.certificate(),
-                            "go over to the given CA by kha.rotate, or remove the CA from the definition; a restore needs the backup's CA or none");
+                            "if the definition is from before a rotation, give it the cluster's present CA, or none; to go over to the given CA,"
+                                    + " use kha.rotate; a restore needs the backup's CA or none");
                 }
                 return Decision.refused(
                         seen.host().name(),
