@@ -83,7 +83,9 @@ class ReleasedHostsTest {
     }
 
     /** The lab's, on which it was recorded. */
-    private static Cluster cluster(String version, Path files) throws IOException {
+    private static Cluster cluster(String version, Path release) throws IOException {
+        Files.writeString(release.resolve("image-names"), "k8s.gcr.io/etcd:3.4.13-0\n");
+        var files = Files.createDirectory(release.resolve("files"));
         for (var file : FILES) { // the definition wants them to be there; what they were is in the inventory
             Files.writeString(files.resolve(file), "");
         }
