@@ -66,9 +66,9 @@ class SudoTest extends OnTheLab {
                 "id guest >/dev/null 2>&1 || useradd --create-home --shell /bin/bash guest; echo guest:"
                         + PASSWORD.revealText() + " | chpasswd; cp -r ~ops/.ssh ~guest/ && chown -R guest ~guest/.ssh");
         refused(lab.ssh("dev").sudo(), "sudo requires a password: set one, or allow the user NOPASSWD in sudoers");
-        refused(lab.ssh("dev").sudoPassword(Secret.of("another")), "check the password given for sudo");
+        refused(lab.ssh("dev").sudoPassword(Secret.of("another")), "check the sudo password");
         refused(lab.ssh("guest").sudoPassword(PASSWORD), "the user may not run /bin/sh as root: allow it in sudoers");
-        refused(lab.ssh("guest").sudo(), "sudo wants a password");
+        refused(lab.ssh("guest").sudo(), "sudo requires a password");
         script.ssh(host, "echo 'Defaults:ops requiretty' >/etc/sudoers.d/tty && chmod 440 /etc/sudoers.d/tty");
         refused(lab.ssh("ops").sudo(), "sudo requires a terminal: remove requiretty for this user in sudoers");
         script.ssh(host, "rm /etc/sudoers.d/tty");
