@@ -174,7 +174,8 @@ class DrilledClusterTest extends OnTheLab {
                 ? "systemctl start kube-controller-manager"
                 : "mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests/";
         others.forEach(master -> script.ssh(master, stop));
-        found("nobody can take over", Duration.ofMinutes(2), f -> f.what().contains("no other process"));
+        var reason = binaries ? "kube-controller-manager is inactive" : "no other process";
+        found("nobody can take over", Duration.ofMinutes(2), f -> f.what().contains(reason));
         var refused = assertThrows(KhaException.class, () -> kha.drill(cluster));
         System.out.println(refused.getMessage());
         others.forEach(master -> script.ssh(master, start));
