@@ -195,10 +195,19 @@ class DrilledClusterTest extends OnTheLab {
                     masters().stream().filter(master -> !master.equals(leader)).toList();
             var drill = kha.drill(cluster, d -> d.parts(part));
             others.forEach(master -> script.ssh(master, "pkill -STOP -x " + program));
-            var report = drilled(drill);
-            others.forEach(master -> script.ssh(master, "pkill -CONT -x " + program + " || true"));
-            assertFalse(report.passed());
-            assertTrue(report.acts().get(0).problem().contains("no host took over from " + leader), report::toString);
+            try {
+                if (binaries && part.equals(Drill.SCHEDULER)) { // kha asks each unit itself, before it stops one
+                    var refused = assertThrows(KhaException.class, () -> drilled(drill));
+                    assertTrue(refused.getMessage().contains("kube-scheduler is not healthy"), refused::getMessage);
+                } else {
+                    var report = drilled(drill);
+                    assertFalse(report.passed());
+                    var problem = report.acts().get(0).problem();
+                    assertTrue(problem.contains("no host took over from " + leader), report::toString);
+                }
+            } finally {
+                others.forEach(master -> script.ssh(master, "pkill -CONT -x " + program + " || true"));
+            }
             assertEquals("", left());
             clean("mended", Duration.ofMinutes(3));
         }
