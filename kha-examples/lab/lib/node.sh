@@ -15,6 +15,7 @@ node_make() {
     [ ! -e "$folder/made" ] || return 0
     echo "$node" >"$root/etc/hostname"
     printf '127.0.0.1 localhost\n::1 localhost\n%s %s\n' "$(address "$node")" "$node" >"$root/etc/hosts"
+    echo "nameserver $(numbered 1)" >"$root/etc/resolv.conf" # a real CoreDNS does not start without one
     tr -d - </proc/sys/kernel/random/uuid >"$root/etc/machine-id"
     node_network "$node" >"$root/etc/systemd/network/10-eth0.network"
     for type in ed25519 ecdsa rsa; do

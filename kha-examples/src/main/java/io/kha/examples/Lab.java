@@ -144,12 +144,9 @@ public record Lab(Map<String, String> env) {
         var dns = Files.exists(folder.resolve("real-coredns.tar")) ? "real-coredns" : "coredns";
         var flanneld = get("LAB_RUNTIME").equals("docker") && Files.exists(Path.of(get("LAB_PROGRAMS"), "flanneld"));
         var units = Binaries.units().dnsImage(dns.equals("coredns") ? imageOf("coredns") : "kha.lab/coredns:1");
-        // A real CoreDNS does not start without a name server, and the lab's hosts have none.
-        var upstream = dns.equals("real-coredns") && version().atLeast(1, 11);
         return cluster().with(c -> c.binaries(
                         flanneld ? units.flanneld(env.getOrDefault("KHA_LAB_FLANNELD", "0.14.0")) : units)
                 .network(flanneld ? Cni.flannel("10.244.0.0/16") : cluster().network())
-                .dns(d -> upstream ? d.upstream("192.168.60.1") : d)
                 .etcd(Etcd.external())
                 .kubeadm(k -> k.ignorePreflight(new String[0]))
                 .images(i -> i.archives(Stream.of("pause", "nginx", dns)

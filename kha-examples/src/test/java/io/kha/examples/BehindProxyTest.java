@@ -61,7 +61,6 @@ class BehindProxyTest extends OnTheLab {
         assumeTrue(Files.exists(Path.of(Squid.PROGRAM)), "squid is not there: apt-get install squid");
         registry = new PrivateRegistry(Path.of(lab.get("LAB_IMAGES")), Path.of(lab.get("LAB_STATE"), "private"));
         System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
-        giveNameServers();
         onAll("mkdir -p /etc/ssl/certs; echo '" + registry.certificate() + "' >/etc/ssl/certs/lab.pem");
         onAll("printf '%s=" + PROXY + "\\n' http_proxy https_proxy HTTP_PROXY HTTPS_PROXY >/etc/environment");
         assertTrue(onAll("env").contains("https_proxy"), "logins do not read /etc/environment");

@@ -63,7 +63,6 @@ class CausesTest extends OnTheLab {
         List.of(PROXY_PASSWORD, REGISTRY_PASSWORD, TOKEN, IN_A_SECRET, KEY).forEach(needles::add);
         var first = defined(lab, Map.of());
         var next = defined(labAt(Version.parse(lab.get("KHA_LAB_UPGRADES"))), Map.of());
-        giveNameServers();
         ssh("mkdir -p /etc/kubernetes/pki && umask 077 && echo " + TOKEN + ",robot,1 >" + TOKENS);
 
         ssh("mkdir -p /var/lib/etcd && mount -t tmpfs -o size=8m,mode=700 small /var/lib/etcd");

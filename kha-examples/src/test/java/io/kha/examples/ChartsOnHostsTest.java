@@ -178,7 +178,6 @@ class ChartsOnHostsTest extends OnTheLab {
 
     @Test
     void aChartOutlastsKillsChangesAndGoes() throws IOException, InterruptedException {
-        giveNameServers();
         become(defined(lab, "3"));
         controllerIsKilled("3");
         oneValueChanges("3");

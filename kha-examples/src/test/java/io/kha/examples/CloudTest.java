@@ -68,7 +68,6 @@ class CloudTest extends OnTheLab {
 
     @Test
     void theControllerIsMissedThenWorksAndKubeProxyNeverComes() {
-        giveNameServers();
         try (var standIns = new CloudStandIns(cluster.hosts())) {
             kha.apply(kha.plan(defined(lab, BY_HAND)), Progress.console()).orThrow();
             var findings = kha.verify(defined(lab, BY_HAND)).findings();

@@ -40,7 +40,6 @@ class ConformanceTest extends OnTheLab {
     @Test
     void allPass() throws Exception {
         var defined = withSuitesImages(cluster);
-        giveNameServers();
         become(defined);
         var kubeconfig = Files.write(
                 file("conformance.conf"), kha.access(defined).kubeconfig().reveal());

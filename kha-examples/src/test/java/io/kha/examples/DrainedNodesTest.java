@@ -61,7 +61,6 @@ class DrainedNodesTest extends OnTheLab {
     @Test
     @Order(1)
     void anUpgradeStopsAfterTheFirstWorker() {
-        giveNameServers();
         apply();
         var pause = script.ssh("worker-1", "ctr -n k8s.io images ls -q | grep -m 1 /pause:")
                 .strip();

@@ -36,7 +36,6 @@ class FromBinariesTest extends OnTheLab {
                 lab.get("LAB_RUNTIME").equals("docker"),
                 units.binaries().orElseThrow().flanneld().isPresent(),
                 "the lab has no flanneld: put the program into kubernetes/extras of the lab's cache");
-        giveNameServers();
         Dying.in(units, "master-2", "pki/scheduler.crt", 0);
         Dying.in(units, "master-1", "restart kube-apiserver", 2);
         Dying.in(units, "worker-1", "restart kubelet", 0);

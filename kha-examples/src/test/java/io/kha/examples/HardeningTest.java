@@ -33,7 +33,6 @@ class HardeningTest extends OnTheLab {
 
     @Test
     void aRunningClusterIsHardenedAndStaysSo() throws Exception {
-        giveNameServers();
         var hardened = hardened(lab);
         if (cluster.masters().size() > 1 && failsReadsWhenEtcdRestarts()) {
             System.out.println("    left out: hardening under load, because of this release; it is built hardened");

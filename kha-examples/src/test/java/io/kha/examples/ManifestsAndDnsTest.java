@@ -85,7 +85,6 @@ class ManifestsAndDnsTest extends OnTheLab {
 
     @Test
     void manifestsComeChangeAndGo_andAnUpgradeKeepsTheDns(@TempDir Path folder) throws IOException {
-        giveNameServers();
         Files.writeString(folder.resolve("a-web.yaml"), WEB);
         Files.writeString(folder.resolve("b-rest.yaml"), REST);
         var first = defined(lab, Addons.of(Manifests.of("shop", folder).timeout(Duration.ofMinutes(2))));

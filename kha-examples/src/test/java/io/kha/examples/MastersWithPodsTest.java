@@ -32,7 +32,6 @@ class MastersWithPodsTest extends OnTheLab {
 
     @Test
     void anApplicationAnswersAllThroughAnUpgrade() throws Exception {
-        giveNameServers();
         become(open(lab));
         areOpen();
         try (var client = ClusterClient.through(lab.ssh(), cluster, kha.access(cluster))) {

@@ -47,7 +47,6 @@ class NamedLossesTest extends OnTheLab {
 
     @Test
     void aResetNamesWhatItDestroys_andDestroysNothingElse() {
-        giveNameServers();
         apply();
         var node = cluster.workers().get(0).name();
         var image = persistently("-n", "kube-system", "get", "daemonset", "kube-proxy", "-o", "jsonpath={..image}")

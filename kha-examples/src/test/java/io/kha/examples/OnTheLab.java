@@ -275,9 +275,4 @@ abstract class OnTheLab {
                     "--user=system:anonymous");
         }
     }
-
-    /** A real CoreDNS does not start on a host without a name server. The lab's gateway refuses each question. */
-    void giveNameServers() {
-        cluster.hosts().forEach(host -> script.ssh(host.name(), "echo nameserver 192.168.60.1 >/etc/resolv.conf"));
-    }
 }

@@ -101,7 +101,6 @@ class PooledNodesTest extends OnTheLab {
     @Test
     @Order(1)
     void changesReachRunningNodes() {
-        giveNameServers();
         become(cluster.with(c -> c.pools(MASTERS, GPU, WEB)));
         is(
                 "worker-1",

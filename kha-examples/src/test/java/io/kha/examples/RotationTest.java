@@ -71,7 +71,6 @@ class RotationTest extends OnTheLab {
     @Test
     void oldKeysAreRefusedAtTheEndAndNobodyBefore() throws Exception {
         var defined = defined();
-        giveNameServers();
         become(defined);
         kubectl(new String[] {"apply", "-f", "-"}, OBJECTS).orFail("kubectl apply");
         persistently("rollout", "status", "deployment/asking", "--timeout=2m");

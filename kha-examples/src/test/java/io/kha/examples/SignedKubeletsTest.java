@@ -65,7 +65,6 @@ class SignedKubeletsTest extends OnTheLab {
 
     @Test
     void theCertificatesComeAreRotatedAndGo() {
-        giveNameServers();
         apply();
         var worker = cluster.workers().get(0);
         assertEquals("60", asked(worker, worker.address(), AUTHORITY));

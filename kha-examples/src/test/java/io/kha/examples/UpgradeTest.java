@@ -87,7 +87,6 @@ class UpgradeTest extends OnTheLab {
     @Test
     @Order(1)
     void usersDoNotNoticeAnUpgrade() throws Exception {
-        giveNameServers();
         become(after(0));
         try (var client = ClusterClient.through(lab.ssh(), cluster, kha.access(cluster))) {
             Application.deploy(client.api(), APPLICATION);

@@ -33,7 +33,6 @@ class UsersAddonsTest extends OnTheLab {
 
     @Test
     void anUpgradeKeepsWhatTheUserHasChanged() {
-        giveNameServers();
         apply();
         var next = labAt(Version.parse(lab.get("KHA_LAB_UPGRADES")));
         var newer = next.cluster();
