@@ -2,6 +2,7 @@
 use: api
 restarting: m1
 arguments: [kubeadm, join]
+start: spawn kubeadm join --config /etc/kubernetes/kha-join.yaml
 answers:
   kubeadm join: printf '%s\n%s' '[kubelet-start] Starting the kubelet' 'This node has joined the cluster'
   as_master get --raw /readyz: '[ -e /tmp/ready ]'

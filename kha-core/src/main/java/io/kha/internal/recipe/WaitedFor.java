@@ -31,8 +31,8 @@ public final class WaitedFor {
         if (op instanceof Op.AwaitCondition wait && wait.condition().equals(InitializedNodes.CONDITION)) {
             return Suspects.NONE; // the kubelets have done their part
         }
-        if (op instanceof Op.AwaitCondition wait) { // a node is not Ready without its network
-            var network = Flannel.inPods(cluster) && wait.path().startsWith("/api/v1/nodes");
+        if (op instanceof Op.AwaitCondition wait) {
+            var network = Flannel.inPods(cluster) && needsNetwork(wait.path());
             return new Suspects(network ? Lists.with(node, "kube-flannel") : node, false);
         }
         if (op instanceof Op.Exec exec) {
@@ -42,6 +42,11 @@ public final class WaitedFor {
             return new Suspects(programs, !programs.isEmpty() && !name.equals("upgrade"));
         }
         return Suspects.NONE;
+    }
+
+    /** Nodes and DNS pods do. A flannel that ends at each start is Ready for moments, and so its own wait may have passed. */
+    private static boolean needsNetwork(String path) {
+        return path.startsWith("/api/v1/nodes") || path.contains("k8s-app%3Dkube-dns");
     }
 
     /** The script set-kubelet is missing: new settings may be what mends a failing kubelet, and it soon tells the kubelet's errors itself. */

@@ -10,6 +10,7 @@ import io.kha.Programs;
 import io.kha.internal.logs.Suspects;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.components.StaticPods;
+import io.kha.transport.Op;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,19 @@ class WaitedForTest {
         assertEquals(List.of("kubelet", "containerd"), of("rotate-kubelet"));
         assertEquals(List.of("kube-apiserver"), of("set-dns"));
         assertEquals(List.of(), of("pull-images"));
+    }
+
+    @Test
+    void theDnsNeedsFlannelAndKubeProxyDoesNot() {
+        assertEquals(List.of("kubelet", "containerd", "kube-flannel"), ofPods("kube-dns"));
+        assertEquals(List.of("kubelet", "containerd"), ofPods("kube-proxy"));
+    }
+
+    private List<String> ofPods(String label) {
+        var path = "/api/v1/namespaces/kube-system/pods?labelSelector=k8s-app%3D" + label;
+        var second = Duration.ofSeconds(1);
+        return WaitedFor.by(new Op.AwaitCondition(label, path, List.of(), 1, "Ready", second, second), cluster)
+                .programs();
     }
 
     @Test

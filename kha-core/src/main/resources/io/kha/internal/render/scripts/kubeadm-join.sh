@@ -6,9 +6,14 @@ follow() {
   while IFS= read -r line || [ -n "$line" ]; do
     printf '%s\n' "$line"
     # This only saves time: kubeadm waits longer, and it tells what does not start.
-    [[ $line != *'Starting the kubelet'* ]] || (within 60 'the apiserver is not ready yet' ready && systemctl restart kubelet) 2>&1 || true
+    [[ $line != *'Starting the kubelet'* ]] || (restart_when_ready) 2>&1 || true
   done
 }
+restart_when_ready() {
+  within 60 'the apiserver is not ready yet' ready_or_ended
+  ! joining || systemctl restart kubelet
+}
 # shellcheck disable=SC2154 # HostScript sets the path
-ready() { as_master get --raw "$readiness"; }
+ready_or_ended() { ! joining || as_master get --raw "$readiness"; }
+joining() { process kubeadm >/dev/null; }
 "$@" 2>&1 | follow
