@@ -168,9 +168,9 @@ class ResetMountsTest extends OnTheLab {
                 + " mount --bind /srv/share \"$volume\"; mount --bind /srv/share kubelet/mine");
         assertEquals(List.of(), warnings(reset()));
         assertEquals(
-                "etcd/notes kha/identity kubelet/mine kubelet/mine/file",
+                "etcd/notes kubelet/mine kubelet/mine/file",
                 run(
-                        "cd /var/lib; mountpoint -q kubelet; mountpoint -q etcd; test ! -e kha/backups; echo etcd/* kha/identity* kubelet/* kubelet/*/*"));
+                        "cd /var/lib; mountpoint -q kubelet; mountpoint -q etcd; test ! -e kha/backups; test ! -e kha/identity; echo etcd/* kubelet/* kubelet/*/*"));
     }
 
     @Test
