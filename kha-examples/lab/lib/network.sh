@@ -16,7 +16,7 @@ network_up() {
     [ -e "$network_namespace-machine" ] || ip netns attach "$lab_name-machine" $$
     ip -n "$lab_name" link set lo up
     # The gateway is the hosts' name server, and refuses each question. With the kernel's limit on refusals, some would wait for a timeout.
-    inside sysctl -qw net.ipv4.icmp_ratelimit=0 net.ipv6.icmp.ratelimit=0
+    inside sysctl -eqw net.ipv4.icmp_ratelimit=0 net.ipv6.icmp.ratelimit=0
     ip -n "$lab_name" link show "$lab_bridge" >/dev/null 2>&1 || ip -n "$lab_name" link add "$lab_bridge" type bridge
     ip -n "$lab_name" address replace "$lab_gateway"/24 dev "$lab_bridge"
     [[ $lab_ip != *6* ]] || ip -n "$lab_name" address replace "$(numbered 1 6)"/64 dev "$lab_bridge" nodad
