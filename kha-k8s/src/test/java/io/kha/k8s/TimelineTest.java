@@ -11,6 +11,8 @@ import io.kha.Kha;
 import io.kha.Programs;
 import io.kha.RunEvent;
 import io.kha.Timeline;
+import io.kha.testing.Failure;
+import io.kha.testing.Point;
 import io.kha.testing.SimulatedFleet;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,9 +32,18 @@ class TimelineTest {
         var events = new ArrayList<RunEvent>();
         var timeline = Timeline.create();
         var fleet = SimulatedFleet.of(cluster);
+        // Time passes on the hosts. A listener runs in a thread of its own, so time that it adds may fall between the
+        // steps.
+        fleet.failAlways(
+                point -> {
+                    if (point.kind() == Point.Kind.PHASE) {
+                        fleet.advance(Duration.ofSeconds(1));
+                    }
+                    return false;
+                },
+                Failure.exit(1, "never happens"));
         try (var kha = Kha.over(fleet, o -> o.listener(timeline).listener(events::add))) {
-            kha.apply(kha.plan(cluster), event -> fleet.advance(Duration.ofMillis(100)))
-                    .orThrow();
+            kha.apply(kha.plan(cluster)).orThrow();
         }
         for (var event : events) {
             event.waitedFor().ifPresent(before -> assertTrue(ended(before.event()), () -> event + " <- " + before));
