@@ -97,12 +97,13 @@ class FromBinariesTest extends OnTheLab {
                                 .kubeconfig()
                                 .reveal())
                 .toString();
-        assertTrue(kubectl("--kubeconfig", file, "get", "pods").out().contains("User \"ada\" cannot list"));
+        assertTrue(
+                kubectl("--kubeconfig", file, "get", "pods", "-o", "name").out().contains("User \"ada\" cannot list"));
         persistently("create", "clusterrolebinding", "readers", "--clusterrole=view", "--group=readers");
         eventually(
                 "the group's rights hold",
                 Duration.ofSeconds(20),
-                () -> kubectl("--kubeconfig", file, "get", "pods").ok() ? "" : "refused");
+                () -> kubectl("--kubeconfig", file, "get", "pods", "-o", "name").ok() ? "" : "refused");
     }
 
     @Test

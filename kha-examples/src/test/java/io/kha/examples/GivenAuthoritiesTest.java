@@ -1,7 +1,6 @@
 package io.kha.examples;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cluster;
@@ -42,14 +41,15 @@ class GivenAuthoritiesTest extends OnTheLab {
         // The scheduler may have put both restarted pods of the DNS on one node.
         assertTrue(ordinary.steps().stream().allMatch(step -> step.id().startsWith("dns/")), ordinary::diff);
 
-        assertNotEquals(0, kubectl("get", "nodes").exit(), "the kubeconfig of the first authority still works");
+        var withTheFirst = kubectl("get", "nodes").out();
+        assertTrue(withTheFirst.contains("certificate signed by unknown authority"), withTheFirst);
         assertEquals(
                 "first",
                 script.ssh(
                         "master-1",
                         "kubectl --kubeconfig /etc/kubernetes/admin.conf get configmap kept -o 'jsonpath={.data.since}'"));
         var former = kha.plan(given(first));
-        assertNotEquals(List.of(), former.errors(), "the definition from before the rotation is not refused");
+        assertTrue(former.errors().toString().contains("if the definition is from before a rotation"), former::summary);
         System.out.print(former.summary());
     }
 

@@ -1,13 +1,13 @@
 package io.kha.examples;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.k8s.Application;
 import io.kha.k8s.ClusterClient;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.stream.Stream;
 import javax.net.SocketFactory;
 import org.junit.jupiter.api.Tag;
@@ -66,8 +66,11 @@ class Layout2015Test extends OnTheLab {
                         .etcd(guide.etcd().programs(Path.of(lab.get("LAB_PROGRAMS"))))
                         .kubeadm(k -> k.kubeProxy(lab.kubeadm().kubeProxy())));
         become(old);
-        assertTrue(script.ssh("master-1", "kubectl -s http://" + hosts.get(0).address() + ":8080 get nodes")
-                .contains(" Ready "));
+        // Not as a table, which the lab's later kubectl would ask of a server that has none.
+        var ready = "get nodes -o 'jsonpath={.items[*].status.conditions[?(@.type==\"Ready\")].status}'";
+        assertEquals(
+                String.join(" ", Collections.nCopies(old.hosts().size(), "True")),
+                script.ssh("master-1", "kubectl -s http://" + hosts.get(0).address() + ":8080 " + ready));
         old.workers().forEach(node -> script.ssh(node.name(), "docker tag kha.lab/nginx:1 kha.lab/nginx:2"));
         try (var client = ClusterClient.through(lab.ssh(), old, kha.access(old))) {
             var web = Application.deploy(client.api(), APPLICATION);
