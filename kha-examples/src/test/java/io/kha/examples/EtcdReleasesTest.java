@@ -95,6 +95,7 @@ class EtcdReleasesTest extends OnTheLab {
         assertTrue(full, "etcd does not become full");
         var findings = kha.verify(on("3.7", SMALL)).findings().toString();
         assertTrue(findings.contains("alarm NOSPACE"), findings);
+        letTheAlarmStand();
         become(on("3.7", SMALL));
         persistently("delete", "secret", "large");
     }

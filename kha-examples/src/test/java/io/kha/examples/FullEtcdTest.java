@@ -60,6 +60,7 @@ class FullEtcdTest extends OnTheLab {
         become(small);
         write("create", "changing").orFail("the first write");
         fill(i -> write("replace", "changing"));
+        letTheAlarmStand();
         become(small);
         write("replace", "changing").orFail("a write after the apply");
     }

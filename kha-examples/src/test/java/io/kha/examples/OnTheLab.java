@@ -91,6 +91,14 @@ abstract class OnTheLab {
         assertTrue(second.isEmpty() && second.errors().isEmpty(), second::diff);
     }
 
+    /**
+     * Lets etcd's alarm stand as a real one does. The leaders of the controller-manager and the scheduler cannot renew their leases, end
+     * after ten seconds and start again. The API cannot tell when that is over, because it takes no writes.
+     */
+    static void letTheAlarmStand() {
+        pause(Duration.ofMinutes(1));
+    }
+
     /** Waits until verify has nothing to say. */
     void clean(String what, Duration limit) {
         clean(cluster, what, limit);
