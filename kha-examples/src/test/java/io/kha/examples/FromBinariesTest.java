@@ -99,23 +99,33 @@ class FromBinariesTest extends OnTheLab {
                 .toString();
         assertTrue(
                 kubectl("--kubeconfig", file, "get", "pods", "-o", "name").out().contains("User \"ada\" cannot list"));
-        persistently("create", "clusterrolebinding", "readers", "--clusterrole=view", "--group=readers");
+        bind("readers", "view", "{kind: Group, name: readers}");
         eventually(
                 "the group's rights hold",
                 Duration.ofSeconds(20),
                 () -> kubectl("--kubeconfig", file, "get", "pods", "-o", "name").ok() ? "" : "refused");
     }
 
+    /** From a file, because the lab's later kubectl would ask 1.7 for a version of the API that it lacks. */
+    private void bind(String name, String role, String subjects) throws IOException {
+        var binding = Files.writeString(file(name + ".yaml"), """
+                apiVersion: rbac.authorization.k8s.io/%s
+                kind: ClusterRoleBinding
+                metadata: {name: %s}
+                roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: %s}
+                subjects: [%s]
+                """.formatted(
+                        lab.version().atLeast(1, 8) ? "v1" : "v1beta1", name, role, subjects));
+        persistently("create", "--validate=false", "-f", binding.toString());
+    }
+
     @Test
     @Order(5)
-    void rightsThatAreTooWideAreFound() {
-        persistently(
-                "create",
-                "clusterrolebinding",
+    void rightsThatAreTooWideAreFound() throws IOException {
+        bind(
                 "wide",
-                "--clusterrole=cluster-admin",
-                "--user=system:kube-controller-manager",
-                "--user=system:kube-proxy");
+                "cluster-admin",
+                "{kind: User, name: 'system:kube-controller-manager'}, {kind: User, name: 'system:kube-proxy'}");
         try {
             eventually("verify finds the rights", Duration.ofMinutes(1), () -> {
                 var found = kha.verify(limited).findings().toString();
