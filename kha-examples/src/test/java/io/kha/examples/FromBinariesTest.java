@@ -136,8 +136,10 @@ class FromBinariesTest extends OnTheLab {
                         : found;
             });
         } finally {
-            persistently("delete", "clusterrolebinding", "wide");
+            kubectl("delete", "clusterrolebinding", "wide"); // with 1.7, a later kubectl fails after it has deleted
         }
+        var left = persistently("get", "clusterrolebindings", "-o", "name");
+        assertTrue(left.lines().noneMatch(name -> name.endsWith("/wide")), left);
     }
 
     @Test
