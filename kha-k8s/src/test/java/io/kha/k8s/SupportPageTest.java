@@ -209,7 +209,8 @@ class SupportPageTest {
                         b -> b.kubeadm(k -> k.extraArgs(Kubeadm.Component.SCHEDULER, Map.of("v", "2"))));
             case "encrypt Secrets" ->
                 defining("1\\.15", b -> b.kubeadm(k -> k.encryptionKeys(Secret.of("A".repeat(43) + "="))));
-            case "move the endpoint" -> changing("[eE]ndpoint", b -> b.endpoint(Endpoint.vip("10.0.0.81")));
+            case "move the endpoint" ->
+                changing("endpoint|controlPlaneEndpoint", b -> b.endpoint(Endpoint.vip("10.0.0.81")));
             case "change networks or ports" ->
                 changing("(?s)(?=.*10\\.245\\.0\\.0)(?=.*10\\.112\\.0\\.0)(?=.*7443)", b -> b.network(
                                 Cni.flannel("10.245.0.0/16"))

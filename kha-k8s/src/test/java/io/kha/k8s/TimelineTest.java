@@ -32,8 +32,7 @@ class TimelineTest {
         var events = new ArrayList<RunEvent>();
         var timeline = Timeline.create();
         var fleet = SimulatedFleet.of(cluster);
-        // Time passes on the hosts. A listener runs in a thread of its own, so time that it adds may fall between the
-        // steps.
+        // Time passes on the hosts. They do not wait for a listener, so time that it adds may fall between steps.
         fleet.failAlways(
                 point -> {
                     if (point.kind() == Point.Kind.PHASE) {
