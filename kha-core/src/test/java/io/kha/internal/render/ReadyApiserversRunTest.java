@@ -89,4 +89,25 @@ class ReadyApiserversRunTest {
                 none is ready: all are listed
                 """, output);
     }
+
+    @Test
+    void oneThatShutsDownIsOutAfterTwoAnswers() throws IOException {
+        Files.writeString(
+                folder.resolve("program"),
+                ReadyApiservers.program().replace(ReadyApiservers.FOLDER, folder.toString()));
+        // The second apiserver is ready once. Each reload notes the turn and the list; the fifth turn ends the program.
+        var output = new Namespace().run(folder, """
+                cd %s
+                echo 0 >turn
+                sleep() { echo $(($(<turn) + 1)) >turn; (($(<turn) < 5)); }
+                curl() {
+                    echo 200 0.001000 0.020000
+                    echo $(($(<turn) == 1 ? 200 : 500)) 0.001000 0.020000
+                }
+                reload() { echo "$(<turn):" $(grep -o '10.0.0.1.' ready.conf); }
+                export -f sleep curl reload
+                READY=/readyz ETCD=2379 RELOAD=reload bash program 10.0.0.11:6443 10.0.0.12:6443
+                """.formatted(folder));
+        assertEquals("1: 10.0.0.11 10.0.0.12\n3: 10.0.0.11\n", output);
+    }
 }
