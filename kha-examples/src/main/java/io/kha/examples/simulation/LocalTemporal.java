@@ -3,6 +3,7 @@ package io.kha.examples.simulation;
 import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.temporal.client.WorkflowClient;
+import io.temporal.internal.testservice.GRPCServerHelper;
 import io.temporal.internal.testservice.TestServicesStarter;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -20,7 +21,7 @@ final class LocalTemporal implements TemporalServer {
         var builder = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
                 .permitKeepAliveTime(1, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true);
-        services.getServices().forEach(builder::addService);
+        GRPCServerHelper.registerServicesAndHealthChecks(services.getServices(), builder);
         server = builder.build().start();
         client = TemporalServer.connect("127.0.0.1:" + server.getPort(), "default");
     }
