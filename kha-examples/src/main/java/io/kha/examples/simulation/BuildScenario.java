@@ -148,7 +148,8 @@ final class BuildScenario {
             testbed.requireAsDefined(plan.cluster());
             for (var entry : journal.repeated(plan)) {
                 require(
-                        journal.inInterruptedStep(entry, plan) && !entry.what().startsWith("run kubeadm"),
+                        (journal.inInterruptedStep(entry, plan) || journal.isIdentityBeforeKeys(entry))
+                                && !entry.what().startsWith("run kubeadm"),
                         name + " has a change that was made twice: " + entry);
                 repeated.merge(entry.what(), 1, Integer::sum);
             }
@@ -158,6 +159,6 @@ final class BuildScenario {
         System.out.printf(
                 "hosts: all as defined, never two writers at once, %d changes, all approved; %d half-done applies were taken up%n",
                 changes, resumed);
-        System.out.println("repeated within steps that a kill cut off: " + (repeated.isEmpty() ? "nothing" : repeated));
+        System.out.println("repeated after a kill: " + (repeated.isEmpty() ? "nothing" : repeated));
     }
 }

@@ -67,6 +67,14 @@ record Journal(List<Entry> entries) {
                         shows(step, entry) && lastOfEach.values().stream().anyMatch(last -> shows(step, last)));
     }
 
+    /** Whether a change gives a host a new identity before any host has a key. Until then, each attempt makes its own. */
+    boolean isIdentityBeforeKeys(Entry entry) {
+        return entry.what().startsWith("write /var/lib/kha/identity ")
+                && entries.stream()
+                        .takeWhile(e -> !e.writer().equals(entry.writer()))
+                        .noneMatch(e -> e.what().startsWith("write /etc/kubernetes/pki/sa.key "));
+    }
+
     private static boolean shows(PlannedStep step, Entry entry) {
         return step.ops().stream().anyMatch(op -> new Allowed(step.host(), op).covers(entry));
     }

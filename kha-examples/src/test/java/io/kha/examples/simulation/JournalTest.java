@@ -51,6 +51,18 @@ class JournalTest {
     }
 
     @Test
+    void anIdentityMayBeReplacedOnlyBeforeTheFirstKey() {
+        var identity = "write /var/lib/kha/identity 0644";
+        var key = "write /etc/kubernetes/pki/sa.key 0600";
+        var again = entry("y", identity);
+        var early =
+                new Journal(List.of(entry("x", identity), entry("x", "a"), again, entry("y", "a"), entry("y", key)));
+        assertTrue(early.isIdentityBeforeKeys(again));
+        assertFalse(early.isIdentityBeforeKeys(entry("y", "a")));
+        assertFalse(new Journal(List.of(entry("x", identity), entry("x", key), again)).isIdentityBeforeKeys(again));
+    }
+
+    @Test
     void hostsInAnotherProcessRecordAnApply(@TempDir Path folder) throws IOException {
         try (var server =
                         new ChildProcess(folder.resolve("log"), List.of("-XX:TieredStopAtLevel=1"), HostServer.class);
