@@ -41,7 +41,7 @@ class RotationTest extends OnTheLab {
                 - >-
                   cd /var/run/secrets/kubernetes.io/serviceaccount; cp ca.crt /host/root/$HOSTNAME.crt;
                   exec chroot /host /usr/bin/curl -s --rate 10/s -m 5 --cacert /root/$HOSTNAME.crt -H "Authorization: Bearer $(cat token)"
-                  -w '%{stderr}%{http_code} %{exitcode}\\n' "https://$KUBERNETES_SERVICE_HOST/api?turn=[1-999999]" >/dev/null 2>>/host/root/answers
+                  -w '%{stderr}%{http_code} %{exitcode} %header{retry-after}\\n' "https://$KUBERNETES_SERVICE_HOST/api?turn=[1-999999]" >/dev/null 2>>/host/root/answers
                 volumeMounts: [{name: host, mountPath: /host}]
               volumes: [{name: host, hostPath: {path: /}}]
         ---
@@ -102,12 +102,16 @@ class RotationTest extends OnTheLab {
                         "kubectl logs deployment/asking && kubectl get cm -A -o json >all && { tail -qn 3 old/*ca.crt | grep -E '.{64}' | grep -oFf - all; true; }"));
         var answers = script.ssh("worker-1", "cat answers")
                 .lines()
-                .collect(Collectors.groupingBy(line -> line, Collectors.counting()));
-        System.out.println("  from a pod, by status and curl's exit code: " + answers);
-        // A connection that a restart cuts; curl's 60 would be a wrong certificate.
+                .collect(Collectors.groupingBy(String::strip, Collectors.counting()));
+        System.out.println("  from a pod, by status, curl's exit code and Retry-After: " + answers);
+        // A restart cuts the connection that curl keeps open; curl's 60 would be a wrong certificate. Just before that,
+        // the apiserver
+        // answers 503 with Retry-After: 1 on it (k8s.io/apiserver, pkg/server/filters/waitgroup.go).
         long good = answers.remove("200 0");
         assertTrue(
-                answers.keySet().stream().allMatch(answer -> answer.startsWith("000 ") && !answer.endsWith(" 60"))
+                answers.keySet().stream()
+                                .allMatch(answer -> answer.equals("503 0 1")
+                                        || (answer.startsWith("000 ") && !answer.endsWith(" 60")))
                         && answers.values().stream().mapToLong(n -> n).sum() < good / 100,
                 answers::toString);
     }
