@@ -6,10 +6,14 @@ import io.kha.PlannedStep;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** The changes that the hosts of a cluster have seen, in order. Judges them without kha's engine. */
 record Journal(List<Entry> entries) {
+    private static final String IDENTITY = "write /var/lib/kha/identity ";
+    private static final String KEY = "write /etc/kubernetes/pki/sa.key ";
+
     /** The writer is the holder of the lock: one attempt of one activity. */
     record Entry(String writer, String host, String what, String sha256) {}
 
@@ -67,12 +71,30 @@ record Journal(List<Entry> entries) {
                         shows(step, entry) && lastOfEach.values().stream().anyMatch(last -> shows(step, last)));
     }
 
-    /** Whether a change gives a host a new identity before any host has a key. Until then, each attempt makes its own. */
+    /**
+     * Whether a change replaces an earlier writer's identity on a host without a key. Each attempt makes its own identity until some host
+     * has a key; from then on, it must be that host's.
+     */
     boolean isIdentityBeforeKeys(Entry entry) {
-        return entry.what().startsWith("write /var/lib/kha/identity ")
-                && entries.stream()
-                        .takeWhile(e -> !e.writer().equals(entry.writer()))
-                        .noneMatch(e -> e.what().startsWith("write /etc/kubernetes/pki/sa.key "));
+        var before = entries.subList(0, entries.lastIndexOf(entry));
+        var withKey = before.stream()
+                .filter(e -> e.what().startsWith(KEY))
+                .map(Entry::host)
+                .toList();
+        return entry.what().startsWith(IDENTITY)
+                && !withKey.contains(entry.host())
+                && identity(entry.host(), before)
+                        .filter(earlier -> !earlier.writer().equals(entry.writer()))
+                        .isPresent()
+                && withKey.stream()
+                        .allMatch(host ->
+                                identity(host, before).map(Entry::sha256).equals(Optional.of(entry.sha256())));
+    }
+
+    private static Optional<Entry> identity(String host, List<Entry> changes) {
+        return changes.stream()
+                .filter(e -> e.host().equals(host) && e.what().startsWith(IDENTITY))
+                .reduce((first, second) -> second);
     }
 
     private static boolean shows(PlannedStep step, Entry entry) {

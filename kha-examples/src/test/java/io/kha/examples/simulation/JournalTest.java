@@ -50,16 +50,26 @@ class JournalTest {
         assertTrue(journal.inInterruptedStep(entry("y", "b"), plan));
     }
 
+    private static Journal.Entry identity(String writer, String host, String content) {
+        return new Journal.Entry(writer, host, "write /var/lib/kha/identity 0644", content);
+    }
+
+    private static boolean lastIsAllowed(Journal.Entry... entries) {
+        return new Journal(List.of(entries)).isIdentityBeforeKeys(entries[entries.length - 1]);
+    }
+
     @Test
-    void anIdentityMayBeReplacedOnlyBeforeTheFirstKey() {
-        var identity = "write /var/lib/kha/identity 0644";
-        var key = "write /etc/kubernetes/pki/sa.key 0600";
-        var again = entry("y", identity);
-        var early =
-                new Journal(List.of(entry("x", identity), entry("x", "a"), again, entry("y", "a"), entry("y", key)));
-        assertTrue(early.isIdentityBeforeKeys(again));
-        assertFalse(early.isIdentityBeforeKeys(entry("y", "a")));
-        assertFalse(new Journal(List.of(entry("x", identity), entry("x", key), again)).isIdentityBeforeKeys(again));
+    void onlyALaterWriterMayReplaceAnIdentityAndOnlyOnAHostWithoutAKey() {
+        var key = entry("y", "write /etc/kubernetes/pki/sa.key 0600");
+        var first = identity("x", "m", "A");
+        var second = identity("y", "m", "B");
+        assertTrue(lastIsAllowed(first, entry("x", "a"), second));
+        assertFalse(lastIsAllowed(first, entry("x", "a"), entry("y", "a")));
+        assertFalse(lastIsAllowed(first, first));
+        assertFalse(lastIsAllowed(first, second, key, identity("z", "m", "B")));
+        var worker = identity("x", "w", "A");
+        assertTrue(lastIsAllowed(first, worker, second, key, identity("z", "w", "B")));
+        assertFalse(lastIsAllowed(first, worker, second, key, identity("z", "w", "C")));
     }
 
     @Test
