@@ -18,6 +18,7 @@ import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Rotation;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -102,6 +103,23 @@ class IdentityTest {
         isRefused(reused, kha -> kha.backup(stale, site.newFile()));
         isRefused(reused, kha -> kha.access(stale));
         isRefused(reused, kha -> kha.apply(kha.resetCluster(Site.cluster(1, "h1 h2 h3", "h4"))));
+    }
+
+    @Test
+    void noEtcdIsFoundedBesideAMemberThatIsJoiningAnother() {
+        site.apply(Site.cluster(2, "h5", "h6"));
+        var grown = Site.cluster(2, "h5 h1 h4", "h6");
+        site.fleet.killAt(point -> point.op() != null && point.op().toString().contains("promote"));
+        assertThrows(Killed.class, () -> site.apply(grown));
+        site.fleet.clearFailures();
+        site.fleet.advance(Duration.ofMinutes(5));
+
+        // It has h4 too, so the hosts that h1 knows do not give it away.
+        assertHas(
+                "h1: an earlier apply began to add the host to an etcd",
+                site.plan(Site.cluster(1, "h1 h2 h3", "h4")).errors());
+        site.apply(grown);
+        assertEquals("[]", site.findings(grown));
     }
 
     @Test

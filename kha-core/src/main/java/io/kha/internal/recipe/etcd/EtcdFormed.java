@@ -68,6 +68,17 @@ public final class EtcdFormed extends NamedStep {
                     "some etcd members do not answer, and they may hold an existing etcd",
                     "make these members reachable, or remove them from the definition");
         }
+        var joining = answering.stream()
+                .filter(m -> EtcdJoined.isBegun(fleet.seen(m), fleet))
+                .findFirst();
+        if (formed.isEmpty() && joining.isPresent()) {
+            return Decision.refused(
+                    joining.get().name(),
+                    "an earlier apply began to add the host to an etcd, but no other host of the definition is a member of that etcd."
+                            + " An apply would found a second one",
+                    "the definition may be out of date: take the host out of it. If this is the cluster that you mean, add its other"
+                            + " members to the definition; if those are lost, restore a backup");
+        }
         return Decision.change(
                 otherSettings
                         ? "the member was started with other settings, and etcd has no quorum yet"
