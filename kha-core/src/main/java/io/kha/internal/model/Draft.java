@@ -103,6 +103,7 @@ public record Draft(
         var mode = binaries != null
                         && etcd.mode() == Etcd.Mode.AUTO
                         && etcd.existing().isEmpty()
+                        && !etcd.isStacked()
                 ? etcd.unit()
                 : etcd;
         return new Draft(

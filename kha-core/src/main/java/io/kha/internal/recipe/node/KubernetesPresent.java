@@ -69,6 +69,8 @@ public final class KubernetesPresent extends NamedStep {
             return Decision.satisfied();
         }
         var cluster = fleet.cluster();
+        var sources = ".programs(Programs.folder(..))"
+                + (cluster.kubernetes().atLeast(1, 24) ? " or .programs(Programs.apt())" : ""); // no downloads before
         for (var read : List.of(KUBEADM, KUBELET)) {
             var answer = seen.get(read);
             if (answer.ok() && fits(read, version(answer), cluster.kubernetes())) {
@@ -78,7 +80,8 @@ public final class KubernetesPresent extends NamedStep {
                 return Decision.refused(
                         seen.host().name(),
                         "the node has Kubernetes " + version(answer) + ", not " + cluster.kubernetes(),
-                        "define the version that the nodes have; for an upgrade, let kha bring the programs: .programs(Programs.folder(..)) or .programs(Programs.apt())");
+                        "define the version that the nodes have; for an upgrade, let kha bring the programs: "
+                                + sources);
             }
             return Decision.refused(
                     seen.host().name(),
@@ -86,7 +89,7 @@ public final class KubernetesPresent extends NamedStep {
                             + (answer.ok() ? " is " + answer.out().strip() : " is not installed")
                             + ", but the definition needs v" + cluster.kubernetes()
                             + (answer.ok() ? rule(read, version(answer), cluster.kubernetes()) : ""),
-                    "install this version, or let kha do it: .programs(Programs.folder(..)) or .programs(Programs.apt())");
+                    "install this version, or let kha do it: " + sources);
         }
         var unit = seen.get(UNIT);
         return unit.enabled().equals("disabled") || NeededOps.masked(unit)
