@@ -10,8 +10,10 @@ import io.kha.ContainerRuntime;
 import io.kha.Etcd;
 import io.kha.KhaException;
 import io.kha.Outcome;
+import io.kha.Problem;
 import io.kha.transport.Op;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -66,6 +68,25 @@ class MissingDataTest {
         Site.words(masters).forEach(site::mount);
         assertEquals(Set.of("orders"), Site.names(site.served("h1").orElseThrow()));
         assertEquals("[]", site.findings(cluster));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"unit", "static pod"})
+    void aMemberThatWasRemovedButNotResetHasToFinishLeaving(String kind) {
+        var cluster = built(kind, "h1 h2 h3");
+        var shrunk = cluster.with(c -> c.masters(cluster.host("h1")).leaving(Site.hosts(List.of("h2", "h3"))));
+        site.fleet.killAt(point -> point.op() != null && point.op().describe().contains("/var/lib/kha/reset-begun"));
+        assertThrows(Killed.class, () -> site.apply(shrunk));
+        site.fleet.clearFailures();
+        site.fleet.advance(Duration.ofMinutes(5));
+
+        var removed = site.plan(cluster).errors();
+        assertEquals(List.of("h2", "h3"), removed.stream().map(Problem::where).toList(), removed::toString);
+        assertTrue(removed.get(0).remedy().startsWith("let the host finish leaving"), removed::toString);
+        site.apply(shrunk);
+        site.apply(cluster);
+        assertEquals("[]", site.findings(cluster));
+        assertEquals(Set.of("orders"), Site.names(site.served("h3").orElseThrow()));
     }
 
     @Test

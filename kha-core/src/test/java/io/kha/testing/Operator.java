@@ -156,22 +156,19 @@ final class Operator {
             return without(
                     cluster,
                     hostsIn(found.get().where() + " " + found.get().what()).subList(0, 1));
-        } else if (saying(problems, "take the hosts out of leaving").isPresent()) {
+        } else if (saying(problems, "take the hosts out of leaving|keep it among the masters")
+                .isPresent()) {
             var masters = Stream.concat(
                             cluster.masters().stream(),
                             cluster.leaving().stream()
-                                    .filter(host -> site.stored(host.name()).isPresent()
-                                            && site.fleet
-                                                    .host(host.name())
-                                                    .text(
-                                                            cluster.endpoint()
-                                                                            .vip()
-                                                                            .isPresent()
-                                                                    ? "/etc/kha/keepalived.conf"
-                                                                    : "/etc/kubernetes/admin.conf")
-                                                    .contains(cluster.endpoint().address())))
+                                    .filter(host -> site.stored(host.name()).isPresent() && isMasterOf(cluster, host)))
                     .toList();
             return with(cluster, masters, cluster.workers(), List.of());
+        } else if ((found = saying(problems, "let the host finish leaving")).isPresent()) {
+            var host = cluster.host(found.get().where());
+            return without(cluster, List.of(host))
+                    .with(c -> c.leaving(Stream.concat(cluster.leaving().stream(), Stream.of(host))
+                            .toList()));
         } else if (saying(problems, "choose an unused address for the VIP").isPresent()) {
             var former = Site.hosts(Site.NAMES).stream()
                     .filter(host -> !cluster.masters().contains(host))
@@ -207,6 +204,17 @@ final class Operator {
             return cluster.with(c -> c.leaving(List.copyOf(going)));
         }
         return cluster;
+    }
+
+    /** Whether a host with etcd's data has the endpoint of a definition, or the same etcd as one of its masters. */
+    private boolean isMasterOf(Cluster cluster, Host host) {
+        var file = cluster.endpoint().vip().isPresent() ? "/etc/kha/keepalived.conf" : "/etc/kubernetes/admin.conf";
+        return site.fleet
+                        .host(host.name())
+                        .text(file)
+                        .contains(cluster.endpoint().address())
+                || cluster.masters().stream()
+                        .anyMatch(master -> site.stored(master.name()).equals(site.stored(host.name())));
     }
 
     /** The definition as a remedy wants it, where its masters run another cluster than it describes. */
@@ -302,7 +310,7 @@ final class Operator {
         assertTrue(found.find(), remedy);
         var host = site.fleet.host(found.group(1));
         for (var command : found.group(2).split("; ")) {
-            var words = List.of(command.split(" "));
+            var words = List.of(command.replace("'", "").split(" "));
             var last = words.get(words.size() - 1);
             switch (words.get(0)) {
                 case "rm" -> words.subList(2, words.size()).forEach(host::delete);

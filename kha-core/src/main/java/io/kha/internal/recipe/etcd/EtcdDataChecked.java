@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Refuses to work on a cluster whose members lack their data, have another cluster's, or belong to different etcds.
+ * Refuses to work on a cluster whose members lack their data, have another cluster's, were removed, or belong to different etcds.
  *
  * @param restoring whether the data is about to be replaced, so that it may be missing
  */
@@ -47,10 +47,32 @@ public record EtcdDataChecked(boolean restoring) implements MaintenanceStep {
     public Decision decide(Seen seen, Fleet fleet) {
         var trouble = restoring
                 ? EtcdData.foreign(seen, fleet.cluster()).or(() -> unmounted(seen, fleet.cluster()))
-                : EtcdData.trouble(seen, fleet).or(() -> EtcdUndivided.refusal(fleet));
+                : EtcdData.trouble(seen, fleet)
+                        .or(() -> EtcdUndivided.refusal(fleet))
+                        .or(() -> removed(seen, fleet));
         return trouble.isPresent() && (restoring || Ownership.isOurs(seen.host(), fleet))
                 ? trouble.get()
                 : Decision.satisfied();
+    }
+
+    /** A member that etcd has removed never starts again with its data, so a plan would wait for it in vain. */
+    private static Optional<Decision.Refused> removed(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var member = EtcdMember.of(seen.host(), fleet);
+        if (!seen.file(Notes.ETCD_FORMED).exists() || !EtcdData.exists(seen, cluster) || member.healthy(seen)) {
+            return Optional.empty();
+        }
+        var healthy = fleet.answering(cluster.etcdMembers()).stream()
+                .filter(host -> EtcdMember.of(host, fleet).healthy(fleet.seen(host)))
+                .toList();
+        var list = EtcdJoined.membership(healthy, fleet);
+        return !list.known() || list.members().containsValue(seen.host().name())
+                ? Optional.empty()
+                : Optional.of(
+                        new Decision.Refused(
+                                seen.host().name(),
+                                "the host still has a member's data, but etcd does not count it as a member any more, as after an interrupted apply that had it in leaving",
+                                "let the host finish leaving: apply a definition that has it only in .leaving(..), which resets it. Then add it again"));
     }
 
     /** The restored data would lie under the mount point, and the next boot would bring the old data back. */

@@ -85,7 +85,10 @@ public final class MaintenanceAllowed extends NamedStep implements MaintenanceSt
                         name -> Decision.refused(
                                 name,
                                 work + " needs all masters, and this master would stay behind",
-                                "add all masters to the definition. If this one is to go, apply the definition with it in .leaving(..) first; a dead master can leave in the same apply"));
+                                fleet.cluster().leaving().stream()
+                                                .anyMatch(host -> host.name().equals(name))
+                                        ? "a master that answers cannot leave in the same apply: keep it among the masters until that change is finished, and let it leave afterwards"
+                                        : "add all masters to the definition. If this one is to go, apply the definition with it in .leaving(..) first; a dead master can leave in the same apply"));
     }
 
     private static Optional<Decision> wrongHost(Fleet fleet) {
