@@ -49,6 +49,12 @@ final class ApiServers {
                 .toList();
     }
 
+    /** Whether a host knows an apiserver by its endpoint or its name. A shared CA alone does not make them one cluster. */
+    static boolean isKnown(ApiServer server, SimulatedHost host) {
+        return endpoint(server.host()).equals(endpoint(host))
+                || host.text("/etc/hosts").contains(server.host().address() + " ");
+    }
+
     private static String endpoint(SimulatedHost host) {
         var kubeconfig = host.text(Kubelet.KUBECONFIG);
         int at = kubeconfig.indexOf("server:");
