@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -188,7 +189,7 @@ final class Walk {
                         .filter(name -> site.stored(name).isPresent())
                         .toList();
                 log.add("boot without the disk: " + masters);
-                keeping(Set.of(), () -> site.bootWithoutDisk(masters));
+                keeping(unguarded(), () -> site.bootWithoutDisk(masters));
             }
             case 12 -> {
                 var lost = some(now.masters());
@@ -367,6 +368,17 @@ final class Walk {
                 .flatMap(etcd -> Site.names(etcd.objects).stream())
                 .filter(name -> name.startsWith(BIRTH))
                 .collect(Collectors.toSet());
+    }
+
+    /** The clusters whose first apply ended before it saw any member in a quorum. Nothing tells their hosts yet that they had data. */
+    private Set<String> unguarded() {
+        var clusters = new HashSet<>(stored().values());
+        Site.NAMES.stream()
+                .filter(name ->
+                        site.fleet.host(name).file("/var/lib/kha/etcd-formed").exists())
+                .flatMap(name -> site.stored(name).stream())
+                .forEach(etcd -> clusters.removeAll(Site.names(etcd.objects)));
+        return clusters;
     }
 
     /** The objects that are on some disk, each with its cluster. */
