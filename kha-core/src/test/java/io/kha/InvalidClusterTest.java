@@ -46,6 +46,13 @@ class InvalidClusterTest {
                 .collect(Collectors.joining("\n"));
     }
 
+    @Test
+    void aStackedEtcdFromBinariesIsOneProblem() {
+        assertEquals(
+                "etcd: a stacked etcd needs kubeadm, but the definition has binaries",
+                problems("prod", c -> c.binaries(Binaries.units()).etcd(Etcd.stacked())));
+    }
+
     private static Arguments say(Consumer<Cluster.Builder> say, String... problems) {
         return arguments(say, String.join("\n", problems));
     }
