@@ -319,8 +319,11 @@ class IdentityTest {
         isRefused(divided, kha -> kha.backup(all, site.newFile()));
         site.with(kha -> kha.backup(all, site.newFile(), "h2"));
 
-        // Members that do not run tell nothing until the apply has started them.
         List.of("h2", "h3").forEach(name -> site.fleet.host(name).stop("kha-etcd.service"));
+        assertHas("or a restore left it out: save its data", site.plan(all).errors());
+
+        // Members that do not run tell nothing until the apply has started them.
+        site.fleet.host("h1").stop("kha-etcd.service");
         assertHas(divided, site.with(kha -> assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(all)))));
         assertFalse(site.fleet
                 .host("h1")

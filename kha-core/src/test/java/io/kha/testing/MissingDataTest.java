@@ -82,7 +82,7 @@ class MissingDataTest {
 
         var removed = site.plan(cluster).errors();
         assertEquals(List.of("h2", "h3"), removed.stream().map(Problem::where).toList(), removed::toString);
-        assertTrue(removed.get(0).remedy().startsWith("let the host finish leaving"), removed::toString);
+        assertTrue(removed.get(0).remedy().contains("Then let the host leave"), removed::toString);
         site.apply(shrunk);
         site.apply(cluster);
         assertEquals("[]", site.findings(cluster));

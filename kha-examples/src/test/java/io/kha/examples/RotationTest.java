@@ -104,9 +104,9 @@ class RotationTest extends OnTheLab {
                 .lines()
                 .collect(Collectors.groupingBy(String::strip, Collectors.counting()));
         System.out.println("  from a pod, by status, curl's exit code and Retry-After: " + answers);
-        // A restart cuts the connection that curl keeps open; curl's 60 would be a wrong certificate. Just before that,
-        // the apiserver
-        // answers 503 with Retry-After: 1 on it (k8s.io/apiserver, pkg/server/filters/waitgroup.go).
+        // A restart cuts the connection that curl keeps open; curl's 60 would be a wrong certificate.
+        // Just before that, the apiserver answers 503 with Retry-After: 1 on it
+        // (k8s.io/apiserver, pkg/server/filters/waitgroup.go).
         long good = answers.remove("200 0");
         assertTrue(
                 answers.keySet().stream()

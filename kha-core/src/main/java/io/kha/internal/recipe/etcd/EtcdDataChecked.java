@@ -66,13 +66,16 @@ public record EtcdDataChecked(boolean restoring) implements MaintenanceStep {
                 .filter(host -> EtcdMember.of(host, fleet).healthy(fleet.seen(host)))
                 .toList();
         var list = EtcdJoined.membership(healthy, fleet);
-        return !list.known() || list.members().containsValue(seen.host().name())
+        // A member that the definition does not match may be this one, under another name and address.
+        return !list.known()
+                        || !list.forgotten(cluster).isEmpty()
+                        || list.members().containsValue(seen.host().name())
                 ? Optional.empty()
                 : Optional.of(
                         new Decision.Refused(
                                 seen.host().name(),
-                                "the host still has a member's data, but etcd does not count it as a member any more, as after an interrupted apply that had it in leaving",
-                                "let the host finish leaving: apply a definition that has it only in .leaving(..), which resets it. Then add it again"));
+                                "the host still has etcd data, but the running etcd has no such member: an interrupted apply has removed it, or a restore left it out",
+                                "save its data if you may need it: kha.backup takes the name of a member as its last argument. Then let the host leave, which resets it: apply a definition that has it only in .leaving(..). After that, add it again"));
     }
 
     /** The restored data would lie under the mount point, and the next boot would bring the old data back. */

@@ -69,8 +69,9 @@ public final class KubernetesPresent extends NamedStep {
             return Decision.satisfied();
         }
         var cluster = fleet.cluster();
+        // Before 1.24 there are neither downloads nor packages at pkgs.k8s.io.
         var sources = ".programs(Programs.folder(..))"
-                + (cluster.kubernetes().atLeast(1, 24) ? " or .programs(Programs.apt())" : ""); // no downloads before
+                + (cluster.kubernetes().atLeast(1, 24) ? " or .programs(Programs.apt())" : "");
         for (var read : List.of(KUBEADM, KUBELET)) {
             var answer = seen.get(read);
             if (answer.ok() && fits(read, version(answer), cluster.kubernetes())) {

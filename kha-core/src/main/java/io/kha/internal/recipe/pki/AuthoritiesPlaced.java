@@ -5,6 +5,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.NamedStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -118,7 +119,8 @@ public final class AuthoritiesPlaced extends NamedStep {
                 user.name(),
                 has + ", but no master that answers has " + ca.key() + " and " + ca.certificate(),
                 "restore both files on one master; kha never replaces the CA of a cluster. To abandon the cluster instead,"
-                        + " first remove etcd's data and " + Notes.ETCD_FORMED + " on every member");
+                        + " first stop etcd on every member, and remove etcd's data, " + EtcdUnit.ENVIRONMENT + " and "
+                        + Notes.ETCD_FORMED + " there");
     }
 
     /** An etcd member outside of the masters that has the CA's certificate, which survives when the masters are reset. */

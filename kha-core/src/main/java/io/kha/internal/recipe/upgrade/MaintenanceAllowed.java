@@ -87,7 +87,8 @@ public final class MaintenanceAllowed extends NamedStep implements MaintenanceSt
                                 work + " needs all masters, and this master would stay behind",
                                 fleet.cluster().leaving().stream()
                                                 .anyMatch(host -> host.name().equals(name))
-                                        ? "a master that answers cannot leave in the same apply: keep it among the masters until that change is finished, and let it leave afterwards"
+                                        ? "a master that answers cannot leave during " + work
+                                                + ": keep it among the masters until that is finished. If it has not begun, you can also let the master leave first, in an apply that changes nothing else"
                                         : "add all masters to the definition. If this one is to go, apply the definition with it in .leaving(..) first; a dead master can leave in the same apply"));
     }
 
