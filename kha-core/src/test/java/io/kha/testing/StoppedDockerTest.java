@@ -17,9 +17,11 @@ class StoppedDockerTest {
         var site = new Site(folder);
         var cluster =
                 Site.cluster(1, "h1 h2 h3", "").with(c -> c.kubernetes("1.20.2").runtime(ContainerRuntime.docker()));
-        site.fleet.killAt(point -> new Op.Unit("docker.service", Op.Unit.Action.START).equals(point.op()));
+        site.fleet.killAt(point ->
+                point.host().equals("h1") && new Op.Unit("docker.service", Op.Unit.Action.START).equals(point.op()));
         assertThrows(Killed.class, () -> site.apply(cluster));
         site.fleet.clearFailures();
+        site.fleet.host("h1").stop("docker.service"); // as where installing does not start it
         site.fleet.advance(Duration.ofMinutes(5));
 
         site.apply(cluster);

@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 /** The answers that reads will have after planned operations, on top of the hosts' current answers. */
 final class Overlay {
     private static final Pattern DIGEST = Pattern.compile("KHA_CONFIG=([0-9a-f]+)");
-    private static final Read.Unit DOCKER = new Read.Unit("docker.service");
 
     private final Facts facts;
     private final Map<Host, Map<Read<?>, Object>> laid = new HashMap<>();
@@ -42,18 +41,7 @@ final class Overlay {
                 && (lists.contains("/") || lists.contains(api.path().replaceFirst("\\?.*", "")))) {
             return Op.Unsettled.UNSETTLED;
         }
-        var planned = made(laid.getOrDefault(host, Map.of()).get(read), read);
-        // A Docker that is off tells nothing. So the plan shows the most work, and the apply asks again.
-        return planned == null && read instanceof Read.Container && startsDocker(host) && facts.find(host, read) == null
-                ? ContainerState.ABSENT
-                : planned;
-    }
-
-    private boolean startsDocker(Host host) {
-        return laid.getOrDefault(host, Map.of()).get(DOCKER) instanceof UnitState after
-                && after.isActive()
-                && facts.find(host, DOCKER) instanceof UnitState now
-                && !now.isActive();
+        return made(laid.getOrDefault(host, Map.of()).get(read), read);
     }
 
     /** The reads of a host that planned operations affect. */
@@ -144,6 +132,12 @@ final class Overlay {
     private void unit(Host host, Map<Read<?>, Object> map, Op.Unit u) {
         var read = new Read.Unit(u.name());
         var was = current(host, map, read) instanceof UnitState s ? s : UnitState.ABSENT;
+        if (u.equals(new Op.Unit("docker.service", Op.Unit.Action.START)) && !was.isActive()) {
+            // A Docker that is off tells nothing. So the plan shows the most work, and the apply asks again.
+            facts.asked(host).stream()
+                    .filter(asked -> asked instanceof Read.Container && facts.find(host, asked) == null)
+                    .forEach(asked -> map.putIfAbsent(asked, ContainerState.ABSENT));
+        }
         map.put(
                 read,
                 switch (u.action()) {
