@@ -43,16 +43,22 @@ final class ApiServers {
         return all().stream()
                 .filter(server -> !Trust.differ(host, server.host(), "ca.crt"))
                 .sorted(Comparator.<ApiServer, Boolean>comparing(server -> server.host() != host)
-                        .thenComparing(server -> !endpoint(server.host()).equals(endpoint(host)))
-                        .thenComparing(server ->
-                                !host.text("/etc/hosts").contains(server.host().address() + " ")))
+                        .thenComparing(server -> !sharesEndpoint(server, host))
+                        .thenComparing(server -> !isNamed(server, host)))
                 .toList();
     }
 
     /** Whether a host knows an apiserver by its endpoint or its name. A shared CA alone does not make them one cluster. */
     static boolean isKnown(ApiServer server, SimulatedHost host) {
-        return endpoint(server.host()).equals(endpoint(host))
-                || host.text("/etc/hosts").contains(server.host().address() + " ");
+        return sharesEndpoint(server, host) || isNamed(server, host);
+    }
+
+    private static boolean sharesEndpoint(ApiServer server, SimulatedHost host) {
+        return endpoint(server.host()).equals(endpoint(host));
+    }
+
+    private static boolean isNamed(ApiServer server, SimulatedHost host) {
+        return host.text("/etc/hosts").contains(server.host().address() + " ");
     }
 
     private static String endpoint(SimulatedHost host) {

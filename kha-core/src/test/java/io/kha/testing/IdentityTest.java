@@ -18,7 +18,6 @@ import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Rotation;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -109,10 +108,8 @@ class IdentityTest {
     void noEtcdIsFoundedBesideAMemberThatIsJoiningAnother() {
         site.apply(Site.cluster(2, "h5", "h6"));
         var grown = Site.cluster(2, "h5 h1 h4", "h6");
-        site.fleet.killAt(point -> point.op() != null && point.op().toString().contains("promote"));
-        assertThrows(Killed.class, () -> site.apply(grown));
-        site.fleet.clearFailures();
-        site.fleet.advance(Duration.ofMinutes(5));
+        site.applyUntil(
+                grown, point -> point.op() != null && point.op().toString().contains("promote"));
 
         // It has h4 too, so the hosts that h1 knows do not give it away.
         assertHas(

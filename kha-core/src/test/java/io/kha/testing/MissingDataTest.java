@@ -13,7 +13,6 @@ import io.kha.Outcome;
 import io.kha.Problem;
 import io.kha.transport.Op;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -75,10 +74,8 @@ class MissingDataTest {
     void aMemberThatWasRemovedButNotResetHasToFinishLeaving(String kind) {
         var cluster = built(kind, "h1 h2 h3");
         var shrunk = cluster.with(c -> c.masters(cluster.host("h1")).leaving(Site.hosts(List.of("h2", "h3"))));
-        site.fleet.killAt(point -> point.op() != null && point.op().describe().contains("/var/lib/kha/reset-begun"));
-        assertThrows(Killed.class, () -> site.apply(shrunk));
-        site.fleet.clearFailures();
-        site.fleet.advance(Duration.ofMinutes(5));
+        site.applyUntil(
+                shrunk, point -> point.op() != null && point.op().describe().contains("/var/lib/kha/reset-begun"));
 
         var removed = site.plan(cluster).errors();
         assertEquals(List.of("h2", "h3"), removed.stream().map(Problem::where).toList(), removed::toString);

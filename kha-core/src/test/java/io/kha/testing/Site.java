@@ -1,5 +1,7 @@
 package io.kha.testing;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
 import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Cni;
@@ -10,6 +12,7 @@ import io.kha.Plan;
 import io.kha.Programs;
 import io.kha.internal.render.EtcdGuard;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +22,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -85,6 +89,14 @@ final class Site {
 
     Plan apply(Cluster cluster) {
         return apply(kha -> kha.plan(cluster));
+    }
+
+    /** Kills an apply after the first matching operation, and lets its locks lapse. */
+    void applyUntil(Cluster cluster, Predicate<Point> where) {
+        fleet.killAt(where);
+        assertThrows(Killed.class, () -> apply(cluster));
+        fleet.clearFailures();
+        fleet.advance(Duration.ofMinutes(5));
     }
 
     String findings(Cluster cluster) {

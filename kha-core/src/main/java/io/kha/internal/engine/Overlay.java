@@ -1,5 +1,6 @@
 package io.kha.internal.engine;
 
+import io.kha.ContainerRuntime;
 import io.kha.Host;
 import io.kha.internal.render.DigestDropIn;
 import io.kha.transport.CommandAnswer;
@@ -132,14 +133,7 @@ final class Overlay {
     private void unit(Host host, Map<Read<?>, Object> map, Op.Unit u) {
         var read = new Read.Unit(u.name());
         var was = current(host, map, read) instanceof UnitState s ? s : UnitState.ABSENT;
-        if (u.equals(new Op.Unit("docker.service", Op.Unit.Action.START)) && !was.isActive()) {
-            // A Docker that is off tells nothing. So the plan shows the most work, and the apply asks again.
-            facts.asked(host).stream()
-                    .filter(asked -> asked instanceof Read.Container && facts.find(host, asked) == null)
-                    .forEach(asked -> map.putIfAbsent(asked, ContainerState.ABSENT));
-        }
-        map.put(
-                read,
+        var next =
                 switch (u.action()) {
                     case RELOAD -> new UnitState(true, was.enabled(), was.active(), was.digest(), false);
                     case ENABLE -> new UnitState(true, "enabled", was.active(), was.digest(), was.needsReload());
@@ -152,7 +146,14 @@ final class Overlay {
                     case MASK -> new UnitState(was.exists(), "masked", was.active(), was.digest(), was.needsReload());
                     case UNMASK ->
                         new UnitState(was.exists(), "disabled", was.active(), was.digest(), was.needsReload());
-                });
+                };
+        map.put(read, next);
+        if (u.name().equals(ContainerRuntime.docker().unit()) && next.isActive() && !was.isActive()) {
+            // A Docker that is off tells nothing. So the plan shows the most work, and the apply asks again.
+            facts.asked(host).stream()
+                    .filter(asked -> asked instanceof Read.Container && facts.find(host, asked) == null)
+                    .forEach(asked -> map.putIfAbsent(asked, ContainerState.ABSENT));
+        }
     }
 
     /** The digest that a process started now will carry: the one its unit file or kha's drop-in sets. */

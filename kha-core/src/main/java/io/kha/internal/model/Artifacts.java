@@ -4,6 +4,7 @@ import io.kha.AptPrograms;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Programs;
+import io.kha.Version;
 import io.kha.internal.util.Lists;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,11 @@ public final class Artifacts {
     /** The same for a file whose programs the inventory has. The value is the file's digest, or empty for a stand-in. */
     public static String mark(ReleaseFile file) {
         return "@download " + file.id();
+    }
+
+    /** Whether kha downloads a release's programs. pkgs.k8s.io begins with the same release. */
+    public static boolean existFor(Version kubernetes) {
+        return kubernetes.atLeast(1, 24);
     }
 
     /** Whether a definition names no source of Kubernetes. */

@@ -18,7 +18,7 @@ final class DownloadCheck implements Check {
         if (downloads == null) {
             return;
         }
-        if (draft.version().filter(version -> !version.atLeast(1, 24)).isPresent()) {
+        if (draft.version().filter(version -> !Artifacts.existFor(version)).isPresent()) {
             findings.error(
                     WHERE,
                     "kha downloads programs only for Kubernetes 1.24 and later",

@@ -42,7 +42,7 @@ final class ProgramCheck implements Check {
             }
             archive.cni().ifPresent(cni -> Paths.exists("programs.cni", cni, findings));
         } else if (Artifacts.isDefault(programs)) {
-            if (draft.version().filter(v -> !v.atLeast(1, 24)).isPresent()) {
+            if (draft.version().filter(v -> !Artifacts.existFor(v)).isPresent()) {
                 findings.error("programs", "kha downloads no Kubernetes before 1.24", otherSource(findings));
             }
         } else if (programs instanceof AptPrograms && draft.binaries() != null) {
@@ -87,7 +87,7 @@ final class ProgramCheck implements Check {
 
     private static void apt(AptPrograms apt, Draft draft, Findings findings) {
         if (apt.uri().isEmpty()
-                && draft.version().filter(v -> !v.atLeast(1, 24)).isPresent()) {
+                && draft.version().filter(v -> !Artifacts.existFor(v)).isPresent()) {
             findings.error("programs", "pkgs.k8s.io has no packages of Kubernetes before 1.24", otherSource(findings));
         }
         apt.uri().ifPresent(uri -> uri(uri, findings));
@@ -104,7 +104,7 @@ final class ProgramCheck implements Check {
         }
         if (apt.uri().isEmpty()
                 && apt.key().isEmpty()
-                && draft.version().filter(v -> !v.atLeast(1, 24)).isEmpty()) { // also while the version is missing
+                && draft.version().filter(v -> !Artifacts.existFor(v)).isEmpty()) { // also while the version is missing
             findings.error(
                     "programs.key",
                     "no key is given to verify the packages of pkgs.k8s.io",

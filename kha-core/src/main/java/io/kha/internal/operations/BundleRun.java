@@ -9,6 +9,7 @@ import io.kha.internal.bundle.Index;
 import io.kha.internal.bundle.Wishes;
 import io.kha.internal.inventory.InventoryReader;
 import io.kha.internal.inventory.TemporaryFolder;
+import io.kha.internal.model.Artifacts;
 import io.kha.internal.progress.DownloadEvents;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,7 +24,7 @@ public final class BundleRun {
 
     /** Returns what the new file has. */
     public static Index write(Cluster given, Path file, Wishes wishes) throws InterruptedException {
-        if (!given.kubernetes().atLeast(1, 24)) {
+        if (!Artifacts.existFor(given.kubernetes())) {
             throw new KhaException("kha writes bundles only for Kubernetes 1.24 and later: for " + given.kubernetes()
                     + ", give the definition a folder of programs and archives of images");
         }

@@ -34,9 +34,7 @@ public final class BackupAllowed {
     public static void require(Fleet fleet) {
         var cluster = fleet.cluster();
         var members = fleet.answering(cluster.etcdMembers());
-        var healthy = members.stream()
-                .filter(host -> EtcdMember.of(host, fleet).healthy(fleet.seen(host)))
-                .toList();
+        var healthy = EtcdMember.healthyAmong(members, fleet);
         require(fleet, healthy.isEmpty() ? members : healthy);
         refuse(EtcdUndivided.refusal(fleet).stream().map(BackupAllowed::error).toList());
     }

@@ -62,10 +62,7 @@ public record EtcdDataChecked(boolean restoring) implements MaintenanceStep {
         if (!seen.file(Notes.ETCD_FORMED).exists() || !EtcdData.exists(seen, cluster) || member.healthy(seen)) {
             return Optional.empty();
         }
-        var healthy = fleet.answering(cluster.etcdMembers()).stream()
-                .filter(host -> EtcdMember.of(host, fleet).healthy(fleet.seen(host)))
-                .toList();
-        var list = EtcdJoined.membership(healthy, fleet);
+        var list = EtcdJoined.membership(EtcdMember.healthyAmong(cluster.etcdMembers(), fleet), fleet);
         // A member that the definition does not match may be this one, under another name and address.
         return !list.known()
                         || !list.forgotten(cluster).isEmpty()

@@ -13,6 +13,7 @@ import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Starts every member that does not run. All members of a new etcd start at once, without waiting for each other. A member with data
@@ -51,9 +52,7 @@ public final class EtcdFormed extends NamedStep {
         if (member.runs(seen) && !gone && (data || !otherSettings)) {
             return otherSettings ? waitsForOldAddresses(seen, fleet, member) : Decision.satisfied();
         }
-        var members = fleet.cluster().etcdMembers();
-        var answering = fleet.answering(members);
-        var formed = answering.stream()
+        var formed = fleet.answering(fleet.cluster().etcdMembers()).stream()
                 .filter(m -> fleet.seen(m).file(Notes.ETCD_FORMED).exists())
                 .toList();
         if (data) {
@@ -62,28 +61,38 @@ public final class EtcdFormed extends NamedStep {
         if (!formed.isEmpty() && (seen.file(Notes.ETCD_FORMED).exists() || !member.added(seen))) {
             return EtcdData.missing(seen, fleet);
         }
-        if (answering.size() < members.size() && formed.isEmpty()) {
-            return Decision.refused(
-                    seen.host().name(),
-                    "some etcd members do not answer, and they may hold an existing etcd",
-                    "make these members reachable, or remove them from the definition");
-        }
-        var joining = answering.stream()
-                .filter(m -> EtcdJoined.isBegun(fleet.seen(m), fleet))
-                .findFirst();
-        if (formed.isEmpty() && joining.isPresent()) {
-            return Decision.refused(
-                    joining.get().name(),
-                    "an earlier apply began to add the host to an etcd, but no other host of the definition is a member of that etcd."
-                            + " An apply would found a second one",
-                    "the definition may be out of date: take the host out of it. If this is the cluster that you mean, add its other"
-                            + " members to the definition; if those are lost, restore a backup. For a new, empty cluster, reset the host first");
+        if (formed.isEmpty()) {
+            var existing = mayExist(seen, fleet);
+            if (existing.isPresent()) {
+                return existing.get();
+            }
         }
         return Decision.change(
                 otherSettings
                         ? "the member was started with other settings, and etcd has no quorum yet"
                         : "the member does not run",
                 member.start(seen));
+    }
+
+    /** Refuses to found an etcd if a host of the definition may belong to an existing one. */
+    private static Optional<Decision> mayExist(Seen seen, Fleet fleet) {
+        var members = fleet.cluster().etcdMembers();
+        if (fleet.answering(members).size() < members.size()) {
+            return Optional.of(Decision.refused(
+                    seen.host().name(),
+                    "some etcd members do not answer, and they may hold an existing etcd",
+                    "make these members reachable, or remove them from the definition"));
+        }
+        return members.stream()
+                .filter(host -> EtcdJoined.isBegun(fleet.seen(host), fleet))
+                .findFirst()
+                .map(
+                        joining -> Decision.refused(
+                                joining.name(),
+                                "an earlier apply began to add the host to an etcd, but no other host of the definition is a member of that etcd."
+                                        + " An apply would found a second one",
+                                "the definition may be out of date: take the host out of it. If this is the cluster that you mean, add its other"
+                                        + " members to the definition; if those are lost, restore a backup. For a new, empty cluster, reset the host first"));
     }
 
     /**

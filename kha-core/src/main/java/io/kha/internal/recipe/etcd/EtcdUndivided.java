@@ -41,15 +41,10 @@ public final class EtcdUndivided extends NamedStep {
     /** Compares the members that run: their cluster IDs, and the lists of members, which alone differ after a forced new cluster. */
     public static Optional<Decision.Refused> refusal(Fleet fleet) {
         var cluster = fleet.cluster();
-        var members = fleet.answering(cluster.etcdMembers()).stream()
-                .map(host -> EtcdMember.of(host, fleet))
+        var lists = fleet.answering(cluster.etcdMembers()).stream()
+                .map(host -> EtcdMember.of(host, fleet).membership(fleet.seen(host)))
                 .toList();
-        var lists = members.stream()
-                .map(member -> member.membership(fleet.seen(member.host())))
-                .toList();
-        var unlisted = members.stream()
-                .filter(member -> member.healthy(fleet.seen(member.host())))
-                .map(EtcdMember::host)
+        var unlisted = EtcdMember.healthyAmong(cluster.etcdMembers(), fleet).stream()
                 .filter(host -> lists.stream()
                         .anyMatch(list -> list.known() && !list.members().containsValue(host.name())))
                 .toList();

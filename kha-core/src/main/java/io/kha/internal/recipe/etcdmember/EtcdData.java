@@ -106,10 +106,8 @@ public final class EtcdData {
         if (others.isEmpty()) {
             return "restore a backup by kha.restore(cluster, backup); kha.snapshots(cluster) lists what the masters have kept. Without any, only a new cluster is left, after kha.resetCluster(cluster)";
         }
-        long healthy = fleet.answering(others).stream()
-                .filter(host -> EtcdMember.of(host, fleet).healthy(fleet.seen(host)))
-                .count();
-        return healthy > cluster.etcdMembers().size() / 2
+        return EtcdMember.healthyAmong(others, fleet).size()
+                        > cluster.etcdMembers().size() / 2
                 ? "the other members have it: " + new EtcdInstructions(EtcdMember.of(seen.host(), fleet)).replacement()
                 : "etcd has no quorum: " + SurvivingMembers.remedy(fleet);
     }

@@ -408,6 +408,13 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
         return seen.get(healthRead()).ok();
     }
 
+    /** Those of the hosts whose members answered that they take part in a quorum. */
+    public static List<Host> healthyAmong(List<Host> hosts, Fleet fleet) {
+        return fleet.answering(hosts).stream()
+                .filter(host -> of(host, fleet).healthy(fleet.seen(host)))
+                .toList();
+    }
+
     /** Whether a host is the cluster's, and has a member that may serve. */
     public static boolean isLive(Host host, Fleet fleet) {
         return Ownership.isOurs(host, fleet)

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.etcdmember;
 
 import io.kha.Cluster;
+import io.kha.internal.model.Artifacts;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.OsRelease;
@@ -183,7 +184,7 @@ public final class EtcdProgram extends NamedStep {
                         "the host has etcd data, and kha would install the distribution's etcd for it; only the same or the next minor version can use the data",
                         "send the etcd that the members have, or a newer one (" + EtcdImage.PATCH_RULES
                                 + "): .etcd(Etcd.external(e -> e.programs(folder)))"
-                                + (fleet.cluster().kubernetes().atLeast(1, 24)
+                                + (Artifacts.existFor(fleet.cluster().kubernetes())
                                         ? "; or let kha download it: `downloads: {}`"
                                         : ""));
             }

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.node;
 
 import io.kha.Programs;
 import io.kha.Version;
+import io.kha.internal.model.Artifacts;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.Roles;
@@ -69,9 +70,8 @@ public final class KubernetesPresent extends NamedStep {
             return Decision.satisfied();
         }
         var cluster = fleet.cluster();
-        // Before 1.24 there are neither downloads nor packages at pkgs.k8s.io.
         var sources = ".programs(Programs.folder(..))"
-                + (cluster.kubernetes().atLeast(1, 24) ? " or .programs(Programs.apt())" : "");
+                + (Artifacts.existFor(cluster.kubernetes()) ? " or .programs(Programs.apt())" : "");
         for (var read : List.of(KUBEADM, KUBELET)) {
             var answer = seen.get(read);
             if (answer.ok() && fits(read, version(answer), cluster.kubernetes())) {

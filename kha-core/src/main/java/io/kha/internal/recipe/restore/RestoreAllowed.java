@@ -114,8 +114,7 @@ record RestoreAllowed(ClusterIdentity backup) implements MaintenanceStep {
     private static Optional<Decision> formerMasters(Fleet fleet) {
         var cluster = fleet.cluster();
         if (!new Ownership(fleet).masters().isEmpty()
-                && fleet.answering(cluster.etcdMembers()).stream()
-                        .anyMatch(host -> EtcdMember.of(host, fleet).healthy(fleet.seen(host)))) {
+                && !EtcdMember.healthyAmong(cluster.etcdMembers(), fleet).isEmpty()) {
             return Optional.empty();
         }
         var ready = Read.passing(Apiservers.get(
