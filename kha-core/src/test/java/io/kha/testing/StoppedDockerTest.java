@@ -1,10 +1,14 @@
 package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.ContainerRuntime;
+import io.kha.Etcd;
 import io.kha.transport.Op;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,5 +27,23 @@ class StoppedDockerTest {
 
         site.apply(cluster);
         assertEquals("[]", site.findings(cluster));
+    }
+
+    @Test
+    void aMembersContainerIsNotTakenForAbsent(@TempDir Path folder) {
+        var site = new Site(folder);
+        var cluster = Site.cluster(1, "h1", "").with(c -> c.kubernetes("1.20.2").runtime(ContainerRuntime.docker()));
+        site.apply(cluster);
+        site.fleet.host("h1").stop("docker.service");
+        var asUnit = cluster.with(c -> c.etcd(Etcd.external(Etcd::unit)));
+
+        for (var wanted : List.of(cluster, asUnit)) {
+            var errors = site.plan(wanted).errors().toString();
+            assertTrue(errors.contains("run `systemctl start docker`"), errors);
+        }
+        site.fleet.host("h1").start("docker.service");
+        site.apply(asUnit);
+        assertFalse(site.fleet.host("h1").container("kha-etcd").exists());
+        assertEquals("[]", site.findings(asUnit));
     }
 }

@@ -149,7 +149,7 @@ final class Overlay {
                 };
         map.put(read, next);
         if (u.name().equals(ContainerRuntime.docker().unit()) && next.isActive() && !was.isActive()) {
-            // A Docker that is off tells nothing. So the plan shows the most work, and the apply asks again.
+            // A Docker that is off tells nothing. kha starts it only where it has made no container.
             facts.asked(host).stream()
                     .filter(asked -> asked instanceof Read.Container && facts.find(host, asked) == null)
                     .forEach(asked -> map.putIfAbsent(asked, ContainerState.ABSENT));

@@ -7,6 +7,7 @@ import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
+import io.kha.transport.Read;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -27,7 +28,10 @@ public final class Remedies {
     public static String of(UnknownRead u) {
         return switch (u.why()) {
             case TOO_LARGE -> "make the file smaller";
-            case UNANSWERED -> "find out on " + u.host() + " why kha's user cannot read this";
+            case UNANSWERED ->
+                u.read() instanceof Read.Container
+                        ? "make Docker on " + u.host() + " answer kha's user"
+                        : "find out on " + u.host() + " why kha's user cannot read this";
             default -> reach(u.host());
         };
     }

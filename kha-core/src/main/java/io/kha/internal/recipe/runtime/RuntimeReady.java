@@ -56,7 +56,9 @@ public final class RuntimeReady extends NamedStep {
         reads.add(HostFiles.READ);
         reads.addAll(
                 scope.cluster().runtime().engine() == Engine.DOCKER
-                        ? List.of(RuntimeCheck.DOCKER_OLDEST, Read.text(OLD_CLIENTS), CLIENT)
+                        ? Lists.concat(
+                                List.of(RuntimeCheck.DOCKER_OLDEST, Read.text(OLD_CLIENTS), CLIENT),
+                                StoppedDocker.reads(scope.cluster()))
                         : List.of(Read.text(ContainerdConfig.PATH)));
         return reads;
     }
@@ -200,7 +202,7 @@ public final class RuntimeReady extends NamedStep {
     public Decision decide(Seen seen, Fleet fleet) {
         var runtime = fleet.cluster().runtime();
         var unit = seen.unit(runtime.unit());
-        var refusal = RuntimeCheck.refusal(seen, fleet);
+        var refusal = StoppedDocker.refusal(seen, fleet.cluster()).or(() -> RuntimeCheck.refusal(seen, fleet));
         if (refusal.isPresent()) {
             return refusal.get();
         }
