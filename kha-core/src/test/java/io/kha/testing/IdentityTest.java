@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -117,6 +118,22 @@ class IdentityTest {
                 site.plan(Site.cluster(1, "h1 h2 h3", "h4")).errors());
         site.apply(grown);
         assertEquals("[]", site.findings(grown));
+    }
+
+    @Test
+    void aHostThatWasJoiningIsFreeOnceItHasLeft() {
+        var old = Site.cluster(2, "h5", "h6");
+        site.apply(old);
+        site.applyUntil(
+                Site.cluster(2, "h5 h1 h4", "h6"),
+                point -> point.op() != null && point.op().toString().contains("promote"));
+        var next = Site.cluster(1, "h1 h2 h3", "h4");
+        assertHas("first let it leave the old one", site.plan(next).errors());
+
+        site.apply(old.with(c -> c.leaving(Site.hosts(List.of("h1", "h4")))));
+        site.apply(next);
+        assertEquals("[]", site.findings(old));
+        assertEquals("[]", site.findings(next));
     }
 
     @Test
@@ -317,7 +334,12 @@ class IdentityTest {
         site.with(kha -> kha.backup(all, site.newFile(), "h2"));
 
         List.of("h2", "h3").forEach(name -> site.fleet.host(name).stop("kha-etcd.service"));
-        assertHas("or a restore left it out: save its data", site.plan(all).errors());
+        assertHas(
+                "or a restore left it out: after a restore, save",
+                site.plan(all).errors());
+        var restored = site.served("h1").orElseThrow();
+        IntStream.range(0, 100).forEach(i -> Site.create(restored, "later-" + i)); // so h1 has the longer log
+        site.with(kha -> kha.backup(all, site.newFile(), "h2"));
 
         // Members that do not run tell nothing until the apply has started them.
         site.fleet.host("h1").stop("kha-etcd.service");

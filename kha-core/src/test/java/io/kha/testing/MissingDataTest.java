@@ -87,6 +87,23 @@ class MissingDataTest {
     }
 
     @Test
+    void theDefinitionFromBeforeAnInterruptedReplacementIsRefused() {
+        var cluster = built("unit", "h1 h2 h3");
+        var replaced = Site.cluster(1, "h1 h2 h5", "h4").with(c -> c.leaving(Site.hosts(List.of("h3"))));
+        site.applyUntil(
+                replaced, point -> point.op() != null && point.op().describe().contains("/var/lib/kha/reset-begun"));
+
+        var errors = site.plan(cluster).errors().toString();
+        assertTrue(
+                errors.contains("h3: the host still has etcd data") && errors.contains("not in the definition: h5"),
+                errors);
+        var added = site.plan(Site.cluster(1, "h1 h2 h3 h5", "h4")).errors().toString();
+        assertTrue(added.contains("Then let the host leave"), added);
+        site.apply(replaced);
+        assertEquals("[]", site.findings(replaced));
+    }
+
+    @Test
     void dataThatMissedItsIdentityGetsItFromTheNextApply() {
         var cluster = Site.cluster(1, "h1", "h4");
         site.fleet.failAt(

@@ -63,16 +63,25 @@ public record EtcdDataChecked(boolean restoring) implements MaintenanceStep {
             return Optional.empty();
         }
         var list = EtcdJoined.membership(EtcdMember.healthyAmong(cluster.etcdMembers(), fleet), fleet);
-        // A member that the definition does not match may be this one, under another name and address.
-        return !list.known()
-                        || !list.forgotten(cluster).isEmpty()
-                        || list.members().containsValue(seen.host().name())
-                ? Optional.empty()
-                : Optional.of(
-                        new Decision.Refused(
-                                seen.host().name(),
-                                "the host still has etcd data, but the running etcd has no such member: an interrupted apply has removed it, or a restore left it out",
-                                "save its data if you may need it: kha.backup takes the name of a member as its last argument. Then let the host leave, which resets it: apply a definition that has it only in .leaving(..). After that, add it again"));
+        var name = seen.host().name();
+        if (!list.known() || list.members().containsValue(name)) {
+            return Optional.empty();
+        }
+        var what = "the host still has etcd data, but the running etcd has no such member";
+        // A member that the definition does not match may be this one, so no reset is advised yet.
+        return Optional.of(
+                list.forgotten(cluster).isEmpty()
+                        ? new Decision.Refused(
+                                name,
+                                what + ": an interrupted apply has removed it, or a restore left it out",
+                                "after a restore, save the host's data if you may need it: kha.backup takes the name of a member as its last argument. Then let the host leave, which resets it: apply a definition that has it only in .leaving(..). After that, add it again")
+                        : new Decision.Refused(
+                                name,
+                                what + ", and has members that are not in the definition: "
+                                        + String.join(", ", list.forgotten(cluster)),
+                                "if one of these is this host, give it its former name and address again. If not, "
+                                        + list.wayOut(
+                                                cluster, "add them to the definition, or name them in .leaving(..)")));
     }
 
     /** The restored data would lie under the mount point, and the next boot would bring the old data back. */

@@ -92,7 +92,7 @@ public final class EtcdFormed extends NamedStep {
                                 "an earlier apply began to add the host to an etcd, but no other host of the definition is a member of that etcd."
                                         + " An apply would found a second one",
                                 "the definition may be out of date: take the host out of it. If this is the cluster that you mean, add its other"
-                                        + " members to the definition; if those are lost, restore a backup. For a new, empty cluster, reset the host first"));
+                                        + " members to the definition; if those are lost, restore a backup. To use the host for a new cluster, first let it leave the old one; if that is gone, install the host anew"));
     }
 
     /**

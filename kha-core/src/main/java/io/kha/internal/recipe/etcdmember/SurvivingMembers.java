@@ -8,6 +8,7 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.render.PkiFiles;
 import io.kha.step.Fleet;
 import io.kha.transport.Read;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +62,9 @@ public final class SurvivingMembers {
         var cluster = fleet.cluster();
         var named = cluster.host(name);
         var logs = new LinkedHashMap<Host, EtcdLog>();
+        var others = ofAnotherEtcd(name, fleet);
         of(fleet).stream()
+                .filter(host -> !others.contains(host.name()))
                 .filter(host -> Ownership.isOurs(host, fleet)
                         && EtcdData.trouble(fleet.seen(host), fleet).isEmpty())
                 .forEach(host -> EtcdLog.of(fleet.seen(host), cluster).ifPresent(log -> logs.put(host, log)));
@@ -85,5 +88,17 @@ public final class SurvivingMembers {
                     + EtcdData.member(cluster).path() + " aside on " + newer + ", and take " + name);
         }
         return named;
+    }
+
+    /** The members of a running etcd that does not have the named one. The logs of two etcds cannot be compared. */
+    private static List<String> ofAnotherEtcd(String name, Fleet fleet) {
+        return EtcdMember.healthyAmong(fleet.cluster().etcdMembers(), fleet).stream()
+                .map(host -> EtcdMember.of(host, fleet)
+                        .membership(fleet.seen(host))
+                        .members()
+                        .values())
+                .filter(members -> !members.contains(name))
+                .flatMap(Collection::stream)
+                .toList();
     }
 }
