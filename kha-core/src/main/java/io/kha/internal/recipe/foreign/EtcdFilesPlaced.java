@@ -158,12 +158,17 @@ public final class EtcdFilesPlaced extends NamedStep implements Disruptive {
         }
         ops.addAll(needed(NEW, contents, seen, cluster));
         ops.add(EtcdAnswers.await("etcd accepts the definition's credentials", cluster, NEW));
+        // Asks all masters each time, or a saved plan that is half done would seem to rest on other answers.
+        var down = Apiservers.existing(fleet).stream()
+                .filter(master ->
+                        !fleet.seen(master).get(EtcdAnswers.read(cluster)).ok())
+                .toList();
         ops.addAll(Components.inTurn(
                 UNFINISHED,
                 Lists.with(writes, Components.of(cluster).restartApiserver(seen.host())),
                 seen,
                 fleet,
-                master -> !fleet.seen(master).get(EtcdAnswers.read(cluster)).ok()));
+                down::contains));
         tried.forEach(path -> ops.add(new Op.Remove(path)));
         return Decision.change(
                 writes.isEmpty() ? "an earlier run did not finish" : "the definition has other credentials", ops);

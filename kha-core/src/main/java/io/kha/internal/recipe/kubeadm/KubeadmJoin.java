@@ -75,7 +75,6 @@ public final class KubeadmJoin extends NamedStep {
     }
 
     private Decision decide(Seen seen, Fleet fleet, boolean checked) {
-        var cleaning = seen.file(DISCOVERY).exists() ? List.<Op>of(new Op.Remove(DISCOVERY)) : List.<Op>of();
         if (seen.file(run.mark()).size() > 0) {
             return SettingsKept.otherWay(seen, fleet.cluster());
         }
@@ -84,7 +83,7 @@ public final class KubeadmJoin extends NamedStep {
             if (other.isPresent()) {
                 return other.get();
             }
-            return Decision.of("the temporary credentials for joining are still on the host", cleaning);
+            return cleanUp(seen);
         }
         var refusal = run.roleChange(seen, fleet);
         if (refusal.isEmpty() && !run.succeeded(seen)) {
@@ -99,7 +98,13 @@ public final class KubeadmJoin extends NamedStep {
         }
         return Decision.change(
                 run.reason(seen, "the host has not joined"),
-                Release.of(fleet.cluster()).joins() ? ops(seen, fleet, cleaning) : before112(seen, fleet, checked));
+                Release.of(fleet.cluster()).joins() ? ops(seen, fleet) : before112(seen, fleet, checked));
+    }
+
+    /** What is left to do on a host that has joined. */
+    static Decision cleanUp(Seen seen) {
+        return Decision.of(
+                "the temporary credentials for joining are still on the host", NeededOps.removed(seen, DISCOVERY));
     }
 
     /** Every master is made by {@code kubeadm init} then, and a worker without kubeadm. */
@@ -120,7 +125,7 @@ public final class KubeadmJoin extends NamedStep {
         return ops;
     }
 
-    private List<Op> ops(Seen seen, Fleet fleet, List<Op> cleaning) {
+    private List<Op> ops(Seen seen, Fleet fleet) {
         var ops = new ArrayList<Op>();
         if (!run.succeeded(seen)) {
             ops.add(EndpointReached.await(fleet.cluster()));
@@ -131,7 +136,7 @@ public final class KubeadmJoin extends NamedStep {
                 fleet.cluster(),
                 Content.of(KubeadmDocuments.join(fleet.cluster(), seen.host(), DISCOVERY)),
                 List.of()));
-        ops.addAll(run.succeeded(seen) ? cleaning : List.of(new Op.Remove(DISCOVERY)));
+        ops.addAll(run.succeeded(seen) ? NeededOps.removed(seen, DISCOVERY) : List.of(new Op.Remove(DISCOVERY)));
         return ops;
     }
 

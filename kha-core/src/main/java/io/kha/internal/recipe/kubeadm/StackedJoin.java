@@ -28,7 +28,7 @@ public final class StackedJoin extends NamedStep implements MaintenanceStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         if (Roles.isMaster(seen)) {
-            return Decision.satisfied();
+            return KubeadmJoin.cleanUp(seen); // here, because a saved plan shows it for this step
         }
         return ControlPlane.allAnswer(fleet)
                 ? join.decide(seen, fleet)

@@ -16,10 +16,12 @@ final class RestoreLosses {
     private RestoreLosses() {}
 
     /** A member may have data although its folder is empty: in open files, or on a disk that is not mounted. */
-    private static boolean hasData(Seen seen, Fleet fleet) {
+    private static boolean hasData(Restore restore, Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
+        // Once all is stopped, the note may be that of a swap that has failed on a bare host.
+        var noted = seen.file(Notes.ETCD_FORMED).exists() && !restore.reached(Restore.Stage.STOPPED, seen);
         return seen.get(ResetLosses.data(cluster)).exists()
-                || seen.file(Notes.ETCD_FORMED).exists()
+                || noted
                 || (cluster.etcd().isStacked()
                         ? seen.get(StackedEtcd.MANIFEST).exists()
                                 && seen.unit(Names.KUBELET).isActive()
@@ -29,7 +31,7 @@ final class RestoreLosses {
     /** The loss of a member whose data a restore replaces; none on a bare host. */
     static List<Loss> of(String step, Restore restore, Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        if (!Restore.members(fleet).contains(seen.host()) || !RestoreLosses.hasData(seen, fleet)) {
+        if (!Restore.members(fleet).contains(seen.host()) || !hasData(restore, seen, fleet)) {
             return List.of();
         }
         var host = seen.host().name();
