@@ -37,8 +37,8 @@ class StoppedDockerTest {
         site.fleet.host("h1").stop("docker.service");
         var asUnit = cluster.with(c -> c.etcd(Etcd.external(Etcd::unit)));
 
-        for (var wanted : List.of(cluster, asUnit)) {
-            var errors = site.plan(wanted).errors().toString();
+        for (var plan : List.of(site.plan(cluster), site.plan(asUnit), site.with(kha -> kha.resetCluster(cluster)))) {
+            var errors = plan.errors().toString();
             assertTrue(errors.contains("run `systemctl start docker`"), errors);
         }
         site.fleet.host("h1").start("docker.service");

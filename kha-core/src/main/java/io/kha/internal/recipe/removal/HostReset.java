@@ -23,6 +23,7 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.network.DockerBridge;
 import io.kha.internal.recipe.runtime.DockerLogins;
 import io.kha.internal.recipe.runtime.RuntimeAccess;
+import io.kha.internal.recipe.runtime.StoppedDocker;
 import io.kha.internal.recipe.state.DefinedFiles;
 import io.kha.internal.recipe.state.ResetScope;
 import io.kha.internal.render.HostsFile;
@@ -63,6 +64,7 @@ public record HostReset(String id, String title) implements MaintenanceStep, Des
                 EtcdData.reads(scope.cluster()),
                 RuntimeAccess.none(scope.cluster()).reads(),
                 new DockerLogins(scope.cluster()).reads(),
+                StoppedDocker.reads(scope.cluster()),
                 ExistingEtcdLimits.resetReads(scope.cluster()),
                 ResetLosses.reads(scope.cluster()));
     }
@@ -89,9 +91,9 @@ public record HostReset(String id, String title) implements MaintenanceStep, Des
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        var member = ExistingEtcdLimits.resetRefusal(seen, cluster);
-        if (member.isPresent()) {
-            return member.get();
+        var obstacle = StoppedDocker.refusal(seen, cluster).or(() -> ExistingEtcdLimits.resetRefusal(seen, cluster));
+        if (obstacle.isPresent()) {
+            return obstacle.get();
         }
         for (var certificate : membership(seen.host(), cluster)) {
             // Only what is read here binds a saved plan. A broken certificate must not stop the reset.

@@ -1,8 +1,8 @@
 package io.kha.internal.recipe.runtime;
 
 import io.kha.Cluster;
+import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
-import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.NginxConfig;
 import io.kha.step.Decision;
@@ -12,30 +12,42 @@ import io.kha.transport.Read;
 import java.util.List;
 import java.util.Optional;
 
-/** A Docker that is off cannot be asked for its containers. So kha starts it only on hosts where it has made none. */
-final class StoppedDocker {
+/** A Docker that is off cannot be asked for its containers. So kha starts it, or resets its host, only where it has made none. */
+public final class StoppedDocker {
+    /** Stays when Docker's package is removed, so the containers come back with the package. */
+    private static final Read.File CONTAINERS = Read.file("/var/lib/docker/containers");
+
     private StoppedDocker() {}
 
-    static List<Read<?>> reads(Cluster cluster) {
-        return List.of(
-                Read.file(NginxConfig.PATH),
-                Read.file(NginxConfig.UNIT_PATH),
-                EtcdData.member(cluster),
-                Read.file(Notes.ETCD_FORMED),
-                Read.file(EtcdUnit.PATH));
+    public static List<Read<?>> reads(Cluster cluster) {
+        return cluster.runtime().engine() != Engine.DOCKER
+                ? List.of()
+                : List.of(
+                        new Read.Unit(cluster.runtime().unit()),
+                        CONTAINERS,
+                        Read.file(NginxConfig.PATH),
+                        Read.file(NginxConfig.UNIT_PATH),
+                        data(cluster),
+                        Read.file(Notes.ETCD_FORMED),
+                        Read.file(EtcdUnit.PATH));
     }
 
-    static Optional<Decision> refusal(Seen seen, Cluster cluster) {
+    public static Optional<Decision> refusal(Seen seen, Cluster cluster) {
         if (cluster.runtime().engine() != Engine.DOCKER) {
             return Optional.empty();
         }
         var unit = seen.unit(cluster.runtime().unit());
-        return unit.exists() && !unit.isActive() && (hasNginx(seen) || hasEtcd(seen, cluster))
-                ? Optional.of(Decision.refused(
-                        seen.host().name(),
-                        "Docker does not run, so kha cannot see the containers that it has made there",
-                        "run `systemctl start docker` on the host, then plan again"))
-                : Optional.empty();
+        var kept = unit.exists() || seen.get(CONTAINERS).exists();
+        if (unit.isActive() || !kept || !(hasNginx(seen) || hasEtcd(seen, cluster))) {
+            return Optional.empty();
+        }
+        var first = !unit.exists()
+                ? "install Docker again, "
+                : NeededOps.masked(unit) ? "run `systemctl unmask docker`, " : "";
+        return Optional.of(Decision.refused(
+                seen.host().name(),
+                "Docker does not run, so kha cannot see the containers that it has made there",
+                first + "run `systemctl start docker` on the host, then plan again"));
     }
 
     private static boolean hasNginx(Seen seen) {
@@ -46,8 +58,12 @@ final class StoppedDocker {
     private static boolean hasEtcd(Seen seen, Cluster cluster) {
         return !cluster.etcd().isStacked()
                 && cluster.etcdMembers().contains(seen.host())
-                && (EtcdData.exists(seen, cluster)
+                && (seen.get(data(cluster)).exists()
                         || seen.file(Notes.ETCD_FORMED).exists())
                 && !seen.file(EtcdUnit.PATH).exists();
+    }
+
+    private static Read.File data(Cluster cluster) {
+        return Read.file(cluster.etcd().dataDir() + "/member");
     }
 }
