@@ -11,6 +11,10 @@ import org.jspecify.annotations.Nullable;
 final class EtcdCluster {
     final long id;
     final Map<Long, EtcdMember> members = new LinkedHashMap<>();
+
+    /** Former members, whose logs are still on their disks. */
+    final Map<Long, EtcdMember> removed = new LinkedHashMap<>();
+
     final ApiObjects objects = new ApiObjects(this::isFull);
 
     /** The alarms that members have raised, by their IDs: {@code NOSPACE} or {@code CORRUPT}. They last until they are disarmed. */

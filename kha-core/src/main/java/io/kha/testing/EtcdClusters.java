@@ -73,7 +73,10 @@ final class EtcdClusters {
     Optional<Long> logEnd(SimulatedHost host, String member) {
         var ids = host.text(member + "/snap/db").strip();
         return onDisk(host, member)
-                .map(cluster -> cluster.members.get(Long.parseUnsignedLong(ids.substring(ids.indexOf(' ') + 1), 16)))
+                .map(cluster -> {
+                    long id = Long.parseUnsignedLong(ids.substring(ids.indexOf(' ') + 1), 16);
+                    return (cluster.members.containsKey(id) ? cluster.members : cluster.removed).get(id);
+                })
                 .map(found -> found.logEnd);
     }
 

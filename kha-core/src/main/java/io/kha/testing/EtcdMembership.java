@@ -68,6 +68,7 @@ final class EtcdMembership {
             return Program.failed(1, "Error: etcdserver: re-configuration failed due to not enough started members");
         }
         cluster.members.remove(member.id);
+        cluster.removed.put(member.id, member);
         return Program.ok("Member " + Long.toHexString(member.id) + " removed\n");
     }
 

@@ -21,7 +21,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -337,9 +336,10 @@ class IdentityTest {
         assertHas(
                 "or a restore left it out: after a restore, save",
                 site.plan(all).errors());
-        var restored = site.served("h1").orElseThrow();
-        IntStream.range(0, 100).forEach(i -> Site.create(restored, "later-" + i)); // so h1 has the longer log
-        site.with(kha -> kha.backup(all, site.newFile(), "h2"));
+        site.with(kha -> kha.backup(all, site.newFile(), "h2")); // although h1 has the longer log
+        isRefused(
+                "take the surviving member h1",
+                kha -> kha.backup(Site.cluster(1, "h1 h2 h5", "h4"), site.newFile(), "h5"));
 
         // Members that do not run tell nothing until the apply has started them.
         site.fleet.host("h1").stop("kha-etcd.service");

@@ -80,10 +80,14 @@ class MissingDataTest {
         var removed = site.plan(cluster).errors();
         assertEquals(List.of("h2", "h3"), removed.stream().map(Problem::where).toList(), removed::toString);
         assertTrue(removed.get(0).remedy().contains("Then let the host leave"), removed::toString);
+        Site.create(site.served("h1").orElseThrow(), "later");
+        var stale = assertThrows(KhaException.class, () -> site.with(kha -> kha.backup(cluster, site.newFile(), "h3")));
+        assertTrue(stale.getMessage().contains("h1 has newer data"), stale::getMessage);
+
         site.apply(shrunk);
         site.apply(cluster);
         assertEquals("[]", site.findings(cluster));
-        assertEquals(Set.of("orders"), Site.names(site.served("h3").orElseThrow()));
+        assertEquals(Set.of("later", "orders"), Site.names(site.served("h3").orElseThrow()));
     }
 
     @Test

@@ -79,7 +79,7 @@ public record EtcdDataChecked(boolean restoring) implements MaintenanceStep {
                                 name,
                                 what + ", and has members that are not in the definition: "
                                         + String.join(", ", list.forgotten(cluster)),
-                                "if one of these is this host, give it its former name and address again. If not, "
+                                "if an apply was interrupted, apply its definition again. If one of these members is this host, give it its former name and address again. Otherwise, "
                                         + list.wayOut(
                                                 cluster, "add them to the definition, or name them in .leaving(..)")));
     }

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.internal.recipe.base.Expiry;
+import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.render.PkiFiles;
 import io.kha.step.Fleet;
@@ -57,19 +58,21 @@ public final class SurvivingMembers {
         return "kha.backup(cluster, backup, \"" + survivor.name() + "\")";
     }
 
-    /** The member of that name, if it has this cluster's data and no other member that answers has newer data. */
+    /** The member of that name, if it has this cluster's data and no other member of its etcd that answers has newer data. */
     public static Host newest(String name, Fleet fleet) {
         var cluster = fleet.cluster();
         var named = cluster.host(name);
         var logs = new LinkedHashMap<Host, EtcdLog>();
-        var others = ofAnotherEtcd(name, fleet);
         of(fleet).stream()
-                .filter(host -> !others.contains(host.name()))
                 .filter(host -> Ownership.isOurs(host, fleet)
                         && EtcdData.trouble(fleet.seen(host), fleet).isEmpty())
                 .forEach(host -> EtcdLog.of(fleet.seen(host), cluster).ifPresent(log -> logs.put(host, log)));
-        var best = logs.entrySet().stream().max(Map.Entry.comparingByValue(EtcdLog.NEWER));
         var own = logs.get(named);
+        if (own != null) {
+            var others = restoredWithout(named, fleet);
+            logs.keySet().removeIf(host -> others.contains(host.name()));
+        }
+        var best = logs.entrySet().stream().max(Map.Entry.comparingByValue(EtcdLog.NEWER));
         if (own == null || best.isEmpty()) {
             throw new KhaException("no backup was made, because " + name
                     + (fleet.answers(named)
@@ -90,14 +93,18 @@ public final class SurvivingMembers {
         return named;
     }
 
-    /** The members of a running etcd that does not have the named one. The logs of two etcds cannot be compared. */
-    private static List<String> ofAnotherEtcd(String name, Fleet fleet) {
+    /** The members of a running etcd that a restore has made without this host. The logs of two etcds cannot be compared. */
+    private static List<String> restoredWithout(Host named, Fleet fleet) {
+        var own = fleet.seen(named).text(Notes.RESTORE);
         return EtcdMember.healthyAmong(fleet.cluster().etcdMembers(), fleet).stream()
-                .map(host -> EtcdMember.of(host, fleet)
-                        .membership(fleet.seen(host))
+                .map(fleet::seen)
+                .filter(member -> !member.text(Notes.RESTORE).isEmpty()
+                        && !member.text(Notes.RESTORE).equals(own))
+                .map(member -> EtcdMember.of(member.host(), fleet)
+                        .membership(member)
                         .members()
                         .values())
-                .filter(members -> !members.contains(name))
+                .filter(members -> !members.contains(named.name()))
                 .flatMap(Collection::stream)
                 .toList();
     }
