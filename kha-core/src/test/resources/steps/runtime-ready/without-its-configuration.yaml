@@ -6,6 +6,7 @@ given:
 expect:
   change: the runtime has no configuration
   ops:
+    - "systemd: stop containerd.service"
     - write /etc/containerd/config.toml 0644
     - "systemd: enable containerd.service"
-    - "systemd: restart containerd.service"
+    - "systemd: start containerd.service"

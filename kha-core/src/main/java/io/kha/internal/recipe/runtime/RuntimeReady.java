@@ -213,6 +213,9 @@ public final class RuntimeReady extends NamedStep {
         }
         var ops = new ArrayList<Op>();
         if (unconfigured) {
+            if (unit.isActive()) { // first: after an interruption, nothing would show that it has not read the file
+                ops.add(new Op.Unit(runtime.unit(), Op.Unit.Action.STOP));
+            }
             var archived = fleet.inventory().archives().stream().flatMap(archive -> archive.images().stream());
             var text = ContainerdConfig.text(usesSystemdDriver(fleet), fleet.cluster(), archived);
             ops.add(NeededOps.written(ContainerdConfig.PATH, "0644", Content.of(text)));
@@ -236,8 +239,7 @@ public final class RuntimeReady extends NamedStep {
         }
         ops.addAll(NeededOps.unmasked(seen, runtime.unit()));
         ops.add(new Op.Unit(runtime.unit(), Op.Unit.Action.ENABLE));
-        ops.add(new Op.Unit(
-                runtime.unit(), unit.exists() && unconfigured ? Op.Unit.Action.RESTART : Op.Unit.Action.START));
+        ops.add(new Op.Unit(runtime.unit(), Op.Unit.Action.START));
         return Decision.change(
                 !unit.exists()
                         ? "the runtime is not installed"
