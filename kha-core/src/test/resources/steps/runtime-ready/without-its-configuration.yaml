@@ -6,7 +6,8 @@ given:
 expect:
   change: the runtime has no configuration
   ops:
-    - "systemd: stop containerd.service"
+    - write /var/lib/kha/unfinished-runtime-restart 0644
     - write /etc/containerd/config.toml 0644
     - "systemd: enable containerd.service"
-    - "systemd: start containerd.service"
+    - "systemd: restart containerd.service"
+    - remove /var/lib/kha/unfinished-runtime-restart

@@ -7,6 +7,7 @@ import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.OsRelease;
+import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.ContainerdConfig;
@@ -40,6 +41,9 @@ public final class RuntimeReady extends NamedStep {
     /** The package of the program docker, on distributions where docker.io does not contain it. */
     private static final Read.Package CLIENT = new Read.Package("docker-cli");
 
+    /** Nothing else shows that a running containerd has not read its first configuration. */
+    private static final Unfinished RESTART = new Unfinished("runtime-restart");
+
     private static final Pattern DRIVER = Pattern.compile("(?m)^\\s*SystemdCgroup\\s*=\\s*(true|false)\\b");
 
     public RuntimeReady() {
@@ -53,7 +57,7 @@ public final class RuntimeReady extends NamedStep {
         reads.add(Roles.KUBELET);
         reads.addAll(OsRelease.READS);
         Distribution.reads(needed(scope.cluster()).stream()).forEach(reads::add);
-        reads.add(HostFiles.READ);
+        reads.addAll(List.of(HostFiles.READ, RESTART.read()));
         reads.addAll(
                 scope.cluster().runtime().engine() == Engine.DOCKER
                         ? Lists.concat(
@@ -207,15 +211,14 @@ public final class RuntimeReady extends NamedStep {
             return refusal.get();
         }
         var unconfigured = hasNoConfiguration(seen, fleet.cluster());
+        var restart =
+                unconfigured && unit.isActive() || seen.get(RESTART.read()).exists();
         var packages = packages(seen, fleet.cluster());
-        if (packages.isEmpty() && unit.isActive() && unit.enabled().equals("enabled") && !unconfigured) {
+        if (packages.isEmpty() && unit.isActive() && unit.enabled().equals("enabled") && !unconfigured && !restart) {
             return Decision.satisfied();
         }
         var ops = new ArrayList<Op>();
         if (unconfigured) {
-            if (unit.isActive()) { // first: after an interruption, nothing would show that it has not read the file
-                ops.add(new Op.Unit(runtime.unit(), Op.Unit.Action.STOP));
-            }
             var archived = fleet.inventory().archives().stream().flatMap(archive -> archive.images().stream());
             var text = ContainerdConfig.text(usesSystemdDriver(fleet), fleet.cluster(), archived);
             ops.add(NeededOps.written(ContainerdConfig.PATH, "0644", Content.of(text)));
@@ -239,15 +242,14 @@ public final class RuntimeReady extends NamedStep {
         }
         ops.addAll(NeededOps.unmasked(seen, runtime.unit()));
         ops.add(new Op.Unit(runtime.unit(), Op.Unit.Action.ENABLE));
-        ops.add(new Op.Unit(runtime.unit(), Op.Unit.Action.START));
+        ops.add(new Op.Unit(runtime.unit(), restart ? Op.Unit.Action.RESTART : Op.Unit.Action.START));
+        var reason = unconfigured
+                ? "the runtime has no configuration"
+                : restart ? "an earlier run did not finish" : "the runtime does not run, or does not start at boot";
         return Decision.change(
                 !unit.exists()
                         ? "the runtime is not installed"
-                        : !packages.isEmpty()
-                                ? "missing: " + String.join(", ", packages)
-                                : unconfigured
-                                        ? "the runtime has no configuration"
-                                        : "the runtime does not run, or does not start at boot",
-                ops);
+                        : !packages.isEmpty() ? "missing: " + String.join(", ", packages) : reason,
+                restart ? RESTART.around(seen, ops) : ops);
     }
 }
