@@ -46,4 +46,20 @@ class StoppedDockerTest {
         assertFalse(site.fleet.host("h1").container("kha-etcd").exists());
         assertEquals("[]", site.findings(asUnit));
     }
+
+    @Test
+    void aMemberWhoseDockerIsBrokenLeavesWhileItIsOff(@TempDir Path folder) {
+        var site = new Site(folder);
+        var base = Site.cluster(1, "h1", "").with(c -> c.kubernetes("1.20.2").runtime(ContainerRuntime.docker()));
+        site.apply(base.with(c -> c.etcd(Etcd.external().members(Site.hosts(Site.words("h2 h3 h4"))))));
+        var replaced = base.with(c -> c.etcd(Etcd.external().members(Site.hosts(Site.words("h2 h3 h5"))))
+                .leaving(Site.hosts(List.of("h4"))));
+        site.fleet.host("h4").stop("docker.service");
+
+        var errors = site.plan(replaced).errors().toString();
+        assertTrue(errors.contains("h4: Docker does not run") && errors.contains("switch the host off"), errors);
+        site.fleet.crash(site.fleet.host("h4"));
+        site.apply(replaced);
+        assertEquals("[]", site.findings(replaced));
+    }
 }

@@ -44,10 +44,12 @@ public final class StoppedDocker {
         var first = !unit.exists()
                 ? "install Docker again, "
                 : NeededOps.masked(unit) ? "run `systemctl unmask docker`, " : "";
-        return Optional.of(Decision.refused(
-                seen.host().name(),
-                "Docker does not run, so kha cannot see the containers that it has made there",
-                first + "run `systemctl start docker` on the host, then plan again"));
+        return Optional.of(
+                Decision.refused(
+                        seen.host().name(),
+                        "Docker does not run, so kha cannot see the containers that it has made there",
+                        first
+                                + "run `systemctl start docker` on the host, then plan again. If Docker cannot be mended, switch the host off and name it in .leaving(..), or as absent for resetCluster"));
     }
 
     private static boolean hasNginx(Seen seen) {
@@ -56,10 +58,11 @@ public final class StoppedDocker {
     }
 
     private static boolean hasEtcd(Seen seen, Cluster cluster) {
-        return !cluster.etcd().isStacked()
-                && cluster.etcdMembers().contains(seen.host())
-                && (seen.get(data(cluster)).exists()
-                        || seen.file(Notes.ETCD_FORMED).exists())
+        var member = seen.file(Notes.ETCD_FORMED).exists()
+                || cluster.etcdMembers().contains(seen.host())
+                        && seen.get(data(cluster)).exists();
+        return member
+                && !cluster.etcd().isStacked()
                 && !seen.file(EtcdUnit.PATH).exists();
     }
 
