@@ -496,8 +496,7 @@ public final class Kha implements AutoCloseable {
      * @param survivor the name of a member that has its data
      * @return the size of the snapshot in bytes, without compression
      * @throws IllegalArgumentException if etcd has no member of that name in the definition
-     * @throws KhaException if another member that answers has newer data; the message names it. Members that run an etcd which was restored
-     *     without this one do not count
+     * @throws KhaException if another member of the same etcd answers and has newer data; the message names it
      */
     public synchronized long backup(Cluster cluster, Backup backup, String survivor) {
         var resolved = resources.resolved(cluster);

@@ -96,7 +96,9 @@ final class Snapshots {
                 .world()
                 .etcd
                 .logEnd(host, member)
-                .map(index -> Program.ok("2 " + index + " 2 " + index + " 0 0 0.wal\n"))
+                .map(index -> Program.ok("2 " + index + " 2 " + index + " 0 0 0.wal\n"
+                        + Long.toUnsignedString(
+                                host.fleet().world().etcd.onDisk(host, member).orElseThrow().id) + "\n"))
                 .orElseGet(() -> Program.failed(2, "cd: can't cd to " + member + "/wal"));
     }
 

@@ -67,6 +67,18 @@ class SnapshotRunTest {
     }
 
     @Test
+    void everyMembersLogTellsItsEtcd() throws IOException {
+        assertEquals("same\nsame\nsame\n", run("snapshot-replay", "", """
+            id=$(etcdctl --endpoints=127.0.0.1:2371 endpoint status -w fields | sed -n 's/^"ClusterID" : //p')
+            for i in 1 2 3; do
+              until [ -d m$i/member/wal ]; do sleep 0.1; done
+              told=$(sh etcd-log m$i/member | sed -n 2p)
+              if [[ -n $id && ${told%?????} = "${id%?????}" ]]; then echo same; else echo "$told is not $id"; fi
+            done
+            """));
+    }
+
+    @Test
     void aKeptSnapshotIsCheckedBeforeOldOnesGo() throws IOException {
         var damaging = "etcdctl() { command etcdctl \"$@\" || return; [ ! -e " + folder
                 + "/damage ] || [ \"$2\" != snapshot ] || printf x | dd \"of=$4\" conv=notrunc status=none; }";

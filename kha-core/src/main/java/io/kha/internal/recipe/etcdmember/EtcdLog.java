@@ -13,15 +13,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Where a member's write-ahead log ends. By Raft's rule, the log with the higher term is newer, and within a term the longer one. */
-public record EtcdLog(long term, long index) {
+/**
+ * Where a member's write-ahead log ends. By Raft's rule, the log with the higher term is newer, and within a term the longer one.
+ *
+ * @param etcd tells etcds apart, such as those before and after a restore; their logs cannot be compared
+ */
+public record EtcdLog(long term, long index, String etcd) {
     static final Comparator<EtcdLog> NEWER =
             Comparator.comparingLong(EtcdLog::term).thenComparingLong(EtcdLog::index);
 
     /** The command that tells; a member's folder follows. */
     public static final List<String> COMMAND = List.of("sh", "-c", Templates.text("etcd-log"), "etcd-log");
 
-    private static final Pattern END = Pattern.compile("^(\\d{1,18}) (\\d{1,18}) ");
+    private static final Pattern END = Pattern.compile("^(\\d{1,18}) (\\d{1,18}) .*\n(\\d+)");
 
     static Read.Command read(Cluster cluster) {
         var argv = Lists.with(COMMAND, cluster.etcd().dataDir() + "/member");
@@ -37,6 +41,6 @@ public record EtcdLog(long term, long index) {
         return END.matcher(answer.out())
                 .results()
                 .findFirst()
-                .map(end -> new EtcdLog(Long.parseLong(end.group(1)), Long.parseLong(end.group(2))));
+                .map(end -> new EtcdLog(Long.parseLong(end.group(1)), Long.parseLong(end.group(2)), end.group(3)));
     }
 }

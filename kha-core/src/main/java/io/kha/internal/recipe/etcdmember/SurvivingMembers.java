@@ -4,12 +4,10 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.internal.recipe.base.Expiry;
-import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.render.PkiFiles;
 import io.kha.step.Fleet;
 import io.kha.transport.Read;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,8 +67,7 @@ public final class SurvivingMembers {
                 .forEach(host -> EtcdLog.of(fleet.seen(host), cluster).ifPresent(log -> logs.put(host, log)));
         var own = logs.get(named);
         if (own != null) {
-            var others = restoredWithout(named, fleet);
-            logs.keySet().removeIf(host -> others.contains(host.name()));
+            logs.values().removeIf(log -> !log.etcd().equals(own.etcd()));
         }
         var best = logs.entrySet().stream().max(Map.Entry.comparingByValue(EtcdLog.NEWER));
         if (own == null || best.isEmpty()) {
@@ -91,21 +88,5 @@ public final class SurvivingMembers {
                     + EtcdData.member(cluster).path() + " aside on " + newer + ", and take " + name);
         }
         return named;
-    }
-
-    /** The members of a running etcd that a restore has made without this host. The logs of two etcds cannot be compared. */
-    private static List<String> restoredWithout(Host named, Fleet fleet) {
-        var own = fleet.seen(named).text(Notes.RESTORE);
-        return EtcdMember.healthyAmong(fleet.cluster().etcdMembers(), fleet).stream()
-                .map(fleet::seen)
-                .filter(member -> !member.text(Notes.RESTORE).isEmpty()
-                        && !member.text(Notes.RESTORE).equals(own))
-                .map(member -> EtcdMember.of(member.host(), fleet)
-                        .membership(member)
-                        .members()
-                        .values())
-                .filter(members -> !members.contains(named.name()))
-                .flatMap(Collection::stream)
-                .toList();
     }
 }
