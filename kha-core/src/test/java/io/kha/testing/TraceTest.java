@@ -52,7 +52,8 @@ class TraceTest {
     }
 
     private static String unordered() {
-        var set = Set.copyOf(IntStream.range(0, 1000).boxed().toList());
+        // The set's table has twice as many places. In a half-empty one, many machines would begin at the same element.
+        var set = Set.copyOf(IntStream.range(0, 1000).mapToObj(i -> 2 * i).toList());
         return set.stream().limit(3).toList().toString();
     }
 
