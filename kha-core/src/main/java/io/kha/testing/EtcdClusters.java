@@ -70,13 +70,10 @@ final class EtcdClusters {
     }
 
     /** The index of the last entry in that member's log. */
-    Optional<Long> logEnd(SimulatedHost host, String member) {
+    Optional<Long> logEnd(EtcdCluster cluster, SimulatedHost host, String member) {
         var ids = host.text(member + "/snap/db").strip();
-        return onDisk(host, member)
-                .map(cluster -> {
-                    long id = Long.parseUnsignedLong(ids.substring(ids.indexOf(' ') + 1), 16);
-                    return (cluster.members.containsKey(id) ? cluster.members : cluster.removed).get(id);
-                })
+        long id = Long.parseUnsignedLong(ids.substring(ids.indexOf(' ') + 1), 16);
+        return Optional.ofNullable(cluster.members.getOrDefault(id, cluster.removed.get(id)))
                 .map(found -> found.logEnd);
     }
 

@@ -92,13 +92,11 @@ final class Snapshots {
 
     /** {@code sh -c .. etcd-log MEMBER}. */
     static CommandAnswer log(SimulatedHost host, String member) {
-        return host.fleet()
-                .world()
-                .etcd
-                .logEnd(host, member)
-                .map(index -> Program.ok("2 " + index + " 2 " + index + " 0 0 0.wal\n"
-                        + Long.toUnsignedString(
-                                host.fleet().world().etcd.onDisk(host, member).orElseThrow().id) + "\n"))
+        var etcd = host.fleet().world().etcd;
+        return etcd.onDisk(host, member)
+                .flatMap(cluster -> etcd.logEnd(cluster, host, member)
+                        .map(index -> Program.ok("2 " + index + " 2 " + index + " 0 0 0.wal\n"
+                                + Long.toUnsignedString(cluster.id) + "\n")))
                 .orElseGet(() -> Program.failed(2, "cd: can't cd to " + member + "/wal"));
     }
 

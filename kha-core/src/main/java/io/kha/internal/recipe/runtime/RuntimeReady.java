@@ -60,10 +60,9 @@ public final class RuntimeReady extends NamedStep {
         reads.addAll(List.of(HostFiles.READ, RESTART.read()));
         reads.addAll(
                 scope.cluster().runtime().engine() == Engine.DOCKER
-                        ? Lists.concat(
-                                List.of(RuntimeCheck.DOCKER_OLDEST, Read.text(OLD_CLIENTS), CLIENT),
-                                StoppedDocker.reads(scope.cluster()))
+                        ? List.of(RuntimeCheck.DOCKER_OLDEST, Read.text(OLD_CLIENTS), CLIENT)
                         : List.of(Read.text(ContainerdConfig.PATH)));
+        reads.addAll(StoppedDocker.reads(scope.cluster()));
         return reads;
     }
 
@@ -243,13 +242,19 @@ public final class RuntimeReady extends NamedStep {
         ops.addAll(NeededOps.unmasked(seen, runtime.unit()));
         ops.add(new Op.Unit(runtime.unit(), Op.Unit.Action.ENABLE));
         ops.add(new Op.Unit(runtime.unit(), restart ? Op.Unit.Action.RESTART : Op.Unit.Action.START));
-        var reason = unconfigured
-                ? "the runtime has no configuration"
-                : restart ? "an earlier run did not finish" : "the runtime does not run, or does not start at boot";
-        return Decision.change(
-                !unit.exists()
-                        ? "the runtime is not installed"
-                        : !packages.isEmpty() ? "missing: " + String.join(", ", packages) : reason,
-                restart ? RESTART.around(seen, ops) : ops);
+        return Decision.change(reason(seen, fleet.cluster(), packages), restart ? RESTART.around(seen, ops) : ops);
+    }
+
+    private static String reason(Seen seen, Cluster cluster, Set<String> packages) {
+        if (!seen.unit(cluster.runtime().unit()).exists()) {
+            return "the runtime is not installed";
+        }
+        if (!packages.isEmpty()) {
+            return "missing: " + String.join(", ", packages);
+        }
+        if (hasNoConfiguration(seen, cluster)) {
+            return "the runtime has no configuration";
+        }
+        return RESTART.or(seen, Optional.empty()).orElse("the runtime does not run, or does not start at boot");
     }
 }
