@@ -151,7 +151,8 @@ class ArchitectureTest {
                         "io.kha.internal.engine..",
                         "io.kha.internal.inventory..",
                         "io.kha.internal.operations..",
-                        "io.kha.testing..")
+                        "io.kha.internal.simulation..",
+"io.kha.testing..")
                 .orShould()
                 .dependOnClassesThat()
                 .haveNameMatching("java\\.nio\\.file\\.Files|java\\.io\\.File.*|java\\.time\\.Clock")

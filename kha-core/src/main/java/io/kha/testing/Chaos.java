@@ -1,5 +1,6 @@
 package io.kha.testing;
 
+import io.kha.internal.simulation.faults.Faults;
 import io.kha.transport.Op;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -62,8 +63,7 @@ public final class Chaos {
             if (kind == null) {
                 return point.kind() != Point.Kind.PHASE;
             }
-            return kind.strikes(point.kind())
-                    && (point.op() == null || kind.strikes(point.op()))
+            return Faults.fits(kind, point)
                     && !(this == UNDONE
                             && point.op() instanceof Op.WriteFile w
                             && KEY.matcher(w.path()).matches());
@@ -184,7 +184,7 @@ public final class Chaos {
                 fleet.cut(host);
                 after(host + " is back", () -> fleet.heal(host));
             }
-            case DELAY -> fleet.elapse(Duration.ofSeconds(1 + random.nextInt(1200)));
+            case DELAY -> fleet.parts().elapse(Duration.ofSeconds(1 + random.nextInt(1200)));
             case CLOCK -> {
                 host.skew(Duration.ofMinutes(random.nextInt(-600, 600)));
                 after(host + " has the right time", () -> host.skew(Duration.ZERO));
@@ -207,7 +207,7 @@ public final class Chaos {
         if (comes != null) {
             came = true;
             there = true;
-            fleet.traffic().aside(comes);
+            fleet.parts().traffic.aside(comes);
             there = false;
         }
     }

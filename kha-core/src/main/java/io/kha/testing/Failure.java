@@ -40,37 +40,7 @@ public record Failure(Kind kind, int exit, String err) {
         /** The host does the whole batch, but no answer comes back in time, by the fleet's clock. */
         HALF_OPEN,
         /** The host answers, but none of the reads is among the answers. */
-        UNANSWERED;
-
-        /** Whether it can happen at such a point: what names an operation only at one, {@link #UNANSWERED} only at reads. */
-        boolean strikes(Point.Kind point) {
-            return switch (this) {
-                case LOST_BEFORE, TIMEOUT -> point != Point.Kind.PHASE;
-                case CRASH_BEFORE -> true;
-                case EXIT -> point == Point.Kind.OP || point == Point.Kind.PHASE;
-                case UNANSWERED -> point == Point.Kind.READS;
-                default -> point == Point.Kind.OP;
-            };
-        }
-
-        /** Whether it can happen to such an operation: a command and a wait tell what they saw, so they are not {@link #UNDONE}. */
-        boolean strikes(Op op) {
-            return this != UNDONE
-                    || !(op instanceof Op.Exec || op instanceof Op.Await || op instanceof Op.AwaitCondition);
-        }
-    }
-
-    /** Whether the operation happens all the same. */
-    boolean happens() {
-        return switch (kind) {
-            case LOST_AFTER, LOST_RUNNING_ON, LOST_LATE, HALF_OPEN, CRASH_AFTER -> true;
-            default -> false;
-        };
-    }
-
-    /** Whether nobody answers in time. */
-    boolean silent() {
-        return kind == Kind.TIMEOUT || kind == Kind.HALF_OPEN;
+        UNANSWERED
     }
 
     /** The operation does nothing and ends with a status. */

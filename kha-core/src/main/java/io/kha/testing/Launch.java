@@ -1,5 +1,6 @@
 package io.kha.testing;
 
+import io.kha.internal.simulation.base.Flags;
 import java.util.List;
 import java.util.Map;
 

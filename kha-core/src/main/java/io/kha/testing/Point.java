@@ -14,14 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Point(String host, Kind kind, @Nullable Op op, int index, String phase) {
 
-    Point(String host, Kind kind) {
-        this(host, kind, null, 0, "");
-    }
-
-    Point(String host, Op op, int index) {
-        this(host, Kind.OP, op, index, "");
-    }
-
     /** The operation, read or request that is about to happen. */
     public enum Kind {
         CONNECT,

@@ -1,5 +1,18 @@
 package io.kha.testing;
 
+import io.kha.internal.simulation.kubernetes.ApiServers;
+import io.kha.internal.simulation.scripts.ClusterPrograms;
+import io.kha.internal.simulation.host.Defaults;
+import io.kha.internal.simulation.etcd.EtcdClusters;
+import io.kha.internal.simulation.faults.Faults;
+import io.kha.internal.simulation.host.Files;
+import io.kha.internal.simulation.host.FleetParts;
+import io.kha.internal.simulation.kubernetes.Kubelet;
+import io.kha.internal.simulation.base.MadeUpAddresses;
+import io.kha.internal.simulation.transport.SimulatedApi;
+import io.kha.internal.simulation.transport.SimulatedConnection;
+import io.kha.internal.simulation.scripts.SnapshotTimers;
+import io.kha.internal.simulation.kubernetes.Vips;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Vip;
@@ -31,37 +44,22 @@ import java.util.stream.Stream;
  * clock: the same calls give the same {@link #log()}. Unknown programs throw IllegalStateException; add them first. Thread-safe.
  */
 public final class SimulatedFleet implements Transport {
-    private static final Instant START = Instant.parse("2026-01-15T08:00:00Z");
-
-    final Map<String, SimulatedHost> hosts = new LinkedHashMap<>();
-
-    private final Object lock = new Object();
     private final Map<String, SimulatedHost> addresses = new HashMap<>(); // also by DNS name
-    private final FleetPrograms programs = new FleetPrograms();
-    private final Repository repository = new Repository();
-    private final VirtualClock clock = new VirtualClock(START);
-    private final Faults faults = new Faults();
-    private final Changes changes = new Changes();
-    private final Traffic traffic = new Traffic();
-    private final CheapKeys keys = new CheapKeys();
-    private final ClientCertificates clients = new ClientCertificates(keys, clock);
-    private final World world;
-    private final String networkInterface;
-    private final Set<SimulatedConnection> open = new LinkedHashSet<>();
-    private Observer observer = Observer.NONE;
-    private Flaws flaws = Flaws.NONE;
+    private final FleetParts parts; // FleetParts.of reads it by its name
 
     private SimulatedFleet(List<Host> hosts, Iterator<String> free, String networkInterface) {
-        this.networkInterface = networkInterface;
+        this.parts = new FleetParts(this, networkInterface, Killed::new);
         var written = new HashMap<String, Files.Node>();
         for (var host : hosts) {
             var address = Ip.isDnsName(host.address()) ? free.next() : host.address();
-            var simulated = new SimulatedHost(this, host, address, repository, changes, written);
-            this.hosts.put(host.name(), simulated);
+            var simulated = new SimulatedHost(this, host, address, parts, written);
+            parts.named.put(host.name(), simulated);
             addresses.putIfAbsent(host.address(), simulated);
             addresses.putIfAbsent(simulated.address(), simulated);
         }
-        world = new World(this, changes);
+        var etcd = new EtcdClusters(this, parts.changes);
+        var vips = new Vips(this);
+        parts.services.addAll(List.of(etcd, vips, new ApiServers(this, etcd, vips, parts.changes)));
         Defaults.register(this);
         ClusterPrograms.register(this);
     }
@@ -92,16 +90,16 @@ public final class SimulatedFleet implements Transport {
      * @throws NoSuchElementException when there is none
      */
     public SimulatedHost host(String name) {
-        var host = hosts.get(name);
+        var host = parts.named.get(name);
         if (host == null) {
-            throw new NoSuchElementException("no host " + name + " in the fleet: " + hosts.keySet());
+            throw new NoSuchElementException("no host " + name + " in the fleet: " + parts.named.keySet());
         }
         return host;
     }
 
     /** All hosts, in the order they were given. */
     public List<SimulatedHost> hosts() {
-        return List.copyOf(hosts.values());
+        return List.copyOf(parts.named.values());
     }
 
     @Override
@@ -109,12 +107,12 @@ public final class SimulatedFleet implements Transport {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
-        synchronized (lock) {
+        synchronized (parts.lock) {
             var found = Optional.ofNullable(addresses.get(host.address()));
-            var failure = faults.at(new Point(host.name(), Point.Kind.CONNECT));
-            dieIfKilled();
+            var failure = parts.faults.at(host.name(), Point.Kind.CONNECT);
+            parts.dieIfKilled();
             if (failure != null && failure.kind() == Failure.Kind.TIMEOUT) {
-                elapse(Duration.ofSeconds(30));
+                parts.elapse(Duration.ofSeconds(30));
                 throw new TransportException(TransportException.Kind.TIMEOUT, host.name(), "no answer");
             }
             if (failure != null && failure.kind() == Failure.Kind.CRASH_BEFORE) {
@@ -130,7 +128,7 @@ public final class SimulatedFleet implements Transport {
                                 : "no route to " + host.address());
             }
             var connection = new SimulatedConnection(this, found.get());
-            open.add(connection);
+            parts.open.put(connection, found.get());
             return connection;
         }
     }
@@ -147,7 +145,7 @@ public final class SimulatedFleet implements Transport {
     void moved(SimulatedHost host, String former) {
         addresses.remove(former, host);
         addresses.put(host.address(), host);
-        open.stream().filter(each -> each.leadsTo(host)).toList().forEach(SimulatedConnection::close);
+        parts.open.keySet().stream().filter(each -> host.equals(parts.open.get(each))).toList().forEach(Connection::close);
     }
 
     @Override
@@ -204,12 +202,12 @@ public final class SimulatedFleet implements Transport {
 
     /** Lets one thing go wrong at the first point that matches; it is used up by it. */
     public void failAt(Predicate<Point> where, Failure failure) {
-        changing(() -> faults.add(where, failure, true));
+        changing(() -> parts.faults.add(where, failure, true));
     }
 
     /** Lets things go wrong at every point that matches. */
     public void failAlways(Predicate<Point> where, Failure failure) {
-        changing(() -> faults.add(where, failure, false));
+        changing(() -> parts.faults.add(where, failure, false));
     }
 
     /**
@@ -217,7 +215,7 @@ public final class SimulatedFleet implements Transport {
      * break. Create another {@code Kha} over this fleet to simulate the restarted program.
      */
     public void killAt(Predicate<Point> where) {
-        changing(() -> faults.addDeath(where));
+        changing(() -> parts.faults.addDeath(where));
     }
 
     /** Lets things go wrong at random points. What strikes on a host depends on the seed and on what is done on that host alone. */
@@ -230,46 +228,46 @@ public final class SimulatedFleet implements Transport {
      */
     public Chaos chaos(long seed) {
         var chaos = new Chaos(this, seed);
-        changing(() -> faults.chaos(chaos));
+        changing(() -> parts.faults.chaos(chaos::at, chaos::kills));
         return chaos;
     }
 
     /** Nothing goes wrong any more. */
     public void clearFailures() {
-        changing(faults::clear);
+        changing(parts.faults::clear);
     }
 
     /** Whether something that was to go wrong once has not happened yet. */
     public boolean failuresPending() {
-        return locked(faults::pending);
+        return locked(parts.faults::pending);
     }
 
     /** Teaches every host a program, by the name it is called with, and installs it where it is not. */
     public void program(String name, Program program) {
         changing(() -> {
-            programs.byName.put(name, program);
-            hosts.values().forEach(h -> h.parts().place(name));
+            parts.programs.byName.put(name, program);
+            parts.named.values().forEach(h -> h.parts().place(name));
         });
     }
 
     /** Teaches every host a program that is there only once a package or a file brings it. */
     public void programWhenInstalled(String name, Program program) {
-        changing(() -> programs.byName.put(name, program));
+        changing(() -> parts.programs.byName.put(name, program));
     }
 
     /** Teaches every host what a long-running program does, by its name; one that is not known is up once it is started. */
     public void daemon(String name, Daemon daemon) {
-        changing(() -> programs.daemons.put(name, daemon));
+        changing(() -> parts.programs.daemons.put(name, daemon));
     }
 
     /** Adds a package to the repositories: its version, the paths of its programs, and its unit with the command it runs. */
     public void repository(String name, String version, List<String> programs, String unit, String command) {
-        changing(() -> repository.add(name, version, String.join(" ", programs), unit, command));
+        changing(() -> parts.repository.add(name, version, String.join(" ", programs), unit, command));
     }
 
     /** Says which images can be pulled; all can unless this is called. */
     public void registry(Predicate<String> images) {
-        changing(() -> programs.registry = images);
+        changing(() -> parts.programs.registry = images);
     }
 
     /**
@@ -287,24 +285,24 @@ public final class SimulatedFleet implements Transport {
 
     /** Makes kha download a definition's programs for these hosts too, as a test of a mirror needs. By default they get stand-ins. */
     public void realDownloads() {
-        programs.downloaded = true;
+        parts.programs.downloaded = true;
     }
 
     @Override
     public boolean needsDownloads() {
-        return programs.downloaded;
+        return parts.programs.downloaded;
     }
 
     /** The fleet's clock. It stands still but for waits and {@link #advance}. */
     @Override
     public Clock clock() {
-        return clock;
+        return parts.clock;
     }
 
     /** A key that is cheap to make and no secret; the same ones in the same order in every fleet. */
     @Override
     public Optional<KeyPair> simulatedKey() {
-        return Optional.of(locked(keys::next));
+        return Optional.of(locked(parts.keys::next));
     }
 
     @Override
@@ -314,7 +312,7 @@ public final class SimulatedFleet implements Transport {
 
     /** Lets time pass. */
     public void advance(Duration by) {
-        Kubelet.live(this, by, part -> changing(() -> clock.advance(part)));
+        Kubelet.live(this, by, part -> changing(() -> parts.clock.advance(part)));
         changing(() -> SnapshotTimers.fire(this, by));
     }
 
@@ -322,20 +320,20 @@ public final class SimulatedFleet implements Transport {
     public Map<String, Integer> executions() {
         return locked(() -> {
             var all = new LinkedHashMap<String, Integer>();
-            hosts.keySet().forEach(h -> all.put(h, traffic.executions(h)));
-            all.put(io.kha.step.Fleet.API.name(), traffic.executions(io.kha.step.Fleet.API.name()));
+            parts.named.keySet().forEach(h -> all.put(h, parts.traffic.executions(h)));
+            all.put(io.kha.step.Fleet.API.name(), parts.traffic.executions(io.kha.step.Fleet.API.name()));
             return all;
         });
     }
 
     /** Counts remote executions from zero again, and empties the log. */
     public void forget() {
-        changing(traffic::forget);
+        changing(parts.traffic::forget);
     }
 
     /** Every operation that was carried out, in order. The order between hosts is that of the threads that use them. */
     public List<Executed> log() {
-        return locked(traffic::log);
+        return locked(parts.traffic::log);
     }
 
     /** Every operation that was carried out on a host, in order. */
@@ -343,105 +341,15 @@ public final class SimulatedFleet implements Transport {
         return log().stream().filter(e -> e.host().equals(host)).toList();
     }
 
-    /** Looks under the lock. */
     <T> T locked(Supplier<T> look) {
-        synchronized (lock) {
-            return look.get();
-        }
+        return parts.locked(look);
     }
 
-    /** Changes something under the lock, and wakes who waits for it. */
     void changing(Runnable change) {
-        synchronized (lock) {
-            change.run();
-            changed();
-        }
+        parts.changing(change);
     }
 
-    /** Something has changed under the lock: wakes who waits for it. */
-    void changed() {
-        changes.mark();
-        lock.notifyAll();
-    }
-
-    Object lock() {
-        return lock;
-    }
-
-    /** A program begins a phase; here it can be interrupted. */
-    void phase(SimulatedHost host, String phase) {
-        var failure = faults.at(new Point(host.name(), Point.Kind.PHASE, null, 0, phase));
-        if (failure != null && failure.kind() == Failure.Kind.EXIT) {
-            throw new OpFailure(failure.exit(), failure.err());
-        }
-        if (failure != null) {
-            crash(host);
-            throw new PowerLost();
-        }
-    }
-
-    /** Ends the controller here if what goes wrong kills it: all it has open breaks. */
-    void dieIfKilled() {
-        if (faults.kills()) {
-            throw die();
-        }
-    }
-
-    Killed die() {
-        List.copyOf(open).forEach(SimulatedConnection::close);
-        return new Killed();
-    }
-
-    void closed(SimulatedConnection connection) {
-        open.remove(connection);
-    }
-
-    Observer observer() {
-        return observer;
-    }
-
-    void observe(Observer observer) {
-        changing(() -> this.observer = observer);
-    }
-
-    Flaws flaws() {
-        return flaws;
-    }
-
-    void flaws(Flaws flaws) {
-        changing(() -> this.flaws = flaws);
-    }
-
-    /** The name of the one that every host has beside {@code lo}. */
-    String networkInterface() {
-        return networkInterface;
-    }
-
-    ClientCertificates clients() {
-        return clients;
-    }
-
-    World world() {
-        return world;
-    }
-
-    Faults faults() {
-        return faults;
-    }
-
-    Traffic traffic() {
-        return traffic;
-    }
-
-    void elapse(Duration by) {
-        clock.advance(by);
-    }
-
-    FleetPrograms programs() {
-        return programs;
-    }
-
-    CommandAnswer runProgram(SimulatedHost host, List<String> argv, byte[] input) {
-        return programs.run(host, argv, input);
+    FleetParts parts() {
+        return parts;
     }
 }

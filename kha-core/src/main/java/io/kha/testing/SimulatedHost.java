@@ -1,5 +1,8 @@
 package io.kha.testing;
 
+import io.kha.internal.simulation.host.Files;
+import io.kha.internal.simulation.host.FleetParts;
+import io.kha.internal.simulation.host.HostParts;
 import io.kha.Host;
 import io.kha.internal.model.Ip;
 import io.kha.internal.util.Lists;
@@ -24,20 +27,19 @@ import java.util.SortedSet;
 public final class SimulatedHost {
     private final SimulatedFleet fleet;
     private final Host host;
-    private final HostParts parts;
+    private final HostParts parts; // HostParts.of reads it by its name
     private volatile String address;
 
     SimulatedHost(
             SimulatedFleet fleet,
             Host host,
             String address,
-            Repository repository,
-            Changes changes,
+            FleetParts shared,
             Map<String, Files.Node> written) {
         this.fleet = fleet;
         this.host = host;
         this.address = address;
-        this.parts = new HostParts(this, repository, changes, written);
+        this.parts = new HostParts(this, shared.repository, shared.changes, written);
     }
 
     /** Its name. */
@@ -278,14 +280,6 @@ public final class SimulatedHost {
 
     HostParts parts() {
         return parts;
-    }
-
-    Daemon daemon(String program) {
-        return fleet.programs().daemon(program);
-    }
-
-    void pull(String image) {
-        fleet.programs().pull(image);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.*;
 
+import io.kha.internal.simulation.base.Json;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.Batch;
 import io.kha.transport.Connection;

@@ -2,6 +2,9 @@ package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.*;
 
+import io.kha.internal.simulation.kubernetes.ApiVerbs;
+import io.kha.internal.simulation.base.Json;
+import io.kha.internal.simulation.kubernetes.Vips;
 import io.kha.Problem;
 import io.kha.step.Fleet;
 import io.kha.transport.Batch;
@@ -73,7 +76,7 @@ class BringUpTest {
                 Json.read(body(answers.get(lease))).at("/spec/holderIdentity").asText());
         assertEquals("ok", body(answers.get(vip)));
         assertTrue(
-                lab.fleet.world().vips.holder("10.0.0.80").orElseThrow().name().equals("ip-10-0-0-2"));
+                Vips.in(lab.fleet).holder("10.0.0.80").orElseThrow().name().equals("ip-10-0-0-2"));
     }
 
     private static String body(Object answer) {

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.*;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.internal.simulation.etcd.EtcdClusters;
+import io.kha.internal.simulation.faults.Observer;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
@@ -95,7 +97,7 @@ class ChangedDefinitionTest {
             var found = kha.verify(three).findings().toString();
             assertTrue(found.contains("but count for the quorum: [ip-10-0-1-4, ip-10-0-1-5]"), found);
         }
-        var etcd = lab.fleet.world().etcd;
+        var etcd = EtcdClusters.in(lab.fleet);
         var members = etcd.running().get(0).cluster().members;
         members.values().removeIf(m -> m.name.matches("ip-10-0-1-[45]"));
         lab.fleet.advance(Duration.ZERO);
@@ -155,7 +157,7 @@ class ChangedDefinitionTest {
     void whoJoinsHoursLaterGetsACertificateThatLasts() {
         var lab = new Lab();
         var left = new ArrayList<Duration>();
-        lab.fleet.observe(new Observer() {
+        lab.fleet.parts().observe(new Observer() {
             @Override
             public void before(SimulatedHost host, Op op, long epoch) {
                 if (op instanceof Op.WriteFile w && w.path().equals("/etc/kubernetes/kha-discovery.conf")) {

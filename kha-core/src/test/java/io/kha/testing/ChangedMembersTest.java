@@ -3,6 +3,7 @@ package io.kha.testing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.Cluster;
 import io.kha.Etcd;
 import io.kha.Host;
@@ -74,7 +75,7 @@ class ChangedMembersTest {
             lab = Lab.built(lab.cluster.with(c -> c.etcd(Etcd.stacked())));
         }
         lab.wipe("ip-10-0-0-3");
-        var etcd = lab.fleet.world().etcd.running().get(0).cluster();
+        var etcd = EtcdClusters.in(lab.fleet).running().get(0).cluster();
         EtcdClusters.add(etcd, "", "https://10.0.0.6:2380", true);
         says("the join of https://10.0.0.6:2380 has never ended", lab.plan().errors());
         defined(c -> c.leaving("10.0.0.6")).apply().orThrow();

@@ -1,5 +1,6 @@
 package io.kha.testing;
 
+import io.kha.internal.simulation.base.Json;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;

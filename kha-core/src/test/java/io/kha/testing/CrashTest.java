@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.internal.simulation.faults.Observer;
 import io.kha.Outcome;
 import io.kha.Problem;
 import io.kha.step.Fleet;
@@ -112,7 +113,7 @@ class CrashTest {
             this.fleet = fleet;
             this.before = before;
             this.after = after;
-            fleet.observe(this);
+            fleet.parts().observe(this);
         }
 
         @Override
@@ -137,13 +138,13 @@ class CrashTest {
 
         private void begins() {
             if (++begun == before) {
-                throw fleet.die();
+                throw fleet.parts().die();
             }
         }
 
         private void ends() {
             if (++ended == after) {
-                throw fleet.die();
+                throw fleet.parts().die();
             }
         }
     }
@@ -224,7 +225,7 @@ class CrashTest {
         assertThrows(Killed.class, lab::apply);
         assertEquals(Math.max(before, after), before > 0 ? killer.begun : killer.ended);
         died.incrementAndGet();
-        lab.fleet.observe(Observer.NONE);
+        lab.fleet.parts().observe(Observer.NONE);
         converges(lab);
     }
 

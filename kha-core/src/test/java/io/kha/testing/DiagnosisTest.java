@@ -177,7 +177,7 @@ class DiagnosisTest {
     }
 
     private static Program failingInit(Lab lab) {
-        var kubeadm = lab.fleet.programs().byName.get("kubeadm");
+        var kubeadm = lab.fleet.parts().programs.byName.get("kubeadm");
         return (host, argv, input) -> argv.contains("init") && !argv.contains("phase")
                 ? Program.failed(1, "pause:3.10 not found with " + PASSWORD)
                 : kubeadm.run(host, argv, input);

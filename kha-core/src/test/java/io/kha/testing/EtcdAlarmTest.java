@@ -3,6 +3,7 @@ package io.kha.testing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.Problem;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -13,7 +14,7 @@ class EtcdAlarmTest {
 
     private void alarm(String kind) {
         lab.apply().orThrow();
-        var member = lab.fleet.world().etcd.running().get(1);
+        var member = EtcdClusters.in(lab.fleet).running().get(1);
         member.cluster().alarms.put(member.member().id, kind);
         lab.fleet.advance(java.time.Duration.ofMinutes(1));
     }

@@ -3,6 +3,9 @@ package io.kha.testing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.kha.internal.simulation.objects.ApiPath;
+import io.kha.internal.simulation.kubernetes.ApiServers;
+import io.kha.internal.simulation.base.Json;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +37,7 @@ class EtcdServersTest {
     @Test
     void kubeadmsConfigMapGetsTheMembersToo_andKeepsTheRest() {
         var built = Lab.built();
-        var objects = HostScripts.objects(built.fleet.host("ip-10-0-0-1"));
+        var objects = ApiServers.objects(built.fleet.host("ip-10-0-0-1"));
         var path = ApiPath.of("/api/v1/namespaces/kube-system/configmaps/kubeadm-config");
         var right = objects.get(path).at("/data/ClusterConfiguration").asText();
         var stale = objects.get(path).deepCopy();

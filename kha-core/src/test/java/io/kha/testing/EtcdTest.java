@@ -2,6 +2,7 @@ package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.*;
 
+import io.kha.internal.simulation.base.Json;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Host;
 import io.kha.transport.CommandAnswer;
@@ -42,7 +43,7 @@ class EtcdTest {
     private CommandAnswer etcdctl(int i, String... words) {
         var argv = new java.util.ArrayList<>(List.of("env", "ETCDCTL_API=3", "etcdctl"));
         argv.addAll(List.of(words));
-        return fleet.runProgram(fleet.host("e" + i), argv, new byte[0]);
+        return fleet.parts().runProgram(fleet.host("e" + i), argv, new byte[0]);
     }
 
     private JsonNode list(int i) {

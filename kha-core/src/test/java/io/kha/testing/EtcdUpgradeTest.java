@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.ContainerRuntime;
@@ -132,7 +133,7 @@ class EtcdUpgradeTest {
     @Test
     void aStackedEtcd37WaitsForASnapshotToo() {
         build(c -> c.etcd(Etcd.stacked()));
-        lab.fleet.world().etcd.running().get(0).cluster().v2RequestsUntil = Instant.MAX;
+        EtcdClusters.in(lab.fleet).running().get(0).cluster().v2RequestsUntil = Instant.MAX;
         define(c -> c.kubernetes("1.37.1"));
         isRefused("the member's log still has entries of etcd 3.5");
     }
@@ -144,7 +145,7 @@ class EtcdUpgradeTest {
         says(words, assertInstanceOf(Outcome.Failed.class, lab.apply()).failure());
         var log = lab.fleet.log().toString();
         assertFalse(log.matches("(?s).*(restart kha-etcd|run the container|kubeadm upgrade|cordon).*"), log);
-        assertEquals(1, lab.fleet.world().etcd.running().size());
+        assertEquals(1, EtcdClusters.in(lab.fleet).running().size());
         isRefused(words);
     }
 
@@ -248,7 +249,7 @@ class EtcdUpgradeTest {
     void aQuotaBelowTheDatabaseIsRefused(boolean stacked) {
         var etcd = stacked ? Etcd.stacked() : Etcd.external();
         build(c -> c.etcd(etcd.extraArgs(Map.of("quota-backend-bytes", "8589934592"))));
-        lab.fleet.world().etcd.running().get(0).member().bytes = 3L << 30;
+        EtcdClusters.in(lab.fleet).running().get(0).member().bytes = 3L << 30;
         define(c -> c.etcd(etcd));
         isRefused("3072 MiB, so it would accept no writes with the definition's quota of 2048 MiB");
     }

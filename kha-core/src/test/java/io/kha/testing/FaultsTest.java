@@ -157,7 +157,7 @@ class FaultsTest {
         sim.fleet.program("writer", (host, argv, input) -> {
             host.write("/opt/" + argv.get(1), "x");
             host.delete("/opt/old");
-            sim.fleet.phase(host, "writer/" + argv.get(1));
+            sim.fleet.parts().phase(host, "writer/" + argv.get(1));
             return Program.ok("");
         });
         sim.host.write("/opt/old", "x");

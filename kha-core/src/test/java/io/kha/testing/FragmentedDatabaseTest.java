@@ -3,6 +3,8 @@ package io.kha.testing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.internal.simulation.etcd.EtcdCluster;
+import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import java.util.List;
@@ -13,11 +15,11 @@ class FragmentedDatabaseTest {
     private static final long MIB = 1L << 20;
 
     private final Lab lab = Lab.built(new Lab().cluster);
-    private final EtcdCluster etcd = lab.fleet.world().etcd.running().get(0).cluster();
+    private final EtcdCluster etcd = EtcdClusters.in(lab.fleet).running().get(0).cluster();
 
     private void sizes(long used, long... members) {
         etcd.liveBytes = used * MIB;
-        for (var each : lab.fleet.world().etcd.running()) {
+        for (var each : EtcdClusters.in(lab.fleet).running()) {
             each.member().bytes = members[index(each.host().address())] * MIB;
         }
     }

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.internal.simulation.etcd.EtcdCluster;
+import io.kha.internal.simulation.etcd.EtcdClusters;
+import io.kha.internal.simulation.base.Json;
 import io.kha.Backup;
 import io.kha.Binaries;
 import io.kha.Cluster;
@@ -66,7 +69,7 @@ class FullDatabaseTest {
     }
 
     private EtcdCluster etcd() {
-        return lab.fleet.world().etcd.running().get(0).cluster();
+        return EtcdClusters.in(lab.fleet).running().get(0).cluster();
     }
 
     /** Fills 2 GiB, of which so many bytes are no history. */
@@ -75,7 +78,7 @@ class FullDatabaseTest {
         etcd.liveBytes = live;
         etcd.historyBytes = 2 * GIB - live;
         etcd.members.values().forEach(member -> member.bytes = 2 * GIB);
-        etcd.alarms.put(lab.fleet.world().etcd.running().get(0).member().id, "NOSPACE");
+        etcd.alarms.put(EtcdClusters.in(lab.fleet).running().get(0).member().id, "NOSPACE");
         lab.fleet.forget();
         assertEquals(500, write());
     }

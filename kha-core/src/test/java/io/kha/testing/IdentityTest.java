@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.internal.simulation.base.Json;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Cluster;
 import io.kha.Etcd;

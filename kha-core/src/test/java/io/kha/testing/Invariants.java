@@ -1,5 +1,8 @@
 package io.kha.testing;
 
+import io.kha.internal.simulation.scripts.ClusterPrograms;
+import io.kha.internal.simulation.etcd.EtcdClusters;
+import io.kha.internal.simulation.faults.Observer;
 import io.kha.Host;
 import io.kha.step.Fleet;
 import io.kha.transport.Op;
@@ -40,7 +43,7 @@ final class Invariants implements Observer {
     Invariants(SimulatedFleet fleet, List<Host> masters) {
         this.fleet = fleet;
         this.masters = masters.stream().map(m -> fleet.host(m.name())).toList();
-        fleet.observe(this);
+        fleet.parts().observe(this);
         fleet.failAlways(
                 point -> {
                     reached = point;
@@ -132,10 +135,10 @@ final class Invariants implements Observer {
             broken("writers: " + host + ": \"" + op.describe() + "\" by the writer of epoch " + epoch + ", while it is "
                     + Math.max(last, host.epoch()));
         }
-        var before = fleet.world().etcd.strength();
+        var before = EtcdClusters.in(fleet).strength();
         underWay.push(new Before(host, op, before, Authorities.of(host)));
         if (op instanceof Op.Unit u && u.name().equals("kha-etcd.service") && ENDING.contains(u.action())) {
-            boolean takesPart = fleet.world().etcd.running().stream().anyMatch(r -> r.host() == host);
+            boolean takesPart = EtcdClusters.in(fleet).running().stream().anyMatch(r -> r.host() == host);
             if (takesPart && before[0] >= before[1] && before[0] - 1 < before[1] && before[1] > 1) {
                 broken("quorum: " + host + ": \"" + op.describe() + "\" while " + before[0] + " members take part and "
                         + before[1] + " must");
@@ -149,7 +152,7 @@ final class Invariants implements Observer {
         while (before.op() != op || before.host() != host) { // those that lost power under them have no end
             before = underWay.pop();
         }
-        var now = fleet.world().etcd.strength();
+        var now = EtcdClusters.in(fleet).strength();
         if (before.strength()[0] >= before.strength()[1] && now[0] < now[1]) {
             broken("quorum: \"" + op.describe() + "\" on " + host + " cost it");
         }

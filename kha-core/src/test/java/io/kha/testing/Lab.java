@@ -3,6 +3,8 @@ package io.kha.testing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.internal.simulation.kubernetes.ApiVerbs;
+import io.kha.internal.simulation.base.Json;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
@@ -99,7 +101,7 @@ final class Lab {
     /** A host loses all that it has of the cluster, and nobody is told. */
     void wipe(String name) {
         var host = fleet.host(name);
-        fleet.changing(() -> fleet.runProgram(host, List.of("bash", "-s", "reset", "/var/lib/etcd"), new byte[0]));
+        fleet.changing(() -> fleet.parts().runProgram(host, List.of("bash", "-s", "reset", "/var/lib/etcd"), new byte[0]));
         host.delete("/var/lib/kha/cluster");
     }
 
@@ -107,7 +109,7 @@ final class Lab {
     void nearTheEndOfCertificates() {
         fleet.advance(cluster.pki().leafValidity().minus(Duration.ofDays(1)));
         var renewal = List.of("kubeadm", "certs", "renew", "all");
-        cluster.masters().forEach(m -> fleet.runProgram(fleet.host(m.name()), renewal, new byte[0]));
+        cluster.masters().forEach(m -> fleet.parts().runProgram(fleet.host(m.name()), renewal, new byte[0]));
     }
 
     Kha kha() {

@@ -1,5 +1,6 @@
 package io.kha.testing;
 
+import io.kha.internal.simulation.base.Json;
 import io.kha.Cluster;
 import io.kha.Secret;
 import io.kha.step.Check;

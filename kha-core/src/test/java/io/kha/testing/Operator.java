@@ -2,6 +2,7 @@ package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.internal.simulation.host.KubernetesPrograms;
 import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Endpoint;
@@ -318,7 +319,7 @@ final class Operator {
                 case "docker" -> host.removeContainer(last);
                 default ->
                     site.fleet.changing(() -> assertTrue(
-                            site.fleet.runProgram(host, words, new byte[0]).ok(), command));
+                            site.fleet.parts().runProgram(host, words, new byte[0]).ok(), command));
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.kha.testing;
 
+import io.kha.internal.simulation.faults.Flaws;
 import io.kha.Kha;
 import io.kha.transport.Transport;
 

@@ -2,6 +2,7 @@ package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.*;
 
+import io.kha.internal.simulation.faults.Flaws;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.internal.step.MaintenanceStep;

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.internal.simulation.etcd.EtcdClusters;
+import io.kha.internal.simulation.faults.Observer;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Etcd;
@@ -206,7 +208,7 @@ class QuorumGateTest {
             if (reason.certificates()) {
                 lab.nearTheEndOfCertificates();
             }
-            var etcd = lab.fleet.world().etcd;
+            var etcd = EtcdClusters.in(lab.fleet);
             var running = List.copyOf(etcd.running());
             if (reason == Reason.STRANGER_DOWN) {
                 EtcdClusters.add(running.get(0).cluster(), "stranger", "https://10.9.9.9:2380", false);
@@ -227,13 +229,13 @@ class QuorumGateTest {
                 }
             }
             lab.fleet.advance(Duration.ZERO);
-            lab.fleet.observe(this);
+            lab.fleet.parts().observe(this);
         }
 
         /** Of all members that etcd has, those that the definition does not name too. */
         private Map<String, State> states() {
             var now = new HashMap<String, State>();
-            var etcd = lab.fleet.world().etcd;
+            var etcd = EtcdClusters.in(lab.fleet);
             for (var host : lab.fleet.hosts()) {
                 if (host.file(UNIT_FILE).exists()) {
                     now.put(host.name(), host.file(DATA).exists() ? State.DOWN : State.WIPED);

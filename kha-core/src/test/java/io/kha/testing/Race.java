@@ -1,5 +1,7 @@
 package io.kha.testing;
 
+import io.kha.internal.simulation.faults.Flaws;
+import io.kha.internal.simulation.faults.Observer;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.KhaException;
@@ -60,7 +62,7 @@ final class Race {
         this.third = random.nextInt(4) == 0 && beyond.isEmpty();
         this.stopAt = 1 + random.nextInt(points);
         this.lostAt = random.nextInt(3) == 0 ? Math.max(1, stopAt - 1 - random.nextInt(6)) : 0;
-        lab.fleet.flaws(flaws);
+        lab.fleet.parts().flaws(flaws);
         this.audit = new WriterAudit(
                 lab.fleet,
                 lab.cluster.masters().stream()
@@ -87,7 +89,7 @@ final class Race {
             work("first");
             told(audit.broken());
             if (!beyond.isEmpty()) {
-                lab.fleet.observe(Observer.NONE);
+                lab.fleet.parts().observe(Observer.NONE);
                 work("one that reaches all");
             }
             var after = State.difference(wanted, State.of(lab.fleet));
@@ -125,7 +127,7 @@ final class Race {
                     if (!over[0] && ++seen[0] == at) {
                         over[0] = true;
                         audit.stands(point.host().equals(Fleet.API.name()) ? point.op() : null);
-                        lab.fleet.traffic().aside(this::another);
+                        lab.fleet.parts().traffic.aside(this::another);
                     }
                     return false;
                 },

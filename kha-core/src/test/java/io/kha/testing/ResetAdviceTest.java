@@ -41,7 +41,7 @@ class ResetAdviceTest {
                     .remedy();
             var advised = RESET.matcher(remedy);
             assertTrue(advised.find(), remedy);
-            lab.fleet.runProgram(host, List.of(advised.group(1).split(" ")), new byte[0]);
+            lab.fleet.parts().runProgram(host, List.of(advised.group(1).split(" ")), new byte[0]);
         }
         assertFalse(host.file("/etc/kubernetes/kubelet.conf").exists());
         assertTrue(host.file("/var/lib/etcd/member").exists());
@@ -54,7 +54,7 @@ class ResetAdviceTest {
             var lab = new Lab(cluster(version, List.of("10.0.0.1", "10.0.0.2", "10.0.0.3"), List.of()));
             lab.apply().orThrow();
             var host = lab.fleet.host("ip-10-0-0-2");
-            lab.fleet.runProgram(host, List.of("kubeadm", "reset", "--force"), new byte[0]);
+            lab.fleet.parts().runProgram(host, List.of("kubeadm", "reset", "--force"), new byte[0]);
             assertEquals(
                     version.startsWith("1.25"),
                     host.file("/var/lib/etcd/member").exists(),

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.internal.simulation.etcd.EtcdCluster;
+import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.Backup;
 import io.kha.Etcd;
 import io.kha.Kha;
@@ -20,7 +22,7 @@ class RestoredAlarmTest {
     private final Lab lab = Lab.built();
 
     private EtcdCluster etcd() {
-        return lab.fleet.world().etcd.running().get(0).cluster();
+        return EtcdClusters.in(lab.fleet).running().get(0).cluster();
     }
 
     @Test
@@ -59,7 +61,7 @@ class RestoredAlarmTest {
         var events = new ArrayList<RunEvent>();
         try (var kha =
                 Kha.over(lab.fleet, o -> o.api(Lab.API).executor(Runnable::run).listener(events::add))) {
-            var damaged = lab.fleet.world().etcd.running().get(0);
+            var damaged = EtcdClusters.in(lab.fleet).running().get(0);
             etcd().alarms.put(damaged.member().id, "CORRUPT");
             var said = assertThrows(KhaException.class, () -> kha.backup(lab.cluster, backup))
                     .getMessage();

@@ -8,6 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.internal.simulation.etcd.EtcdClusters;
+import io.kha.internal.simulation.etcd.EtcdctlProgram;
+import io.kha.internal.simulation.base.Json;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
@@ -248,7 +251,7 @@ class ScenariosTest {
     }
 
     private static void reset(Lab lab, SimulatedHost host) {
-        lab.fleet.runProgram(
+        lab.fleet.parts().runProgram(
                 host, List.of("kubeadm", "reset", "--force", "--skip-phases=remove-etcd-member"), new byte[0]);
     }
 
@@ -347,7 +350,7 @@ class ScenariosTest {
     void aCertificateThatDoesNotServeStaysOnOneMember() {
         var lab = nearTheEndOfItsCertificates();
         var before = certificates(lab);
-        var etcdctl = new EtcdctlProgram(lab.fleet.world().etcd);
+        var etcdctl = new EtcdctlProgram(EtcdClusters.in(lab.fleet));
         lab.fleet.program(
                 "etcdctl",
                 (host, argv, input) -> before.contains(host.text(CERTIFICATE))
@@ -437,7 +440,7 @@ class ScenariosTest {
     private static String run(Lab lab, SimulatedHost host, List<String> program, String... arguments) {
         var argv = new java.util.ArrayList<>(program);
         argv.addAll(List.of(arguments));
-        var answer = lab.fleet.runProgram(host, argv, new byte[0]);
+        var answer = lab.fleet.parts().runProgram(host, argv, new byte[0]);
         assertEquals(0, answer.exit(), answer::err);
         return answer.out();
     }

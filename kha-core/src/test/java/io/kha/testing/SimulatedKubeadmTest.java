@@ -3,6 +3,8 @@ package io.kha.testing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.internal.simulation.objects.ApiPath;
+import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.ContainerRuntime;
@@ -30,7 +32,7 @@ class SimulatedKubeadmTest {
     @CsvSource({"1.23.17, master", "1.24.17, master control-plane", "1.25.16, control-plane"})
     void mastersHaveTheTaintsOfTheirVersion(String version, String taints) {
         var lab = lab(version, Cni.bridge("10.244.0.0/16"));
-        var etcd = lab.fleet.world().etcd.running().get(0).cluster();
+        var etcd = EtcdClusters.in(lab.fleet).running().get(0).cluster();
         var node = etcd.objects.get(new ApiPath("v1", "", "nodes", "ip-10-0-0-1", "", Map.of()));
         assertEquals(
                 List.of(taints.split(" ")),
@@ -47,7 +49,7 @@ class SimulatedKubeadmTest {
         assertTrue(host.file("/var/lib/kha/control-plane").exists());
         var path = "/etc/kubernetes/kha-init.yaml";
         host.write(path, host.text(path).replace("node-cidr-mask-size-ipv4", "node-cidr-mask-size"));
-        var answer = lab.fleet.runProgram(host, List.of("kubeadm", "init", "--config", path), new byte[0]);
+        var answer = lab.fleet.parts().runProgram(host, List.of("kubeadm", "init", "--config", path), new byte[0]);
         assertTrue(
                 answer.err().contains("mask 25 is smaller than the size of node subnet with mask 24"),
                 answer::toString);

@@ -2,6 +2,12 @@ package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.kha.internal.simulation.objects.ApiObjects;
+import io.kha.internal.simulation.objects.ApiPath;
+import io.kha.internal.simulation.kubernetes.ApiServers;
+import io.kha.internal.simulation.etcd.EtcdCluster;
+import io.kha.internal.simulation.etcd.EtcdClusters;
+import io.kha.internal.simulation.base.Json;
 import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Cni;
@@ -115,7 +121,7 @@ final class Site {
 
     /** The objects that a host's apiserver serves; empty if it serves none. */
     Optional<ApiObjects> served(String master) {
-        return fleet.locked(() -> fleet.world().apis.all().stream()
+        return fleet.locked(() -> ApiServers.in(fleet).all().stream()
                 .filter(server -> server.host().name().equals(master))
                 .map(server -> server.etcd().objects)
                 .findFirst());
@@ -135,8 +141,7 @@ final class Site {
     /** The etcd whose data is on a host's disk, mounted or not. */
     Optional<EtcdCluster> stored(String name) {
         var database = DATA + "/member/snap/db";
-        return fleet.world()
-                .etcd
+        return EtcdClusters.in(fleet)
                 .of(
                         unmounted.containsKey(name)
                                 ? unmounted.get(name).getOrDefault(database, "")

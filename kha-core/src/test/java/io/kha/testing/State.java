@@ -1,5 +1,6 @@
 package io.kha.testing;
 
+import io.kha.internal.simulation.kubernetes.ApiServers;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.render.ReadyApiservers;
 import java.util.List;
@@ -44,7 +45,7 @@ final class State {
                         Stream.of(host.text("/var/lib/kha/identity"), host.text("/var/lib/etcd/member/kha-identity")))
                 .filter(text -> !text.isEmpty());
         all.put("different identities", String.valueOf(identities.distinct().count()));
-        for (var server : fleet.world().apis.all()) {
+        for (var server : ApiServers.in(fleet).all()) {
             all.put("api " + server.host(), server.port() + " " + server.version());
             server.etcd().objects.all().forEach((key, object) -> {
                 if (PASSING.stream().noneMatch(key::startsWith)) {

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.internal.simulation.etcd.EtcdClusters;
+import io.kha.internal.simulation.etcd.EtcdctlProgram;
 import io.kha.ClusterStatus;
 import io.kha.EtcdMemberStatus;
 import io.kha.HostStatus;
@@ -71,7 +73,7 @@ class StatusTest {
     void ofAMemberThatDoesNotReturnTheMemberList() {
         lab.apply().orThrow();
         var leader = status().leader(Leader.ETCD);
-        var real = new EtcdctlProgram(lab.fleet.world().etcd);
+        var real = new EtcdctlProgram(EtcdClusters.in(lab.fleet));
         lab.fleet.programWhenInstalled(
                 "etcdctl",
                 (host, argv, input) ->

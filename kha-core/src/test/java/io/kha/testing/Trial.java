@@ -1,5 +1,8 @@
 package io.kha.testing;
 
+import io.kha.internal.simulation.objects.ApiPath;
+import io.kha.internal.simulation.kubernetes.ApiServers;
+import io.kha.internal.simulation.base.Json;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
@@ -119,7 +122,7 @@ final class Trial {
         this.plant = plant;
         this.lab = prepared(kind);
         this.invariants = new Invariants(lab.fleet, lab.cluster.masters());
-        lab.fleet.flaws(plant.flaws());
+        lab.fleet.parts().flaws(plant.flaws());
         this.chaos = lab.fleet.chaos(seed).controllers(this::second);
     }
 
@@ -169,8 +172,8 @@ final class Trial {
                 fleet.host("ip-10-0-0-1").write("/etc/kha/keepalived.conf", "nonsense\n");
                 fleet.host("ip-10-0-0-2").delete("/etc/sysctl.d/90-kha.conf");
                 fleet.host("ip-10-0-0-3").stop("kha-nginx.service");
-                fleet.runProgram(fleet.host("ip-10-0-0-12"), List.of("kubeadm", "reset", "--force"), new byte[0]);
-                var objects = fleet.world().apis.all().get(0).etcd().objects;
+                fleet.parts().runProgram(fleet.host("ip-10-0-0-12"), List.of("kubeadm", "reset", "--force"), new byte[0]);
+                var objects = ApiServers.in(fleet).all().get(0).etcd().objects;
                 objects.remove(ApiPath.of(MapsApi.MAPS.get(0)));
                 objects.put(ApiPath.of(MapsApi.MAPS.get(1)), Json.object());
             }

@@ -1,5 +1,6 @@
 package io.kha.testing;
 
+import io.kha.internal.simulation.faults.Observer;
 import io.kha.transport.Op;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,7 +26,7 @@ final class WriterAudit implements Observer {
     WriterAudit(SimulatedFleet fleet, List<SimulatedHost> masters) {
         this.fleet = fleet;
         this.masters = masters;
-        fleet.observe(this);
+        fleet.parts().observe(this);
     }
 
     /** A controller stands still; it may be in the middle of a request to the API, which is then on its way. */

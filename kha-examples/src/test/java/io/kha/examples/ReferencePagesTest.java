@@ -65,7 +65,7 @@ class ReferencePagesTest {
         for (var module : List.of("kha-core", "kha-k8s")) {
             try (var sources = Files.walk(ROOT.resolve(module + "/src/main"))) {
                 for (var source : sources.filter(Files::isRegularFile)
-                        .filter(path -> !path.toString().contains("/io/kha/testing/"))
+                        .filter(path -> !path.toString().matches(".*/io/kha/(testing|internal/simulation)/.*"))
                         .toList()) {
                     // A script may spell a name as a pattern, such as ca.cr[t].
                     IN_STATE.matcher(Files.readString(source).replaceAll("\\[(\\w)]", "$1"))

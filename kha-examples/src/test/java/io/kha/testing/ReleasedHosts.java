@@ -1,5 +1,7 @@
 package io.kha.testing;
 
+import io.kha.internal.simulation.objects.ApiPath;
+import io.kha.internal.simulation.etcd.EtcdClusters;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -158,7 +160,7 @@ public final class ReleasedHosts {
     }
 
     private void objects(SimulatedFleet fleet) {
-        var etcd = fleet.world().etcd.running().get(0).cluster();
+        var etcd = EtcdClusters.in(fleet).running().get(0).cluster();
         for (var each : facts.path("objects")) {
             var object = (ObjectNode) each.path("object").deepCopy();
             etcd.objects.put(

@@ -1,0 +1,190 @@
+package io.kha.internal.simulation.host;
+
+import io.kha.internal.simulation.base.Json;
+import io.kha.testing.Program;
+import io.kha.testing.SimulatedFleet;
+import io.kha.testing.SimulatedHost;
+import io.kha.transport.CommandAnswer;
+import io.kha.transport.FileState.Kind;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The programs of a bare Debian that steps ask. */
+public final class Defaults {
+    private Defaults() {}
+
+    public static void register(SimulatedFleet fleet) {
+        fleet.program("true", (host, argv, input) -> Program.ok(""));
+        fleet.program("hostname", (host, argv, input) -> Program.ok(host.name() + "\n"));
+        fleet.program("id", (host, argv, input) -> Program.ok("0\n"));
+        fleet.program(
+                "uname",
+                (host, argv, input) -> Program.ok(
+                        argv.contains("-m")
+                                ? HostParts.of(host).machine + "\n"
+                                : argv.contains("-r") ? "6.1.0-28-amd64\n" : "Linux\n"));
+        fleet.program("modprobe", (host, argv, input) -> Program.ok("")); // every module is there
+        fleet.program("yum", (host, argv, input) -> Program.ok("Complete!\n"));
+        Accounts.register(fleet);
+        fleet.program("grep", Defaults::grep);
+        fleet.program("date", (host, argv, input) -> Program.ok(host.now().getEpochSecond() + "\n"));
+        fleet.program("df", Defaults::df);
+        fleet.program("cat", Defaults::cat);
+        fleet.program("ls", Defaults::ls);
+        fleet.program("rm", (host, argv, input) -> {
+            if (!argv.get(1).equals("-rf")) {
+                return unknown(argv);
+            }
+            argv.stream().filter(word -> word.startsWith("/")).forEach(host::delete);
+            return Program.ok("");
+        });
+        fleet.program("test", Defaults::test);
+        fleet.program("ln", (host, argv, input) -> {
+            if (!argv.get(1).equals("-sfn")) {
+                return unknown(argv);
+            }
+            host.link(argv.get(3), argv.get(2));
+            return Program.ok("");
+        });
+        fleet.program("curl", Defaults::curl);
+        fleet.program("systemctl", Defaults::systemctl);
+        fleet.program("swapoff", (host, argv, input) -> {
+            host.write(
+                    "/proc/swaps", host.text("/proc/swaps").lines().findFirst().orElse("") + "\n");
+            return Program.ok("");
+        });
+        fleet.program("apt-cache", Defaults::aptCache);
+        Containerd.register(fleet);
+    }
+
+    /** Every issuer of tokens answers. */
+    private static CommandAnswer curl(SimulatedHost host, List<String> argv, byte[] input) {
+        if (!host.installed("curl").installed()) {
+            return Program.failed(CommandAnswer.NO_PROGRAM, "curl: command not found\n");
+        }
+        var url = argv.get(argv.size() - 1);
+        int end = url.indexOf("/.well-known/openid-configuration");
+        return end < 0
+                ? Program.failed(6, "curl: (6) Could not resolve host\n")
+                : Program.ok(Json.object().put("issuer", url.substring(0, end)).toString());
+    }
+
+    private static CommandAnswer df(SimulatedHost host, List<String> argv, byte[] input) {
+        var out = new StringBuilder("Filesystem     1024-blocks    Used Available Capacity Mounted on\n");
+        argv.stream().filter(a -> a.startsWith("/")).forEach(a -> out.append("/dev/vda1         41152736 4108120  ")
+                .append(host.diskFull() ? "0" : "34921880")
+                .append("      11% /\n"));
+        return Program.ok(out.toString());
+    }
+
+    private static CommandAnswer ls(SimulatedHost host, List<String> argv, byte[] input) {
+        if (argv.size() != 3 || !argv.get(1).equals("-1")) {
+            return unknown(argv);
+        }
+        var folder = argv.get(2);
+        return !host.file(folder).exists()
+                ? Program.failed(2, "ls: cannot access '" + folder + "': No such file or directory")
+                : Program.ok(host.below(folder).stream()
+                        .map(path -> path.substring(folder.length() + 1).replaceFirst("/.*", "") + "\n")
+                        .distinct()
+                        .sorted()
+                        .collect(Collectors.joining()));
+    }
+
+    private static CommandAnswer cat(SimulatedHost host, List<String> argv, byte[] input) {
+        var path = argv.get(1);
+        if (path.equals("/proc/filesystems")) {
+            return Program.ok("nodev\tproc\n\text4\n" + (host.modules().contains("overlay") ? "nodev\toverlay\n" : ""));
+        }
+        return host.file(path).isFile()
+                ? Program.ok(host.text(path))
+                : Program.failed(1, "cat: " + path + ": No such file or directory");
+    }
+
+    /** Prints the lines with a text in all XML files of a folder. */
+    private static CommandAnswer grep(SimulatedHost host, List<String> argv, byte[] input) {
+        if (argv.contains("--include=accept_ra")) {
+            return Program.ok("/proc/sys/net/ipv6/conf/" + FleetParts.of(host).networkInterface + "/accept_ra:1\n");
+        }
+        if (argv.size() != 5 || !argv.get(2).equals("--include=*.xml")) {
+            return unknown(argv);
+        }
+        var found = host.below(argv.get(4)).stream()
+                .filter(path -> path.endsWith(".xml"))
+                .flatMap(path -> host.text(path).lines())
+                .filter(line -> line.contains(argv.get(3)))
+                .map(line -> line + "\n")
+                .collect(Collectors.joining());
+        return new CommandAnswer(found.isEmpty() ? 1 : 0, found, "");
+    }
+
+    private static CommandAnswer test(SimulatedHost host, List<String> argv, byte[] input) {
+        var kind = host.file(argv.get(2)).kind();
+        boolean holds =
+                switch (argv.get(1)) {
+                    case "-e" -> kind != Kind.ABSENT;
+                    case "-f" -> kind == Kind.FILE;
+                    case "-d" -> kind == Kind.DIRECTORY;
+                    default -> throw new IllegalStateException("the simulated test knows no " + argv);
+                };
+        return Program.failed(holds ? 0 : 1, "");
+    }
+
+    private static CommandAnswer systemctl(SimulatedHost host, List<String> argv, byte[] input) {
+        if (argv.subList(1, argv.size()).equals(List.of("reload", "docker.service"))) {
+            Dockerd.reload(host);
+            return Program.ok("");
+        }
+        if (argv.get(1).equals("cat")) {
+            var text = HostParts.of(host).units.definition(argv.get(2));
+            return text == null ? Program.failed(1, "No files found for " + argv.get(2) + ".\n") : Program.ok(text);
+        }
+        if (argv.get(1).equals("restart")) {
+            HostParts.of(host).units.restart(argv.get(argv.size() - 1), false);
+            return Program.ok("");
+        }
+        if (List.of("stop", "reset-failed").contains(argv.get(1)) && argv.get(2).endsWith(".*")) {
+            Stream.of("timer", "service")
+                    .map(type -> argv.get(2).replace("*", type))
+                    .filter(unit -> host.unit(unit).exists()
+                            && host.unit(unit).active().equals(argv.get(1).equals("stop") ? "active" : "failed"))
+                    .forEach(HostParts.of(host).units::stop);
+            return Program.ok("");
+        }
+        if (argv.get(1).equals("reload")) {
+            return Program.ok("");
+        }
+        if (!argv.get(1).equals("is-active")) {
+            return unknown(argv);
+        }
+        var active = host.unit(argv.get(argv.size() - 1)).active();
+        return new CommandAnswer(active.equals("active") ? 0 : 3, active + "\n", "");
+    }
+
+    private static CommandAnswer aptCache(SimulatedHost host, List<String> argv, byte[] input) {
+        if (argv.size() != 3 || !argv.get(1).equals("policy")) {
+            return unknown(argv);
+        }
+        var name = argv.get(2);
+        var installed = host.installed(name);
+        return Program.ok(HostParts.of(host)
+                .packages
+                .offered(name)
+                .map(version -> name + ":\n  Installed: " + (installed.installed() ? installed.version() : "(none)")
+                        + "\n  Candidate: " + version + "\n")
+                .orElse(""));
+    }
+
+    /** Fails loudly. */
+    public static List<String> unknownWords(List<String> argv) {
+        unknown(argv);
+        return argv;
+    }
+
+    /** Fails loudly. */
+    @SuppressWarnings("DoNotCallSuggester") // it stands where an answer is expected
+    public static CommandAnswer unknown(List<String> argv) {
+        throw new IllegalStateException("the simulated " + argv.get(0) + " knows no " + argv.subList(1, argv.size()));
+    }
+}

@@ -1,0 +1,53 @@
+package io.kha.internal.simulation.host;
+
+import io.kha.testing.Daemon;
+import io.kha.internal.simulation.faults.OpFailure;
+import io.kha.testing.Program;
+import io.kha.testing.SimulatedHost;
+import io.kha.transport.CommandAnswer;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** The programs, daemons and images that the hosts of a fleet can run. Guarded by the fleet's lock. */
+public final class FleetPrograms {
+    public final Map<String, Program> byName = new TreeMap<>();
+    public final Map<String, Daemon> daemons = new TreeMap<>();
+    public Predicate<String> registry = image -> true;
+    public volatile boolean downloaded;
+
+    Daemon daemon(String program) {
+        return daemons.getOrDefault(name(program), (host, launch) -> Daemon.State.ACTIVE);
+    }
+
+    public void pull(String image) {
+        if (!registry.test(image)) {
+            throw new OpFailure(125, "Unable to find image '" + image + "' locally: pull access denied");
+        }
+    }
+
+    CommandAnswer run(SimulatedHost host, List<String> argv, byte[] input) {
+        var program = byName.get(name(argv.get(0)));
+        if (program == null) {
+            throw new IllegalStateException("the simulated fleet has no program for " + argv + " on " + host
+                    + "; teach it one with SimulatedFleet.program");
+        }
+        if (!host.hasProgram(argv.get(0))) {
+            return new CommandAnswer(127, "", argv.get(0) + ": not found");
+        }
+        if (HostParts.of(host).isForeign(argv.get(0))) {
+            return new CommandAnswer(126, "", argv.get(0) + ": cannot execute binary file: Exec format error");
+        }
+        FleetParts.of(host).observer().runs(host, argv);
+        try {
+            return program.run(host, argv, input);
+        } catch (OpFailure e) {
+            return new CommandAnswer(e.result().exit(), "", e.result().err());
+        }
+    }
+
+    private static String name(String program) {
+        return program.substring(program.lastIndexOf('/') + 1);
+    }
+}

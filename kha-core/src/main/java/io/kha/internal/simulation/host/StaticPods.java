@@ -1,0 +1,97 @@
+package io.kha.internal.simulation.host;
+
+import io.kha.testing.Daemon;
+import io.kha.testing.Launch;
+import io.kha.testing.SimulatedHost;
+import io.kha.transport.Digests;
+import java.nio.charset.StandardCharsets;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.kha.internal.nodes.RunningPods;
+import io.kha.internal.render.EtcdUser;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The static pods of one host: manifests that its kubelet runs. Guarded by the fleet's lock. */
+public final class StaticPods {
+    public static final String FOLDER = "/etc/kubernetes/manifests";
+    /** The static pods that kubeadm makes on masters. */
+    public static final List<String> CONTROL_PLANE = List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler");
+
+    private static final YAMLMapper YAML = new YAMLMapper(YAMLFactory.builder()
+            .disable(JsonFactory.Feature.USE_THREAD_LOCAL_FOR_BUFFER_RECYCLING)
+            .build());
+    private final Map<String, List<Launch>> read = new HashMap<>();
+
+    /** The containers of all manifests; none unless the kubelet runs. */
+    public List<Launch> launches(SimulatedHost host) {
+        var all = defined(host);
+        return all.isEmpty() || HostParts.of(host).units.active("kubelet.service", Daemon.State.ACTIVE) ? all : List.of();
+    }
+
+    /** The hash that names a pod. It stays when the manifest changes, because the API here never lags behind a kubelet. */
+    public static String hash(String pod, String node) {
+        return Digests.sha256((pod + node).getBytes(StandardCharsets.UTF_8)).substring(0, 32);
+    }
+
+    /** The programs of the control plane that run, each with its pod's folder. */
+    public String running(SimulatedHost host) {
+        return launches(host).stream()
+                .filter(pod -> CONTROL_PLANE.contains(pod.name()))
+                .map(pod -> RunningPods.processName(pod.name()) + " pods/" + hash(pod.name(), host.name()) + "/\n")
+                .collect(Collectors.joining());
+    }
+
+    List<Launch> defined(SimulatedHost host) {
+        var all = new ArrayList<Launch>();
+        for (var path : host.below(FOLDER)) {
+            if (path.endsWith(".yaml")) {
+                all.addAll(read.computeIfAbsent(host.text(path), StaticPods::parse));
+            }
+        }
+        return all;
+    }
+
+    private static List<Launch> parse(String manifest) {
+        try {
+            var pod = YAML.readTree(manifest);
+            var folders = new HashMap<String, String>();
+            pod.at("/spec/volumes")
+                    .forEach(v -> folders.put(
+                            v.path("name").asText(), v.at("/hostPath/path").asText()));
+            var user = pod.at("/spec/securityContext").has("runAsUser")
+                    ? Map.of(Accounts.USER, EtcdUser.NAME)
+                    : Map.<String, String>of();
+            var launches = new ArrayList<Launch>();
+            for (var container : pod.at("/spec/containers")) {
+                var argv = new ArrayList<String>();
+                container.path("command").forEach(a -> argv.add(a.asText()));
+                container.path("args").forEach(a -> argv.add(a.asText()));
+                if (!argv.isEmpty()) {
+                    launches.add(new Launch(
+                            pod.at("/metadata/name").asText(), argv, user, mounts(container, folders), true));
+                }
+            }
+            return launches;
+        } catch (JsonProcessingException e) {
+            return List.of(); // the kubelet leaves out what it cannot read
+        }
+    }
+
+    private static Map<String, String> mounts(JsonNode container, Map<String, String> folders) {
+        var mounts = new LinkedHashMap<String, String>();
+        container
+                .path("volumeMounts")
+                .forEach(m -> mounts.put(
+                        folders.getOrDefault(m.path("name").asText(), ""),
+                        m.path("mountPath").asText()));
+        return mounts;
+    }
+}

@@ -1,0 +1,125 @@
+package io.kha.internal.simulation.kubeadm;
+
+import io.kha.internal.simulation.base.ClientCertificates;
+import io.kha.internal.simulation.host.Defaults;
+import io.kha.internal.simulation.base.Json;
+import io.kha.testing.Program;
+import io.kha.testing.SimulatedHost;
+import io.kha.internal.simulation.host.StaticPods;
+import io.kha.internal.simulation.host.Trust;
+import io.kha.internal.pki.Leaf;
+import io.kha.internal.pki.LeafRequest;
+import io.kha.internal.pki.Profile;
+import io.kha.transport.CommandAnswer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Creates and renews kubeadm's certificates on a host, each for a year. Called with the fleet's lock held. */
+public final class KubeadmCertificates {
+    private static final String FOLDER = "/etc/kubernetes/";
+    private static final String MASTERS = "system:masters";
+
+    private static final List<String> PAIRS = List.of("apiserver", "apiserver-kubelet-client", "front-proxy-client");
+
+    /** The kubeconfigs with a certificate, and the users in it. */
+    private static final Map<String, String> USERS = Map.of(
+            "admin.conf", "kubernetes-admin",
+            "super-admin.conf", "kubernetes-super-admin",
+            "controller-manager.conf", "system:kube-controller-manager",
+            "scheduler.conf", "system:kube-scheduler");
+
+    private final SimulatedHost host;
+
+    public KubeadmCertificates(SimulatedHost host) {
+        this.host = host;
+    }
+
+    /** A user's certificate; {@link ClientCertificates#NONE} for nodes, whose kubelets request their own. */
+    Leaf client(String user) {
+        return USERS.containsValue(user)
+                ? Trust.issue(host, ClientCertificates.client(user, user.startsWith("kubernetes-") ? MASTERS : ""), "ca")
+                : ClientCertificates.NONE;
+    }
+
+    private Leaf pair(String name) {
+        return switch (name) {
+            case "apiserver" ->
+                Trust.issue(host,
+                        LeafRequest.host(
+                                Profile.SERVER,
+                                "kube-apiserver",
+                                List.of(host.name(), host.address(), "kubernetes.default.svc")),
+                        "ca");
+            case "apiserver-kubelet-client" -> Trust.issue(host, ClientCertificates.client("kube-apiserver-kubelet-client", MASTERS), "ca");
+            default -> Trust.issue(host, ClientCertificates.client(name, ""), "front-proxy-ca");
+        };
+    }
+
+    /** Creates the missing certificates and keys of a control plane. */
+    void place() {
+        PAIRS.stream()
+                .filter(name -> !host.file(Trust.PKI + name + ".crt").isFile())
+                .forEach(name -> write(name, pair(name)));
+    }
+
+    /** Creates the certificates and keys for a stacked etcd anew. */
+    public void etcd() {
+        List.of("etcd/server", "etcd/peer", "apiserver-etcd-client")
+                .forEach(name -> write(name, Trust.issue(host, ClientCertificates.client(host.name(), ""), "etcd/ca")));
+    }
+
+    private void write(String name, Leaf leaf) {
+        write(Trust.PKI + name + ".crt", "0644", leaf.certificate());
+        var key = host.file(Trust.PKI + name + ".key"); // kubeadm writes into a file that is there
+        write(
+                Trust.PKI + name + ".key",
+                key.isFile() ? key.mode() : "0600",
+                leaf.key().revealText());
+    }
+
+    private void write(String path, String mode, String text) {
+        host.write(path, mode, "root:root", text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Runs {@code kubeadm certs renew} for one certificate or for {@code all}. */
+    public static CommandAnswer renew(SimulatedHost host, List<String> argv) {
+        var name = argv.get(argv.indexOf("renew") + 1);
+        var own = new KubeadmCertificates(host);
+        if (name.equals("all") && host.file(StaticPods.FOLDER + "/etcd.yaml").exists()) {
+            own.etcd();
+        }
+        var said = new StringBuilder();
+        for (var pair : PAIRS) {
+            if (List.of("all", pair).contains(name)) {
+                var there = host.file(Trust.PKI + pair + ".crt").isFile();
+                if (there) {
+                    own.write(pair, own.pair(pair));
+                }
+                said.append(there ? "" : "MISSING! ")
+                        .append("certificate ")
+                        .append(pair)
+                        .append('\n');
+            }
+        }
+        for (var user : new TreeMap<>(USERS).entrySet()) {
+            if (List.of("all", user.getKey()).contains(name)) {
+                var text = host.text(FOLDER + user.getKey());
+                var data = Json.base64(own.client(user.getValue()).certificate());
+                if (!text.isEmpty()) {
+                    own.write(
+                            FOLDER + user.getKey(),
+                            "0600",
+                            text.replaceFirst("(client-certificate-data: )\\S+", "$1" + data));
+                }
+                said.append(text.isEmpty() ? "MISSING! " : "")
+                        .append("certificate embedded in ")
+                        .append(user.getKey())
+                        .append('\n');
+            }
+        }
+        return said.isEmpty() ? Defaults.unknown(argv) : Program.ok(said.toString());
+    }
+}

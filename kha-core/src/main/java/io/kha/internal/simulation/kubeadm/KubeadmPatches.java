@@ -1,0 +1,61 @@
+package io.kha.internal.simulation.kubeadm;
+
+import io.kha.internal.simulation.base.Json;
+import io.kha.internal.simulation.objects.Merges;
+import io.kha.internal.simulation.faults.OpFailure;
+import io.kha.testing.SimulatedHost;
+import io.kha.internal.simulation.host.StaticPods;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.internal.render.Patches;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.regex.Matcher;
+
+/**
+ * kubeadm's patches of manifests that it has just written. Of their content only annotations are modelled.
+ *
+ * @param folder empty if kubeadm is given none; then it knows nothing of earlier patches
+ */
+public record KubeadmPatches(SimulatedHost host, String folder) {
+    private static final String PATCHED = " # patched\n";
+
+    /** Those of an InitConfiguration or a JoinConfiguration. */
+    public static KubeadmPatches of(SimulatedHost host, JsonNode document) {
+        return new KubeadmPatches(host, document.at("/patches/directory").asText());
+    }
+
+    public void apply(List<String> pods) {
+        if (!folder.isEmpty() && !host.file(folder).exists()) {
+            throw new OpFailure(1, "could not list patch files for path \"" + folder + "\": no such file or directory");
+        }
+        pods.forEach(this::apply);
+    }
+
+    /** On all static pods of kubeadm that the host has. */
+    void apply() {
+        apply(Patches.TARGETS);
+    }
+
+    private void apply(String pod) {
+        var annotations = Json.object();
+        (folder.isEmpty() ? List.<String>of() : host.below(folder))
+                .stream()
+                        .filter(path -> path.startsWith(folder + "/" + pod) && !path.contains("+json."))
+                        .sorted()
+                        .flatMap(path -> Json.readAll(host.text(path)).stream())
+                        .forEach(patch -> Merges.merge(annotations, patch.withObject("/metadata/annotations")));
+        var path = StaticPods.FOLDER + "/" + pod + ".yaml";
+        var was = host.text(path);
+        var text = was.replaceAll(".*" + PATCHED, "");
+        if (!annotations.isEmpty() && !text.contains("\n  annotations:")) {
+            text = text.replace("\nmetadata:\n", "\nmetadata:\n  annotations:" + PATCHED);
+        }
+        for (var each : annotations.properties()) {
+            var line = "    " + each.getKey() + ": " + each.getValue() + PATCHED;
+            text = text.replaceFirst("\n  annotations:.*\n", "$0" + Matcher.quoteReplacement(line));
+        }
+        if (!text.equals(was)) {
+            host.write(path, "0600", "root:root", text.getBytes(StandardCharsets.UTF_8));
+        }
+    }
+}

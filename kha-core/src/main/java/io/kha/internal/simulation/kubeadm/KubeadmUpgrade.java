@@ -1,0 +1,94 @@
+package io.kha.internal.simulation.kubeadm;
+
+import io.kha.internal.simulation.host.Accounts;
+import io.kha.internal.simulation.objects.ApiPath;
+import io.kha.internal.simulation.kubernetes.ApiServers;
+import io.kha.internal.simulation.base.Flags;
+import io.kha.internal.simulation.host.FleetParts;
+import io.kha.internal.simulation.host.HostParts;
+import io.kha.internal.simulation.base.Json;
+import io.kha.internal.simulation.kubernetes.Kubelet;
+import io.kha.internal.simulation.host.KubernetesPrograms;
+import io.kha.internal.simulation.faults.OpFailure;
+import io.kha.testing.SimulatedHost;
+import io.kha.internal.simulation.host.StaticPods;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.render.EtcdUser;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Changes of a control plane that exists: its manifests and the ConfigMap kubeadm-config. Called with the fleet's lock held. */
+public record KubeadmUpgrade(SimulatedHost host) {
+    private static final ApiPath KUBELETS = ApiPath.of("/api/v1/namespaces/kube-system/configmaps/kubelet-config");
+
+    public void upgrade(List<String> arguments) {
+        var version = arguments.get(0);
+        var has = "v" + KubernetesPrograms.version(host, "kubeadm");
+        if (!has.equals(version)) {
+            throw new OpFailure(1, "kubeadm is " + has + ", not " + version);
+        }
+        if (!host.file("/etc/kubernetes/admin.conf").exists()) {
+            writeKubeletFile();
+            return;
+        }
+        for (var pod : StaticPods.CONTROL_PLANE) {
+            FleetParts.of(host).phase(host, "upgrade/" + pod);
+            edit(pod, "(image: \\S+:)v\\S+", "$1" + version);
+        }
+        new KubeadmPatches(host, Flags.value(arguments, "--patches")).apply();
+        HostParts.of(host).files.flush();
+        if (EtcdUser.isIn(host.text(StaticPods.FOLDER + "/etcd.yaml"))) {
+            Accounts.setStackedUser(host, "root"); // kubeadm writes the manifest anew
+        }
+        KubeadmCertificates.renew(host, List.of("renew", "all"));
+        FleetParts.of(host).phase(host, "upgrade/upload-config");
+        configure(cluster -> cluster.put("kubernetesVersion", version));
+        writeKubeletFile();
+        if (!arguments.contains("--skip-phases=addon")) {
+            new KubeadmAddons(host).rewrite(KubernetesPrograms.minor(version));
+        }
+    }
+
+    private void writeKubeletFile() {
+        var stored = ApiServers.objects(host).get(KUBELETS);
+        if (stored != null) {
+            host.write(Kubelet.CONFIG, stored.at("/data/kubelet").asText());
+            HostParts.of(host).files.flush();
+        }
+    }
+
+    public void forgetCgroupDriver() {
+        var objects = ApiServers.objects(host);
+        var old = objects.get(KUBELETS);
+        if (old != null) {
+            var map = old.deepCopy();
+            map.withObject("/data")
+                    .put("kubelet", old.at("/data/kubelet").asText().replaceAll("(?m)^cgroupDriver:.*\n", ""));
+            objects.put(KUBELETS, map);
+        }
+    }
+
+    private void edit(String pod, String pattern, String replacement) {
+        var path = StaticPods.FOLDER + "/" + pod + ".yaml";
+        host.write(
+                path,
+                "0600",
+                "root:root",
+                host.text(path).replaceFirst(pattern, replacement).getBytes(StandardCharsets.UTF_8));
+        HostParts.of(host).files.flush(); // kha's script keeps a copy for a power cut
+    }
+
+    private void configure(Consumer<ObjectNode> change) {
+        var objects = ApiServers.objects(host);
+        var path = ApiPath.of("/api/v1/namespaces/kube-system/configmaps/kubeadm-config");
+        var old = objects.get(path);
+        if (old != null) {
+            var cluster = Json.read(old.at("/data/ClusterConfiguration").asText());
+            change.accept(cluster);
+            var map = old.deepCopy();
+            map.withObject("/data").put("ClusterConfiguration", Json.yaml(cluster));
+            objects.put(path, map);
+        }
+    }
+}

@@ -1,0 +1,272 @@
+package io.kha.internal.simulation.kubernetes;
+
+import io.kha.internal.simulation.objects.Admission;
+import io.kha.internal.simulation.objects.ApiDefaults;
+import io.kha.internal.simulation.objects.ApiObjects;
+import io.kha.internal.simulation.objects.ApiPath;
+import io.kha.internal.simulation.etcd.FlannelDaemon;
+import io.kha.internal.simulation.host.FleetParts;
+import io.kha.internal.simulation.host.HostParts;
+import io.kha.internal.simulation.base.Json;
+import io.kha.internal.simulation.host.KubernetesPrograms;
+import io.kha.testing.Launch;
+import io.kha.testing.SimulatedFleet;
+import io.kha.testing.SimulatedHost;
+import io.kha.internal.simulation.host.StaticPods;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.model.Architecture;
+import io.kha.transport.Digests;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The work of kubelets and controllers, done at once whenever the API is asked: nodes are Ready or not, pods are there,
+ * leaders hold their leases. Called with the fleet's lock held.
+ */
+public final class Controllers {
+    /** The annotation of a static pod in the API. */
+    static final String MIRROR = "kubernetes.io/config.mirror";
+
+    private static final Pattern NETWORK = Pattern.compile("flannel|calico|cilium|canal|weave|kube-router");
+    private static final String NETWORKS = "/etc/cni/net.d";
+    private final SimulatedFleet fleet;
+    private final ApiObjects objects;
+    private final Leases leases;
+    private final Map<String, Boolean> living = new HashMap<>(); // an instance serves one request
+
+    public Controllers(SimulatedFleet fleet, ApiObjects objects) {
+        this.fleet = fleet;
+        this.objects = objects;
+        this.leases = new Leases(fleet, objects);
+    }
+
+    public void run() {
+        if (objects.isFull()) {
+            return;
+        }
+        var managers = leases.lead("kube-controller-manager");
+        leases.lead("kube-scheduler");
+        var pods = new LinkedHashMap<String, ObjectNode>();
+        var replicas = new Replicas(objects, this::alive, pods);
+        staticPods(pods);
+        if (managers) {
+            expire();
+            new Admission(objects).publishEndpoints();
+            replicas.run();
+            new PodlessWorkloads(objects, this::alive).run();
+            CloudController.run(objects, pods.values());
+            var gone = new TreeSet<String>();
+            objects.list("pods", "").stream().filter(p -> !stays(p)).forEach(p -> gone.add(key(p)));
+            gone.removeAll(pods.keySet());
+            gone.forEach(k -> objects.remove(pod(k)));
+        }
+        pods.forEach((key, pod) -> objects.put(pod(key), pod));
+        replicas.noteEnds();
+        nodes();
+        new Admission(objects).publishEndpoints();
+        Evictions.countBudgets(objects);
+        ApiDefaults.add(objects);
+        new Credentials(fleet, objects).publish(managers);
+    }
+
+    /** Whether a pod is somebody's own, and its node has not been deleted. */
+    private boolean stays(ObjectNode pod) {
+        var node = pod.at("/spec/nodeName").asText();
+        return !pod.at("/metadata/annotations").has(MIRROR)
+                && !pod.at("/metadata/ownerReferences/0/kind").asText().matches("DaemonSet|ReplicaSet")
+                && (node.isEmpty() || objects.get("nodes", "", node) != null);
+    }
+
+    private static ApiPath pod(String key) {
+        int slash = key.indexOf('/');
+        return new ApiPath("v1", key.substring(0, slash), "pods", key.substring(slash + 1), "", Map.of());
+    }
+
+    static String key(ObjectNode pod) {
+        return pod.at("/metadata/namespace").asText() + "/"
+                + pod.at("/metadata/name").asText();
+    }
+
+    private boolean alive(String node) {
+        return living.computeIfAbsent(node, name -> Stream.ofNullable(FleetParts.of(fleet).named.get(name))
+                .anyMatch(h -> h.reachable()
+                        && !ApiServers.in(fleet).isElsewhere(h, objects)
+                        && !NodeProxies.cutOff(h)
+                        && h.unit("kubelet.service").isActive()
+                        && h.file(Kubelet.KUBECONFIG)
+                                .isFile())); // with less it asks for a certificate, and posts nothing
+    }
+
+    /** Whether a host has a network for pods: its own configuration, or one that a DaemonSet puts there. */
+    private boolean networked(SimulatedHost host) {
+        var own = host.below(NETWORKS).stream().anyMatch(p -> p.endsWith(".conf") || p.endsWith(".conflist"));
+        if (own || !host.text(FlannelDaemon.BRIDGE).isEmpty()) {
+            return true;
+        }
+        var daemonSet = objects.list("daemonsets", "").stream()
+                .map(d -> d.at("/metadata/name").asText())
+                .filter(name -> NETWORK.matcher(name).find())
+                .findFirst()
+                .or(() -> hasCalicosOperator() ? Optional.of("calico") : Optional.empty());
+        daemonSet.ifPresent(name -> host.write(NETWORKS + "/10-" + name + ".conflist", "{}\n"));
+        return daemonSet.isPresent();
+    }
+
+    /** The operator makes Calico's DaemonSet once it has an Installation. */
+    private boolean hasCalicosOperator() {
+        return names(objects.list("deployments", "")).contains("tigera-operator")
+                && !objects.list("installations", "").isEmpty();
+    }
+
+    /** Kubelets register their nodes. Those that kubeadm joins are there already. */
+    private void register() {
+        for (var host : fleet.hosts()) {
+            if (alive(host.name())
+                    && (HostParts.of(host).registers
+                            || KubernetesPrograms.minor(KubernetesPrograms.version(host, "kubelet")) < 12)) {
+                Kubelet.register(host, objects);
+                HostParts.of(host).registers = false;
+            }
+        }
+    }
+
+    private void nodes() {
+        register();
+        for (var node : objects.list("nodes", "")) {
+            var name = node.at("/metadata/name").asText();
+            boolean alive = alive(name);
+            boolean ready = alive && networked(fleet.host(name));
+            var next = node.deepCopy();
+            var condition = next.withArray("/status/conditions").removeAll().addObject();
+            condition.put("type", "Ready").put("status", ready ? "True" : alive ? "False" : "Unknown");
+            condition.put(
+                    "message",
+                    ready
+                            ? "kubelet is posting ready status"
+                            : alive
+                                    ? "container runtime network not ready: cni plugin not initialized"
+                                    : "Kubelet stopped posting node status.");
+            if (alive) {
+                if (KubernetesPrograms.minor(KubernetesPrograms.version(fleet.host(name), "kubelet")) < 14) {
+                    condition.put("lastHeartbeatTime", fleet.clock().instant().toString()); // later ones have a lease
+                }
+                leases.beat(name);
+                next.withObject("/status").set("nodeInfo", nodeInfo(fleet.host(name)));
+                if (next.at("/status/addresses/0") instanceof ObjectNode address) {
+                    address.put(
+                            "address", HostParts.of(fleet.host(name)).kubeletOptions.address(fleet.host(name)));
+                    secondAddress(next.withArray("/status/addresses"), fleet.host(name));
+                }
+                Kubelet.rotate(fleet.host(name));
+            }
+            objects.put(new ApiPath("v1", "", "nodes", name, "", Map.of()), next);
+        }
+    }
+
+    private static void secondAddress(ArrayNode addresses, SimulatedHost host) {
+        if (addresses.path(1).path("type").asText().equals("InternalIP")) {
+            addresses.remove(1);
+        }
+        HostParts.of(host).kubeletOptions.secondAddress(host).ifPresent(second -> addresses
+                .insertObject(1)
+                .put("type", "InternalIP")
+                .put("address", second));
+    }
+
+    /** All fields that the official client requires. */
+    private static ObjectNode nodeInfo(SimulatedHost host) {
+        var version = "v" + KubernetesPrograms.version(host, "kubelet");
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put(
+                        "architecture",
+                        Stream.of(Architecture.values())
+                                .filter(each -> each.machine().equals(HostParts.of(host).machine))
+                                .map(Architecture::toString)
+                                .findFirst()
+                                .orElse(HostParts.of(host).machine))
+                .put("bootID", host.name())
+                .put("containerRuntimeVersion", Kubelet.runtimeVersion(host))
+                .put("kernelVersion", "6.1.0-28-amd64")
+                .put(
+                        "kubeProxyVersion",
+                        KubernetesPrograms.minor(version) < 33 ? version : "") // no longer told since 1.33
+                .put("kubeletVersion", version)
+                .put("machineID", host.name())
+                .put("operatingSystem", "linux")
+                .put("osImage", "Debian GNU/Linux forky/sid")
+                .put("systemUUID", host.name());
+    }
+
+    /** The static pods as kubelets report them; for a silent node, as last reported. */
+    private void staticPods(Map<String, ObjectNode> pods) {
+        for (var node : names(objects.list("nodes", ""))) {
+            var names = alive(node)
+                    ? HostParts.of(fleet.host(node)).pods.launches(fleet.host(node)).stream()
+                            .map(Launch::name)
+                            .toList()
+                    : objects.list("pods", "kube-system").stream()
+                            .filter(p -> p.at("/spec/nodeName").asText().equals(node))
+                            .map(p -> p.at("/metadata/labels/component").asText())
+                            .filter(component -> !component.isEmpty())
+                            .toList();
+            for (var name : names) {
+
+                boolean up = !name.equals("kube-apiserver")
+                        || ApiServers.in(fleet).all().stream()
+                                .anyMatch(s -> s.host().name().equals(node));
+                var pod = Json.object().put("apiVersion", "v1").put("kind", "Pod");
+                pod.withObject("/metadata").put("name", name + "-" + node).put("namespace", "kube-system");
+                pod.withObject("/metadata/labels").put("component", name).put("tier", "control-plane");
+                pod.withObject("/metadata/annotations").put(MIRROR, StaticPods.hash(name, node));
+                pods.put(key(pod), running(pod, node, up && alive(node)));
+            }
+        }
+    }
+
+    public static ApiPath path(String apiVersion, String resource, ObjectNode object) {
+        return new ApiPath(
+                apiVersion,
+                object.at("/metadata/namespace").asText(),
+                resource,
+                object.at("/metadata/name").asText(),
+                "",
+                Map.of());
+    }
+
+    private static List<String> names(List<ObjectNode> list) {
+        return list.stream().map(o -> o.at("/metadata/name").asText()).toList();
+    }
+
+    static String digest(String text, int length) {
+        return Digests.sha256(text.getBytes(StandardCharsets.UTF_8)).substring(0, length);
+    }
+
+    /** Puts a pod on a node. */
+    static ObjectNode running(ObjectNode pod, String node, boolean ready) {
+        pod.withObject("/spec").put("nodeName", node);
+        var status = pod.putObject("status").put("phase", "Running");
+        status.putArray("conditions").addObject().put("type", "Ready").put("status", ready ? "True" : "False");
+        return pod;
+    }
+
+    /** Tokens whose time is over go. */
+    private void expire() {
+        for (var secret : objects.list("secrets", "kube-system")) {
+            var until = secret.at("/stringData/expiration").asText();
+            if (!until.isEmpty() && !Instant.parse(until).isAfter(fleet.clock().instant())) {
+                objects.remove(path("v1", "secrets", secret));
+            }
+        }
+    }
+}

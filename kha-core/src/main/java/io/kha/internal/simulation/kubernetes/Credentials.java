@@ -1,0 +1,81 @@
+package io.kha.internal.simulation.kubernetes;
+
+import io.kha.internal.simulation.objects.ApiObjects;
+import io.kha.internal.simulation.objects.ApiPath;
+import io.kha.internal.simulation.base.Json;
+import io.kha.testing.SimulatedFleet;
+import io.kha.internal.simulation.host.Trust;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Map;
+
+/** The tokens and authorities that the control plane gives to pods, ConfigMaps and Secrets. Called with the fleet's lock held. */
+public record Credentials(SimulatedFleet fleet, ApiObjects objects) {
+    private static final String EXTENSIONS =
+            "/api/v1/namespaces/kube-system/configmaps/extension-apiserver-authentication";
+    private static final Map<String, String> ENTRIES =
+            Map.of("client-ca-file", "ca.crt", "requestheader-client-ca-file", "front-proxy-ca.crt");
+
+    /** Gives a new pod its token, unless it asks for none. */
+    static void mount(ObjectNode pod) {
+        if (pod.at("/spec/automountServiceAccountToken").asBoolean(true)) {
+            var volume = pod.withArray("/spec/volumes").addObject().put("name", "kube-api-access");
+            volume.withArray("/projected/sources")
+                    .addObject()
+                    .putObject("serviceAccountToken")
+                    .put("path", "token");
+        }
+    }
+
+    /** Apiservers add their authorities and never remove one. The leading controller-manager, if there is one, publishes its own. */
+    void publish(boolean managed) {
+        for (var server : ApiServers.in(fleet).all()) {
+            if (server.etcd().objects == objects) {
+                ENTRIES.forEach((entry, file) -> add(entry, server.host().text(Trust.PKI + file)));
+            }
+        }
+        var lease = objects.get("leases", "kube-system", "kube-controller-manager");
+        if (!managed || lease == null) {
+            return;
+        }
+        var leader = fleet.host(lease.at("/spec/holderIdentity").asText().replaceFirst("_.*", ""));
+        var authorities = leader.text(Trust.PKI + "ca.crt");
+        for (var namespace : objects.list("namespaces", "")) {
+            var name = namespace.at("/metadata/name").asText();
+            set("/api/v1/namespaces/" + name + "/configmaps/kube-root-ca.crt", "ca.crt", authorities);
+            for (var secret : objects.list("secrets", name)) {
+                if (secret.path("type").asText().equals("kubernetes.io/service-account-token")) {
+                    set(
+                            "/api/v1/namespaces/" + name + "/secrets/"
+                                    + secret.at("/metadata/name").asText(),
+                            "ca.crt",
+                            encoded(authorities));
+                }
+            }
+        }
+    }
+
+    public static String encoded(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void add(String entry, String authorities) {
+        var map = objects.get(ApiPath.of(EXTENSIONS));
+        var all = new StringBuilder(
+                map == null ? "" : map.path("data").path(entry).asText());
+        for (var certificate : all.indexOf(authorities) < 0 ? authorities.split("(?=-----BEGIN)", -1) : new String[0]) {
+            all.append(all.indexOf(certificate) < 0 ? certificate : "");
+        }
+        set(EXTENSIONS, entry, all.toString());
+    }
+
+    private void set(String path, String key, String value) {
+        var old = objects.get(ApiPath.of(path));
+        if (old == null || !old.path("data").path(key).asText().equals(value)) {
+            var next = old == null ? Json.object().put("apiVersion", "v1").put("kind", "ConfigMap") : old.deepCopy();
+            next.withObject("/data").put(key, value);
+            objects.put(ApiPath.of(path), next);
+        }
+    }
+}

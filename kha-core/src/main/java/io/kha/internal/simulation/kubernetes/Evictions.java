@@ -1,0 +1,109 @@
+package io.kha.internal.simulation.kubernetes;
+
+import io.kha.internal.simulation.objects.ApiObjects;
+import io.kha.internal.simulation.base.Json;
+import io.kha.internal.simulation.faults.OpFailure;
+import io.kha.internal.simulation.objects.Selectors;
+import io.kha.testing.SimulatedHost;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.recipe.workloads.Budgets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The evictions of a drain. Called with the fleet's lock held. */
+public final class Evictions {
+    static final String REFUSED = "Cannot evict pod as it would violate the pod's disruption budget.";
+
+    private Evictions() {}
+
+    /** Evicts the pods that drain.sh evicts, as far as budgets allow. Controllers create them again; pods without one are gone. */
+    public static void drain(SimulatedHost host, Duration limit) {
+        var objects = ApiServers.objects(host);
+        var left = new ArrayList<>(objects.list("pods", ""));
+        left.removeIf(pod -> !pod.at("/spec/nodeName").asText().equals(host.name()) || !isEvicted(pod));
+        while (left.removeIf(pod -> evict(objects, pod))) {
+            new Controllers(host.fleet(), objects).run();
+        }
+        if (!left.isEmpty()) {
+            host.fleet().advance(limit);
+            throw new OpFailure(
+                    1,
+                    host + " stays cordoned, because these pods are still there after " + limit.toSeconds() + " s:"
+                            + left.stream()
+                                    .map(pod -> "\n" + Controllers.key(pod) + ": the eviction is refused: " + REFUSED)
+                                    .collect(Collectors.joining()));
+        }
+    }
+
+    private static boolean evict(ApiObjects objects, ObjectNode pod) {
+        var allowed = isAllowed(objects, pod);
+        if (allowed) {
+            objects.remove(Controllers.path("v1", "pods", pod));
+        }
+        return allowed;
+    }
+
+    /** Whether the budgets of a pod can do without it. */
+    static boolean isAllowed(ApiObjects objects, ObjectNode pod) {
+        return !Selectors.has(pod, "Ready")
+                || budgets(objects, pod.at("/metadata/namespace").asText())
+                        .filter(budget -> Budgets.selects(budget.at("/spec/selector"), pod))
+                        .allMatch(budget -> status(objects, budget)
+                                        .path("disruptionsAllowed")
+                                        .asInt()
+                                > 0);
+    }
+
+    /** Gives each budget its status. */
+    static void countBudgets(ApiObjects objects) {
+        budgets(objects, "")
+                .forEach(budget -> objects.put(
+                        Controllers.path("policy/v1", "poddisruptionbudgets", budget),
+                        budget.deepCopy().set("status", status(objects, budget))));
+    }
+
+    private static Stream<ObjectNode> budgets(ApiObjects objects, String namespace) {
+        return objects.list("poddisruptionbudgets", namespace).stream()
+                .filter(budget -> budget.path("spec").has("minAvailable")
+                        || budget.path("spec").has("maxUnavailable"));
+    }
+
+    private static ObjectNode status(ApiObjects objects, ObjectNode budget) {
+        var namespace = budget.at("/metadata/namespace").asText();
+        var spec = budget.path("spec");
+        var pods = objects.list("pods", namespace).stream()
+                .filter(pod -> Budgets.selects(spec.path("selector"), pod))
+                .toList();
+        int healthy =
+                (int) pods.stream().filter(pod -> Selectors.has(pod, "Ready")).count();
+        int replicas = objects.list("deployments", namespace).stream()
+                .filter(deployment -> Budgets.selects(spec.path("selector"), deployment.at("/spec/template")))
+                .mapToInt(deployment -> deployment.at("/spec/replicas").asInt(1))
+                .sum();
+        int expected = Math.max(pods.size(), replicas);
+        int desired = spec.has("minAvailable")
+                ? share(spec.path("minAvailable"), expected)
+                : Math.max(0, expected - share(spec.path("maxUnavailable"), expected));
+        return Json.object()
+                .put("expectedPods", expected)
+                .put("currentHealthy", healthy)
+                .put("desiredHealthy", desired)
+                .put("disruptionsAllowed", Math.max(0, healthy - desired));
+    }
+
+    /** A number, or a percentage that is rounded up. */
+    private static int share(JsonNode value, int all) {
+        return value.asText().endsWith("%")
+                ? (Integer.parseInt(value.asText().replace("%", "")) * all + 99) / 100
+                : value.asInt();
+    }
+
+    private static boolean isEvicted(JsonNode pod) {
+        return !pod.at("/metadata/ownerReferences").findValuesAsText("kind").contains("DaemonSet")
+                && !pod.at("/metadata/annotations").has(Controllers.MIRROR)
+                && !pod.at("/status/phase").asText().matches("Succeeded|Failed");
+    }
+}

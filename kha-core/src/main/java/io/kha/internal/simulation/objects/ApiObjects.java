@@ -1,0 +1,114 @@
+package io.kha.internal.simulation.objects;
+
+import io.kha.internal.simulation.faults.OpFailure;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** The objects of a Kubernetes cluster, as its etcd has them. Guarded by the fleet's lock. */
+public final class ApiObjects {
+    public static final String EXCEEDED = "etcdserver: mvcc: database space exceeded";
+
+    private final TreeMap<String, ObjectNode> objects = new TreeMap<>();
+    private final Map<String, ObjectNode> applied = new HashMap<>();
+    private final BooleanSupplier full;
+    private long version = 100;
+
+    public ApiObjects(BooleanSupplier full) {
+        this.full = full;
+    }
+
+    /** Whether etcd has the alarm NOSPACE, under which objects can be read and deleted, but not written. */
+    public boolean isFull() {
+        return full.getAsBoolean();
+    }
+
+    @Nullable
+    public ObjectNode get(String resource, String namespace, String name) {
+        return objects.get(resource + "|" + namespace + "|" + name);
+    }
+
+    @Nullable
+    public ObjectNode get(ApiPath path) {
+        return objects.get(path.key());
+    }
+
+    public long version() {
+        return version;
+    }
+
+    /** A time for an object. Only the order is true: the fleet's clock may stand still through a whole apply. */
+    public String now() {
+        return Instant.EPOCH.plusMillis(version).toString();
+    }
+
+    /** Stores an object, with the metadata that the API gives. */
+    public ObjectNode put(ApiPath path, ObjectNode object) {
+        if (isFull()) {
+            throw new OpFailure(1, EXCEEDED);
+        }
+        var old = objects.get(path.key());
+        var metadata = object.withObject("/metadata");
+        metadata.put("name", path.name());
+        if (!path.namespace().isEmpty()) {
+            metadata.put("namespace", path.namespace());
+        }
+        version++;
+        if (old == null) {
+            metadata.put("uid", "00000000-0000-4000-8000-" + String.format("%012d", version));
+            metadata.put("generation", 1);
+            if (List.of("nodes", "pods").contains(path.resource())) {
+                metadata.put("creationTimestamp", now());
+            }
+        } else {
+            boolean same = old.path("spec").equals(object.path("spec"));
+            metadata.set("uid", old.at("/metadata/uid"));
+            if (old.path("metadata").has("creationTimestamp")) {
+                metadata.set("creationTimestamp", old.at("/metadata/creationTimestamp"));
+            }
+            metadata.put("generation", old.at("/metadata/generation").asLong() + (same ? 0 : 1));
+            if (old.equals(object)) {
+                return old;
+            }
+        }
+        metadata.put("resourceVersion", String.valueOf(version));
+        objects.put(path.key(), object);
+        return object;
+    }
+
+    /** Stores an object of a snapshot as it is. */
+    public void restore(String key, ObjectNode object) {
+        objects.put(key, object);
+        version = Math.max(version, object.at("/metadata/resourceVersion").asLong());
+    }
+
+    public boolean remove(ApiPath path) {
+        applied.keySet().removeIf(k -> k.startsWith(path.key() + "|"));
+        if (path.resource().equals("namespaces")) {
+            objects.keySet().removeIf(k -> k.split("\\|", -1)[1].equals(path.name()));
+        }
+        return objects.remove(path.key()) != null;
+    }
+
+    /** The object as a manager applied it before, or null. Remembers what the manager applies now. */
+    @Nullable
+    public ObjectNode applied(ApiPath path, String manager, ObjectNode now) {
+        return applied.put(path.key() + "|" + manager, now);
+    }
+
+    /** Every object by its key. */
+    public Map<String, ObjectNode> all() {
+        return new TreeMap<>(objects);
+    }
+
+    /** All objects of a resource, of one namespace unless that is empty. */
+    public List<ObjectNode> list(String resource, String namespace) {
+        var prefix = namespace.isEmpty() ? resource + "|" : resource + "|" + namespace + "|";
+        return List.copyOf(objects.subMap(prefix, prefix + Character.MAX_VALUE).values());
+    }
+}

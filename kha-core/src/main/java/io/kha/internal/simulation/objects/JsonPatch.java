@@ -1,0 +1,40 @@
+package io.kha.internal.simulation.objects;
+
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+/** RFC 6902, for the fields of objects. As in the API, a field that is missing passes the test for null. */
+public final class JsonPatch {
+    private JsonPatch() {}
+
+    /** Returns false if a test fails or a path does not exist; then the target is to be thrown away. */
+    public static boolean apply(ObjectNode target, JsonNode patch) {
+        for (var op : patch) {
+            var path = JsonPointer.compile(op.path("path").asText());
+            if (target.at(path.head()).isArray()) {
+                throw new IllegalStateException("the simulated API patches no single items of a list");
+            }
+            if (!(target.at(path.head()) instanceof ObjectNode parent)) {
+                return false;
+            }
+            var field = path.last().getMatchingProperty();
+            var value = op.path("value");
+            boolean done =
+                    switch (op.path("op").asText()) {
+                        case "test" -> parent.has(field) ? parent.get(field).equals(value) : value.isNull();
+                        case "remove" -> parent.remove(field) != null;
+                        case "replace" -> parent.replace(field, value.deepCopy()) != null;
+                        case "add" -> {
+                            parent.set(field, value.deepCopy());
+                            yield true;
+                        }
+                        default -> throw new IllegalStateException("the simulated API knows no " + op.path("op"));
+                    };
+            if (!done) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

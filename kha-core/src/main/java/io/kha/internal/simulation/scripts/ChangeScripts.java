@@ -1,0 +1,198 @@
+package io.kha.internal.simulation.scripts;
+
+import io.kha.internal.simulation.objects.ApiPath;
+import io.kha.internal.simulation.kubernetes.ApiServers;
+import io.kha.internal.simulation.host.HostParts;
+import io.kha.internal.simulation.base.Json;
+import io.kha.internal.simulation.kubeadm.KubeadmAddons;
+import io.kha.internal.simulation.kubeadm.KubeadmCertificates;
+import io.kha.internal.simulation.kubeadm.KubeadmEtcd;
+import io.kha.internal.simulation.kubeadm.KubeadmNode;
+import io.kha.internal.simulation.kubeadm.KubeadmPatches;
+import io.kha.internal.simulation.kubernetes.Kubelet;
+import io.kha.internal.simulation.host.KubeletOptions;
+import io.kha.internal.simulation.faults.OpFailure;
+import io.kha.testing.SimulatedHost;
+import io.kha.internal.simulation.host.StaticPods;
+import io.kha.internal.simulation.host.Trust;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Notes;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** kha's scripts for settings and rotations, by the files and objects that they leave. Pods and Secrets stay as they are. Called with the fleet's lock held. */
+record ChangeScripts(SimulatedHost host) {
+    private static final List<String> KUBECONFIGS = List.of("admin", "controller-manager", "scheduler", "kubelet");
+
+    /** The text that a function of the script prints. */
+    private static Optional<String> printed(byte[] script, String function) {
+        return Pattern.compile("(?sm)^" + function + "\\(\\) \\{ \\S+ \\S+ '(.*?)' \"\\$@\"; }$")
+                .matcher(new String(script, StandardCharsets.UTF_8))
+                .results()
+                .findFirst()
+                .map(found -> found.group(1).replace("'\\''", "'"));
+    }
+
+    /** Writes the manifest that the script brings for a program, if any. */
+    void manifest(byte[] script, String program) {
+        printed(script, "manifest_" + program)
+                .ifPresent(text -> write(StaticPods.FOLDER + "/" + program + ".yaml", text));
+    }
+
+    private static ObjectNode document(String documents, String kind) {
+        return Json.readAll(documents).stream()
+                .filter(each -> each.path("kind").asText().equals(kind))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    void setKubeProxy(byte[] script) {
+        setKubeProxy(printed(script, "documents").orElseThrow());
+    }
+
+    private void setKubeProxy(String documents) {
+        if (new KubeadmAddons(host).setImage("kube-proxy")) {
+            new KubeadmAddons(host).rewriteKubeProxyBefore125();
+            if (documents.contains("KubeProxyConfiguration")) {
+                upload(document(documents, "KubeProxyConfiguration"), "kube-proxy", "config.conf");
+            }
+        }
+    }
+
+    void upgradeAddons(byte[] script) {
+        if (document(script, "InitConfiguration").has("patches")) {
+            throw new OpFailure(1, "CoreDNS cannot be given its rights: invalid Yaml document separator");
+        }
+        List.of("kube-proxy", "coredns").forEach(new KubeadmAddons(host)::setImage);
+    }
+
+    void restoreAddons() {
+        var documents = host.text(Names.INIT_DOCUMENT);
+        new KubeadmAddons(host).upload(document(documents, "ClusterConfiguration"));
+        setKubeProxy(documents);
+        if (new KubeadmAddons(host).setImage("coredns")) {
+            new KubeadmAddons(host).forgetSpread();
+        }
+    }
+
+    /** Stores a document of the script's in kubeadm's ConfigMap. */
+    void upload(byte[] script, String kind, String configMap, String key) {
+        upload(document(printed(script, "documents").orElseThrow(), kind), configMap, key);
+    }
+
+    private void upload(ObjectNode document, String configMap, String key) {
+        var objects = ApiServers.objects(host);
+        var path = ApiPath.of("/api/v1/namespaces/kube-system/configmaps/" + configMap);
+        var old = objects.get(path);
+        var map = old == null ? Json.object() : old.deepCopy();
+        map.withObject("/data").put(key, Json.yaml(document));
+        objects.put(path, map);
+    }
+
+    private static ObjectNode document(byte[] script, String kind) {
+        return document(printed(script, "documents").orElseThrow(), kind);
+    }
+
+    /** {@code set-control-plane PROGRAM..} */
+    void setControlPlane(byte[] script, List<String> programs) {
+        new KubeadmAddons(host).upload(document(script, "ClusterConfiguration"));
+        var node = new KubeadmNode(host, "init", document(script, "ClusterConfiguration"));
+        var local = document(script, "InitConfiguration").withObject("/localAPIEndpoint");
+        programs.forEach(program -> node.manifest(program, local));
+        KubeadmPatches.of(host, document(script, "InitConfiguration")).apply(programs);
+        HostParts.of(host).files.flush();
+    }
+
+    void patchEtcd(byte[] script) {
+        new KubeadmEtcd(host, document(script, "ClusterConfiguration")).found();
+        KubeadmPatches.of(host, document(script, "InitConfiguration")).apply(List.of("etcd"));
+        HostParts.of(host).files.flush();
+    }
+
+    /** {@code set-kubelet upload|download|keep FORMER-FLAGS FLAG..} */
+    void setKubelet(byte[] script, List<String> arguments) {
+        var objects = ApiServers.objects(host);
+        if (arguments.get(0).equals("upload")) {
+            upload(script, "KubeletConfiguration", "kubelet-config", "kubelet");
+        }
+        var stored = objects.get("configmaps", "kube-system", "kubelet-config");
+        if (!arguments.get(0).equals("keep") && stored != null) {
+            var domain = document(script, "ClusterConfiguration")
+                    .at("/networking/dnsDomain")
+                    .asText();
+            host.write(
+                    Kubelet.CONFIG,
+                    Json.yaml(Json.read(stored.at("/data/kubelet").asText()).put("clusterDomain", domain)));
+        }
+        if (arguments.size() > 2) {
+            var note = Notes.SETTINGS + "kubelet-flag-names"; // whatever a definition has ever named is replaced
+            var flags = arguments.subList(2, arguments.size());
+            var names = Stream.of(
+                            host.file(note).exists() ? host.text(note).lines() : Stream.<String>empty(),
+                            Stream.of(arguments.get(1).split(" ")),
+                            flags.stream().map(flag -> flag.replaceFirst("=.*", "")))
+                    .flatMap(some -> some)
+                    .toList();
+            host.write(note, String.join("\n", names) + "\n");
+            kubeletFlags(names, flags);
+        }
+        HostParts.of(host).files.flush();
+        HostParts.of(host).units.restart("kubelet.service", false);
+    }
+
+    /** Takes the flags with these names from the kubelet's file, and sets others. */
+    void kubeletFlags(List<String> former, List<String> flags) {
+        UnaryOperator<String> name = flag -> flag.replaceFirst("=.*", "");
+        var replaced = Stream.concat(former.stream(), flags.stream().map(name)).toList();
+        var kept = KubeletOptions.stored(host).stream().filter(flag -> !replaced.contains(name.apply(flag)));
+        host.write(KubeletOptions.FILE, KubeletOptions.file(Stream.concat(kept, flags.stream())));
+    }
+
+    void endpoint(String hostPort) {
+        KUBECONFIGS.forEach(name -> edit(name, "server", "https://" + hostPort));
+    }
+
+    void rotateControlPlane(boolean issues, byte[] script) {
+        if (issues) {
+            KubeadmCertificates.renew(host, List.of("renew", "all"));
+        }
+        KUBECONFIGS.subList(0, 3).forEach(this::trust);
+        manifest(script, "kube-controller-manager");
+    }
+
+    void rotateEtcd(String stage) {
+        if (stage.equals("issue-new")) {
+            new KubeadmCertificates(host).etcd();
+        }
+    }
+
+    void rotateKubelet() {
+        var issued = host.text(Kubelet.CERTIFICATE.replace("current", "kha"));
+        if (!issued.isEmpty()) {
+            write(Kubelet.CERTIFICATE, issued);
+        }
+        trust("kubelet");
+        HostParts.of(host).units.restart("kubelet.service", false);
+    }
+
+    private void trust(String kubeconfig) {
+        edit(kubeconfig, "certificate-authority-data", Json.base64(host.text(Trust.PKI + "ca.crt")));
+    }
+
+    private void edit(String kubeconfig, String field, String value) {
+        var path = "/etc/kubernetes/" + kubeconfig + ".conf";
+        if (host.file(path).exists()) {
+            write(path, host.text(path).replaceFirst(field + ": .*", field + ": " + value));
+        }
+    }
+
+    private void write(String path, String text) {
+        host.write(path, "0600", "root:root", text.getBytes(StandardCharsets.UTF_8));
+        HostParts.of(host).files.flush();
+    }
+}

@@ -1,0 +1,275 @@
+package io.kha.internal.simulation.scripts;
+
+import io.kha.internal.simulation.kubernetes.ApiServers;
+import io.kha.testing.Daemon;
+import io.kha.internal.simulation.host.Defaults;
+import io.kha.internal.simulation.host.Dockerd;
+import io.kha.internal.simulation.etcd.EtcdClusters;
+import io.kha.internal.simulation.etcd.EtcdDaemon;
+import io.kha.internal.simulation.etcd.EtcdReleases;
+import io.kha.internal.simulation.etcd.EtcdTxn;
+import io.kha.internal.simulation.etcd.EtcdctlProgram;
+import io.kha.internal.simulation.etcd.FlannelDaemon;
+import io.kha.internal.simulation.host.FleetParts;
+import io.kha.internal.simulation.host.HostParts;
+import io.kha.internal.simulation.kubeadm.KubeadmCertificates;
+import io.kha.internal.simulation.kubeadm.KubeadmEtcd;
+import io.kha.internal.simulation.kubeadm.KubeadmInit;
+import io.kha.internal.simulation.kubeadm.KubeadmJoin;
+import io.kha.internal.simulation.kubeadm.KubeadmReset;
+import io.kha.internal.simulation.kubernetes.KubectlProgram;
+import io.kha.internal.simulation.kubernetes.Kubelet;
+import io.kha.internal.simulation.host.KubernetesPrograms;
+import io.kha.testing.Launch;
+import io.kha.testing.Program;
+import io.kha.testing.SimulatedFleet;
+import io.kha.testing.SimulatedHost;
+import io.kha.internal.simulation.kubernetes.UnitPrograms;
+import io.kha.internal.simulation.kubernetes.Vips;
+import io.kha.internal.nodes.RunningPods;
+import io.kha.internal.recipe.endpoint.VipTaken;
+import io.kha.transport.CommandAnswer;
+import io.kha.transport.RunState;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The programs that clusters are made with. */
+public final class ClusterPrograms {
+
+    private static final Pattern FULL = Pattern.compile("Active Alarm\\(s\\):( NOSPACE)+ *$");
+
+    private ClusterPrograms() {}
+
+    public static void register(SimulatedFleet fleet) {
+        var etcdctl = new EtcdctlProgram(EtcdClusters.in(fleet));
+        fleet.daemon("etcd", new EtcdDaemon(EtcdClusters.in(fleet)));
+        fleet.daemon("kubelet", new Kubelet());
+        fleet.daemon("dockerd", new Dockerd());
+        fleet.daemon(
+                "keepalived",
+                (host, launch) -> host.file(Vips.config(launch)).isFile() ? Daemon.State.ACTIVE : Daemon.State.FAILED);
+        fleet.programWhenInstalled("etcdctl", etcdctl);
+        fleet.programWhenInstalled("kubeadm", ClusterPrograms::kubeadm);
+        UnitPrograms.register(fleet);
+        fleet.programWhenInstalled("docker", (host, argv, input) -> docker(fleet, host, argv, input, etcdctl));
+        fleet.program("env", (host, argv, input) -> {
+            var command = afterVariables(argv);
+            return host.hasProgram(command.get(0))
+                    ? FleetParts.of(fleet).runProgram(host, command, input)
+                    : Program.failed(127, "env: '" + command.get(0) + "': No such file or directory\n");
+        });
+        fleet.programWhenInstalled("kha-pod-routes", RoutesScript::run);
+        fleet.daemon("kha-pod-routes", new Daemon() {
+            @Override
+            public void started(SimulatedHost host, Launch launch) {
+                RoutesScript.run(host, launch.argv(), new byte[0]);
+            }
+
+            @Override
+            public State state(SimulatedHost host, Launch launch) {
+                return State.ACTIVE;
+            }
+        });
+        fleet.programWhenInstalled("kha-drill", new DrillProgram());
+        fleet.program(
+                "bash",
+                (host, argv, input) ->
+                        argv.get(1).equals("-s") ? new HostScripts().run(host, argv, input) : bash(fleet, host, argv));
+        fleet.programWhenInstalled("kubectl", new KubectlProgram());
+        fleet.program("sh", (host, argv, input) -> sh(fleet, host, argv, input));
+        fleet.program("journalctl", SnapshotTimers::journal);
+        fleet.program("ip", (host, argv, input) -> ip(fleet, host, argv));
+    }
+
+    /** Knows kha's texts by the name that follows them. */
+    private static CommandAnswer sh(SimulatedFleet fleet, SimulatedHost host, List<String> argv, byte[] input) {
+        if (HomeProgram.runs(argv)) {
+            return HomeProgram.run(host, argv);
+        }
+        return switch (argv.size() > 3 ? argv.get(3) : "") {
+            case "helm-ended" ->
+                new CommandAnswer(HostParts.of(host).runs.state("helm").status() == RunState.Status.RUNNING ? 1 : 0, "", "");
+            case RunningPods.NAME -> Program.ok(HostParts.of(host).pods.running(host));
+            case "etcd-pod" -> KubeadmEtcd.etcdctl(host, argv, input);
+            case "etcd-log" -> Snapshots.log(host, argv.get(4));
+            case "etcd-v2" -> EtcdReleases.v2(host, argv.get(4));
+            case "etcd-ask" -> EtcdReleases.ask(host, argv.subList(4, argv.size()));
+            default -> etcdHealth(fleet, host, argv, input);
+        };
+    }
+
+    private static List<String> afterVariables(List<String> argv) {
+        int i = 1;
+        while (argv.get(i).contains("=")) {
+            i++;
+        }
+        return argv.subList(i, argv.size());
+    }
+
+    public static CommandAnswer kubeadm(SimulatedHost host, List<String> argv, byte[] input) {
+        return switch (argv.get(1)) {
+            case "version" -> Program.ok("v" + KubernetesPrograms.version(host, "kubeadm") + "\n");
+            case "init" -> new KubeadmInit().run(host, argv, input);
+            case "join" -> new KubeadmJoin().run(host, argv, input);
+            case "reset" -> new KubeadmReset().run(host, argv, input);
+            case "alpha", "certs" -> KubeadmCertificates.renew(host, argv);
+            default -> Defaults.unknown(argv);
+        };
+    }
+
+    private static CommandAnswer docker(
+            SimulatedFleet fleet, SimulatedHost host, List<String> argv, byte[] input, EtcdctlProgram etcdctl) {
+        if (argv.get(1).equals("info")) {
+            if (argv.get(3).contains("RegistryConfig") && host.answers(io.kha.transport.Engine.DOCKER)) {
+                return Dockerd.mirrors(host);
+            }
+            return host.answers(io.kha.transport.Engine.DOCKER)
+                    ? Program.ok(Kubelet.dockerDriver(host) + "\n")
+                    : new CommandAnswer(0, "\n", "Cannot connect to the Docker daemon"); // as from Docker 23 on
+        }
+        if (argv.get(1).equals("version")) {
+            return host.answers(io.kha.transport.Engine.DOCKER)
+                    ? Program.ok("1.24\n")
+                    : Program.failed(1, "Cannot connect to the Docker daemon");
+        }
+        if (argv.get(1).equals("ps")) {
+            return host.answers(io.kha.transport.Engine.DOCKER)
+                    ? Program.ok(String.join("\n", HostParts.of(host).containers.names()))
+                    : Program.failed(1, "Cannot connect to the Docker daemon at unix:///var/run/docker.sock.");
+        }
+        if (argv.get(1).equals("stop")) {
+            host.stopContainer(argv.get(2));
+            return Program.ok("");
+        }
+        if (argv.get(1).equals("rm")) {
+            host.removeContainer(argv.get(2));
+            return Program.ok("");
+        }
+        if (argv.contains("--entrypoint=etcdctl")) {
+            int image = argv.indexOf("--entrypoint=etcdctl") + 1;
+            return etcdctl.of(argv.get(image)).run(host, argv.subList(image, argv.size()), input);
+        }
+        if (!argv.get(1).equals("exec")) {
+            return Defaults.unknown(argv);
+        }
+        int i = 2;
+        while (argv.get(i).startsWith("-")) {
+            i += argv.get(i).equals("-e") ? 2 : 1;
+        }
+        var name = argv.get(i);
+        if (!host.container(name).running()) {
+            return Program.failed(
+                    1,
+                    host.container(name).exists()
+                            ? "Error response from daemon: Container " + name + " is not running\n"
+                            : "Error: No such container: " + name + "\n");
+        }
+        var inside = argv.subList(i + 1, argv.size());
+        return inside.get(0).equals("etcdctl")
+                ? etcdctl.of(HostParts.of(host).containers.image(name)).run(host, inside, input)
+                : FleetParts.of(fleet).runProgram(host, inside, input);
+    }
+
+    /** Knows the wait for keepalived's check, the search for closed ports, and connecting to an address and port. */
+    private static CommandAnswer bash(SimulatedFleet fleet, SimulatedHost host, List<String> argv) {
+        if (argv.size() == 2) {
+            return SnapshotTimers.run(host, argv.get(1));
+        }
+        if (argv.get(2).startsWith("[ ! -e \"$0\" ] || exit 0")) {
+            return Program.ok(""); // no firewall
+        }
+        if (argv.indexOf("etcd-txn") == 3) {
+            return EtcdTxn.run(host, argv.subList(4, argv.size()));
+        }
+        if (argv.indexOf("etcd-versions") == 3) {
+            return UnitPrograms.etcdVersions(host, argv.get(4));
+        }
+        if (argv.indexOf("diagnose") == 3) {
+            return DiagnoseScript.run(host, argv.subList(4, argv.size()));
+        }
+        if (argv.indexOf("stays-up") == 3) {
+            return host.unit("kubelet.service").isActive() ? Program.ok("") : Program.failed(3, "activating\n");
+        }
+        if (argv.indexOf(VipTaken.NAME) == 3) {
+            return Vips.in(fleet).answers(argv.get(4), Integer.parseInt(argv.get(5)))
+                    ? Program.ok(VipTaken.NAME + "\n")
+                    : Program.failed(1, "");
+        }
+        if (argv.indexOf("reset-scope") == 3) {
+            return ResetScript.survey(host, argv.get(4));
+        }
+        if (argv.indexOf("kubectl") == 4 || argv.indexOf("flags") == 3) { // a script that only passes on an answer
+            return FleetParts.of(fleet).runProgram(host, argv.subList(4, argv.size()), new byte[0]);
+        }
+        if (argv.get(2).contains("nsenter --net=")) { // the look-up of a name in the cluster's DNS
+            return Program.ok("host 6b 68 85 80 00 01 00 01\n");
+        }
+        if (argv.size() > 4
+                && (argv.get(2).contains("/dev/tcp/$0/$1") || argv.get(2).contains("https://$0:$1/"))) {
+            return ApiServers.in(fleet)
+                            .at(host, argv.get(3), Integer.parseInt(argv.get(4)))
+                            .isPresent()
+                    ? Program.ok("")
+                    : Program.failed(1, argv.get(3) + ": line 1: connect: Connection refused\n");
+        }
+        if (argv.size() != 3 || !argv.get(2).contains("-check || exit")) {
+            return Defaults.unknown(argv);
+        }
+        return Vips.checked(host) ? Program.ok("") : Program.failed(1, "");
+    }
+
+    /** Knows the wait for etcd's health alone, which a full database does not end. */
+    private static CommandAnswer etcdHealth(SimulatedFleet fleet, SimulatedHost host, List<String> argv, byte[] input) {
+
+        if (argv.size() < 5 || !argv.get(3).equals("etcd-health")) {
+            return Defaults.unknown(argv);
+        }
+        var answer = FleetParts.of(fleet).runProgram(host, argv.subList(4, argv.size()), input);
+        var said = answer.err() + answer.out();
+        var unhealthy =
+                said.lines().filter(line -> line.contains(" is unhealthy: ")).toList();
+        var full = !unhealthy.isEmpty()
+                && unhealthy.stream().allMatch(line -> FULL.matcher(line).find());
+        return new CommandAnswer(full ? 0 : answer.exit(), "", said);
+    }
+
+    private static CommandAnswer ip(SimulatedFleet fleet, SimulatedHost host, List<String> argv) {
+        var device = FleetParts.of(fleet).networkInterface;
+        if (argv.subList(1, argv.size() - 1).equals(List.of("-o", "link", "show", "dev"))) {
+            var asked = argv.get(argv.size() - 1);
+            return asked.equals(device)
+                    ? Program.ok(
+                            "2: " + device + ": <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 state UP mode DEFAULT\n")
+                    : Program.failed(1, "Device \"" + asked + "\" does not exist.\n");
+        }
+        if (argv.equals(List.of("ip", "-6", "route", "show", "proto", "ra"))) {
+            return Program.ok(""); // no router advertises
+        }
+        if (argv.size() > 3 && argv.subList(2, 4).equals(List.of("route", "show"))) {
+            return Program.ok(HostParts.of(host).routes.getOrDefault(argv.get(1), ""));
+        }
+        if (argv.subList(1, argv.size() - 1).equals(List.of("link", "delete"))) {
+            host.delete("/sys/class/net/" + argv.get(argv.size() - 1));
+            return Program.ok("");
+        }
+        if (!argv.contains("-o") || !argv.contains("addr") && !argv.contains("address")) {
+            return Defaults.unknown(argv);
+        }
+        return Program.ok("1: lo    inet 127.0.0.1/8 scope host lo\\       valid_lft forever preferred_lft forever\n"
+                + host.addresses().stream()
+                        .map(own -> line(device, own, own.contains(":") ? "/64" : "/24", "global"))
+                        .collect(Collectors.joining())
+                + (host.text(FlannelDaemon.BRIDGE).isEmpty()
+                        ? ""
+                        : line("docker0", host.text(FlannelDaemon.BRIDGE), "", "global"))
+                + Vips.in(fleet).on(host).entrySet().stream()
+                        .map(vip -> line(device, vip.getKey(), vip.getValue(), "global secondary"))
+                        .collect(Collectors.joining()));
+    }
+
+    private static String line(String device, String address, String prefix, String scope) {
+        return "2: " + device + (address.contains(":") ? "    inet6 " : "    inet ") + address + prefix + " scope "
+                + scope + " " + device + "\\       valid_lft forever preferred_lft forever\n";
+    }
+}

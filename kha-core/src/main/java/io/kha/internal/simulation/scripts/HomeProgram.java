@@ -1,0 +1,39 @@
+package io.kha.internal.simulation.scripts;
+
+import io.kha.testing.Program;
+import io.kha.testing.SimulatedHost;
+import io.kha.transport.CommandAnswer;
+import io.kha.transport.FileState;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The script that looks for a user's kubeconfig. The users are root and those of {@code /etc/passwd}. */
+final class HomeProgram {
+    private HomeProgram() {}
+
+    static boolean runs(List<String> argv) {
+        return argv.size() == 4 && argv.get(2).contains("getent passwd");
+    }
+
+    static CommandAnswer run(SimulatedHost host, List<String> argv) {
+        var entry = ("root:x:0:0:root:/root:/bin/bash\n" + host.text("/etc/passwd"))
+                .lines()
+                .map(line -> line.split(":"))
+                .filter(fields -> fields[0].equals(argv.get(3)))
+                .findFirst();
+        if (entry.isEmpty()) {
+            return Program.failed(1, "id: '" + argv.get(3) + "': no such user\n");
+        }
+        var owner = entry.get()[2] + ":" + entry.get()[3];
+        var home = entry.get()[5];
+        var file = host.file(home + "/.kube/config");
+        var folder = host.file(home + "/.kube").kind() == FileState.Kind.DIRECTORY;
+        var fields = host.text(home + "/.kube/config")
+                .lines()
+                .map(String::strip)
+                .filter(line -> line.matches("(server|certificate-authority-data|client-certificate-data): .*"))
+                .collect(Collectors.joining("\n"));
+        return Program.ok(owner + "\n" + home + "\n" + (folder ? "\n" : "")
+                + (file.isFile() ? file.mode().substring(1) + " " + file.owner() + "\n" + fields + "\n" : ""));
+    }
+}

@@ -1,0 +1,203 @@
+package io.kha.internal.simulation.scripts;
+
+import io.kha.internal.simulation.host.Accounts;
+import io.kha.internal.simulation.objects.ApiPath;
+import io.kha.internal.simulation.kubernetes.ApiServers;
+import io.kha.internal.simulation.kubernetes.Controllers;
+import io.kha.internal.simulation.host.Defaults;
+import io.kha.internal.simulation.etcd.EtcdClusters;
+import io.kha.internal.simulation.etcd.EtcdReleases;
+import io.kha.internal.simulation.etcd.EtcdSpace;
+import io.kha.internal.simulation.etcd.EtcdctlProgram;
+import io.kha.internal.simulation.kubernetes.Evictions;
+import io.kha.internal.simulation.etcd.FlannelDaemon;
+import io.kha.internal.simulation.host.FleetParts;
+import io.kha.internal.simulation.host.HostParts;
+import io.kha.internal.simulation.base.Json;
+import io.kha.internal.simulation.kubeadm.KubeadmAddons;
+import io.kha.internal.simulation.kubeadm.KubeadmCertificates;
+import io.kha.internal.simulation.kubeadm.KubeadmUpgrade;
+import io.kha.internal.simulation.kubernetes.Kubelet;
+import io.kha.internal.simulation.faults.OpFailure;
+import io.kha.internal.simulation.host.Openssl;
+import io.kha.internal.simulation.faults.PowerLost;
+import io.kha.testing.Program;
+import io.kha.testing.SimulatedHost;
+import io.kha.internal.simulation.kubernetes.UnitPrograms;
+import io.kha.transport.CommandAnswer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** kha's scripts for a running cluster, {@code bash -s NAME ARGUMENT..}, by what they leave. Called with the fleet's lock held. */
+final class HostScripts implements Program {
+    private static final Pattern ENDPOINTS = Pattern.compile("--endpoints=[^' ]+");
+    private static final String REBOOT = "/run/reboot-required";
+
+    @Override
+    public CommandAnswer run(SimulatedHost host, List<String> argv, byte[] input) {
+        var arguments = argv.subList(3, argv.size());
+        switch (argv.get(2)) {
+            case "drain" -> {
+                cordon(host, true);
+                Evictions.drain(host, Duration.ofSeconds(Long.parseLong(arguments.get(2))));
+            }
+            case "await-node" -> awaitNode(host);
+            case "helm" -> HelmScripts.helm(host, arguments);
+            case "helm-objects" -> HelmScripts.objects(host, arguments);
+            case "uncordon" -> cordon(host, false);
+            case "kubeadm-join" -> {
+                return FleetParts.of(host).runProgram(host, arguments, new byte[0]);
+            }
+            case "upgrade" -> new KubeadmUpgrade(host).upgrade(arguments);
+            case "upgrade-addons" -> new ChangeScripts(host).upgradeAddons(input);
+            case "forget-cgroup-driver" -> new KubeadmUpgrade(host).forgetCgroupDriver();
+            case "etcd-servers" -> new ChangeScripts(host).manifest(input, "kube-apiserver");
+            case "renew" -> {
+                KubeadmCertificates.renew(host, List.of("renew", "all"));
+                HostParts.of(host).files.flush();
+            }
+            case "renew-kubelet" -> Kubelet.renewed(host, arguments);
+            case "leave-docker" -> {
+                new ChangeScripts(host)
+                        .kubeletFlags(List.of(), List.of("--container-runtime-endpoint=" + arguments.get(2)));
+                HostParts.of(host).units.restart("kubelet.service", false);
+            }
+            case "restart-running" -> restartRunning(host, arguments.get(0));
+            case "kubeconfig" -> UnitPrograms.kubeconfig(host, arguments);
+            case "request" -> Openssl.request(host, arguments);
+            case "docker-bridge" -> FlannelDaemon.bridge(host);
+            case "snapshot" -> Snapshots.take(host, arguments);
+            case "snapshot-replay" -> Snapshots.replay(host, arguments);
+            case "snapshot-keep" -> Snapshots.keep(host, arguments, new String(input, StandardCharsets.UTF_8));
+            case "snapshot-now" -> SnapshotTimers.now(host, arguments.get(0));
+            case "restore-prepare" -> Snapshots.prepare(host, arguments);
+            case "restore-swap" -> Snapshots.swap(host, arguments.get(0));
+            case "restore-alarms" -> RestoreScripts.removeAlarms(host, arguments.get(0));
+            case "restore-undo" -> RestoreScripts.undo(host, arguments.get(0), arguments.get(1));
+            case "restore-discard" ->
+                List.of(arguments.get(0) + "/restored/member", arguments.get(1)).forEach(host::delete);
+            case "restore-write" -> RestoreScripts.write(host);
+            case "end-control-plane" -> { // simulated static pods end with their kubelet
+                if (arguments.get(0).equals("stop")) {
+                    host.stop("kubelet.service");
+                } else {
+                    HostParts.of(host).units.restart("kubelet.service", false);
+                }
+            }
+            case "set-control-plane" -> new ChangeScripts(host).setControlPlane(input, arguments);
+            case "restore-addons" -> new ChangeScripts(host).restoreAddons();
+            case "set-dns" -> new KubeadmAddons(host).setImage("coredns");
+            case "set-kubelet" -> new ChangeScripts(host).setKubelet(input, arguments);
+            case "set-kube-proxy" -> new ChangeScripts(host).setKubeProxy(input);
+            case "set-names" -> KubeadmCertificates.renew(host, List.of("renew", "apiserver"));
+            case "set-endpoint" -> new ChangeScripts(host).endpoint(arguments.get(0));
+            case "rotate-control-plane" ->
+                new ChangeScripts(host).rotateControlPlane(!arguments.get(0).isEmpty(), input);
+            case "rotate-etcd" -> new ChangeScripts(host).rotateEtcd(arguments.get(0));
+            case "rotate-kubelet" -> new ChangeScripts(host).rotateKubelet();
+            case "pull-images",
+                    "rotate-tokens",
+                    "restart-pod",
+                    "node-moved",
+                    "restore-config",
+                    "restore-watchers",
+                    "rewrite-secrets" -> ApiServers.objects(host); // these only need the API
+            case "reboot-if-needed" -> reboot(host);
+            case "reset" -> ResetScript.run(host, arguments);
+            case "etcd-flags" -> new ChangeScripts(host).manifest(input, "etcd");
+            case "etcd-patches" -> new ChangeScripts(host).patchEtcd(input);
+            case "etcd-user" -> Accounts.setStackedUser(host, arguments.get(0));
+            case "pull-etcd" -> EtcdReleases.pull(host, arguments);
+            case "etcd-space" -> {
+                return EtcdSpace.makeRoom(host, arguments);
+            }
+            case "etcd-defragment" -> {
+                var etcdctl = List.of("etcdctl", endpoints(new String(input, StandardCharsets.UTF_8)), "defrag");
+                return new EtcdctlProgram(EtcdClusters.in(host.fleet())).run(host, etcdctl, new byte[0]);
+            }
+            case "etcd-member" -> {
+                return member(host, arguments.get(0), arguments.get(1), new String(input, StandardCharsets.UTF_8));
+            }
+            case "check-flags",
+                    "check-kubelet",
+                    "check-fields",
+                    "update" -> {} // simulated programs take all flags and fields, and have no updates
+            default -> Defaults.unknown(argv);
+        }
+        return Program.ok("");
+    }
+
+    private static void awaitNode(SimulatedHost host) {
+        if (ApiServers.objects(host).get(ApiPath.of("/api/v1/nodes/" + host.name())) == null
+                || !host.unit("kubelet.service").isActive()) {
+            throw new OpFailure(1, host + " is not Ready and stays cordoned");
+        }
+    }
+
+    private static void cordon(SimulatedHost host, boolean on) {
+        var objects = ApiServers.objects(host);
+        var path = ApiPath.of("/api/v1/nodes/" + host.name());
+        var old = objects.get(path);
+        if (old == null) {
+            return;
+        }
+        var node = old.deepCopy();
+        var annotations = node.withObject("/metadata/annotations");
+        if (on && !node.at("/spec/unschedulable").asBoolean()) {
+            annotations.put("io.kha/cordoned", "true");
+            node.withObject("/spec").put("unschedulable", true);
+        } else if (!on && annotations.remove("io.kha/cordoned") != null) {
+            node.withObject("/spec").remove("unschedulable");
+        }
+        objects.put(path, node);
+        new Controllers(host.fleet(), objects).run();
+    }
+
+    private static void restartRunning(SimulatedHost host, String unit) {
+        HostParts.of(host).units.reload();
+        if (host.unit(unit).isActive()) {
+            HostParts.of(host).units.restart(unit, false);
+        }
+    }
+
+    private static void reboot(SimulatedHost host) {
+        if (host.file(REBOOT).exists()) {
+            host.delete(REBOOT);
+            host.fleet().crash(host);
+            host.fleet().boot(host);
+            throw new PowerLost();
+        }
+    }
+
+    private static String endpoints(String script) {
+        return ENDPOINTS.matcher(script).results().findFirst().orElseThrow().group();
+    }
+
+    private static CommandAnswer member(SimulatedHost host, String verb, String peer, String script) {
+        var endpoints = endpoints(script);
+        var etcdctl = new EtcdctlProgram(EtcdClusters.in(host.fleet()));
+        Function<String, CommandAnswer> ask = words ->
+                etcdctl.run(host, List.of(("etcdctl " + endpoints + " member " + words).split(" ")), new byte[0]);
+        var list = ask.apply("list");
+        if (!list.ok()) {
+            return list;
+        }
+        for (var member : Json.read(list.out()).path("members")) {
+            if (member.at("/peerURLs/0").asText().equals(peer)) {
+                var due = verb.equals("remove") || verb.equals("promote") && member.has("isLearner");
+                return due
+                        ? ask.apply(
+                                verb + " " + Long.toHexString(member.path("ID").asLong()))
+                        : Program.ok("");
+            }
+        }
+        return switch (verb) {
+            case "add" -> ask.apply("add learner --learner --peer-urls=" + peer);
+            case "remove" -> Program.ok("");
+            default -> Program.failed(1, "Error: etcdserver: member not found");
+        };
+    }
+}

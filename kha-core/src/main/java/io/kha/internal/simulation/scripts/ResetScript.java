@@ -1,0 +1,104 @@
+package io.kha.internal.simulation.scripts;
+
+import io.kha.internal.simulation.host.HostParts;
+import io.kha.internal.simulation.faults.OpFailure;
+import io.kha.testing.Program;
+import io.kha.testing.SimulatedHost;
+import io.kha.internal.simulation.host.StaticPods;
+import io.kha.internal.simulation.host.Trust;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.state.ResetFiles;
+import io.kha.internal.render.UnitFiles;
+import io.kha.transport.CommandAnswer;
+import io.kha.transport.FileState;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What {@code reset-scope.sh} finds and {@code reset.sh} deletes. A simulated host's mounts are the lines of its file {@code /proc/mounts}; links and the sources of
+ * bind mounts are not simulated. Called with the fleet's lock held.
+ */
+final class ResetScript {
+    private ResetScript() {}
+
+    static CommandAnswer survey(SimulatedHost host, String data) {
+        var mounted = points(host, "/proc/mounts");
+        var said = new StringBuilder();
+        var going = going(host, data);
+        mounted.stream()
+                .filter(point ->
+                        going.stream().anyMatch(path -> inside(point, path)) || inside(point, "/etc/kubernetes"))
+                .forEach(point -> said.append("mount " + point + "\n"));
+        var member = host.file(Notes.ETCD_FORMED).exists()
+                || host.file(StaticPods.FOLDER + "/etcd.yaml").exists();
+        if (member && host.file(data + "/member").kind() != FileState.Kind.DIRECTORY) {
+            said.append("absent " + data + "\n");
+            points(host, "/etc/fstab").stream()
+                    .filter(point -> inside(data, point) && !mounted.contains(point))
+                    .forEach(point -> said.append("unmounted " + point + "\n"));
+        }
+        return Program.ok(said.toString());
+    }
+
+    static void run(SimulatedHost host, List<String> arguments) {
+        var found = survey(host, arguments.get(0)).out();
+        if (found.lines()
+                .anyMatch(line -> line.startsWith("mount ") || line.startsWith("absent ") && arguments.size() == 3)) {
+            throw new OpFailure(1, "nothing was deleted: " + found);
+        }
+        var going = going(host, arguments.get(0));
+        for (var unit : List.copyOf(host.running().keySet())) {
+            if (unit.equals("kubelet.service") || going.contains("/etc/systemd/system/" + unit)) {
+                host.stop(unit);
+                HostParts.of(host).units.disable(unit);
+            }
+        }
+        Stream.of("kha-etcd", "kha-nginx")
+                .filter(name -> host.container(name).exists())
+                .forEach(host::removeContainer);
+        going.forEach(host::delete);
+        host.delete("/var/lib/kubelet");
+        HostParts.of(host).runs.forget();
+        HostParts.of(host).routes.clear();
+        HostParts.of(host).units.reload();
+    }
+
+    private static List<String> going(SimulatedHost host, String data) {
+        var member = host.file(Notes.ETCD_FORMED).exists()
+                || host.file(Trust.PKI + "etcd/peer.crt").exists();
+        return Stream.of(
+                        ResetFiles.DATA.stream().filter(name -> member).map(name -> data + "/" + name),
+                        expanded(host, ResetFiles.UNITS)
+                                .filter(unit -> host.file(unit).exists())
+                                .flatMap(unit -> Stream.of(unit, unit + ".d")),
+                        Stream.concat(ResetFiles.MARKED_UNITS.stream(), ResetFiles.MARKED_SETTINGS.stream())
+                                .filter(path -> host.text(path).contains(UnitFiles.HEAD)),
+                        expanded(host, ResetFiles.FILES),
+                        expanded(host, Notes.OF_THE_CLUSTER))
+                .flatMap(paths -> paths)
+                .toList();
+    }
+
+    private static Stream<String> expanded(SimulatedHost host, List<String> patterns) {
+        return patterns.stream()
+                .flatMap(pattern -> pattern.contains("*")
+                        ? host.below(pattern.substring(0, pattern.lastIndexOf('/'))).stream()
+                                .filter(path ->
+                                        path.matches(pattern.replace(".", "\\.").replace("*", "[^/]*")))
+                        : Stream.of(pattern));
+    }
+
+    private static List<String> points(SimulatedHost host, String table) {
+        return host.text(table)
+                .lines()
+                .filter(line -> !line.startsWith("#"))
+                .map(line -> line.split("\\s+", -1))
+                .filter(fields -> fields.length > 1 && !fields[1].equals("/"))
+                .map(fields -> fields[1])
+                .toList();
+    }
+
+    private static boolean inside(String path, String folder) {
+        return (path + "/").startsWith(folder + "/");
+    }
+}

@@ -1,0 +1,187 @@
+package io.kha.internal.simulation.scripts;
+
+import io.kha.internal.simulation.etcd.EtcdCluster;
+import io.kha.internal.simulation.etcd.EtcdClusters;
+import io.kha.internal.simulation.etcd.EtcdSettings;
+import io.kha.internal.simulation.base.Flags;
+import io.kha.internal.simulation.host.HostParts;
+import io.kha.internal.simulation.base.Json;
+import io.kha.testing.Launch;
+import io.kha.internal.simulation.faults.OpFailure;
+import io.kha.internal.simulation.host.Processes;
+import io.kha.testing.Program;
+import io.kha.testing.SimulatedHost;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.transport.CommandAnswer;
+import io.kha.transport.Digests;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+
+/** kha's scripts for backups. A simulated snapshot is JSON, with etcd's checksum at its end. Called with the fleet's lock held. */
+final class Snapshots {
+    private Snapshots() {}
+
+    /** {@code snapshot take|remove FOLDER ..}. */
+    static void take(SimulatedHost host, List<String> arguments) {
+        var folder = arguments.get(1);
+        host.delete(folder);
+        if (arguments.get(0).equals("take")) {
+            save(host, folder, asked(host, Flags.value(arguments, "--endpoints")));
+        }
+    }
+
+    private static EtcdCluster asked(SimulatedHost host, String urls) {
+        var etcd = EtcdClusters.in(host.fleet());
+        return Stream.of(urls.split(" "))
+                .flatMap(url -> etcd.at(url, host).stream())
+                .map(EtcdClusters.Running::cluster)
+                .filter(etcd::hasQuorum)
+                .findFirst()
+                .orElseThrow(() -> new OpFailure(1, "context deadline exceeded"));
+    }
+
+    /** {@code snapshot-replay FOLDER DATA ..}. All members share their objects, so one that fell behind gives those of the others. */
+    static void replay(SimulatedHost host, List<String> arguments) {
+        save(
+                host,
+                arguments.get(0),
+                EtcdClusters.in(host.fleet())
+                        .onDisk(host, arguments.get(1) + "/member")
+                        .orElseThrow(() ->
+                                new OpFailure(1, "etcd does not start on a copy of " + arguments.get(1) + "/member")));
+    }
+
+    /** {@code snapshot-keep FOLDER OPERATION PREFIX ABOUT OLD OPTIONAL MEMBERS KEY..}. */
+    static void keep(SimulatedHost host, List<String> arguments, String script) {
+        var top = arguments.get(0);
+        var command = script.lines()
+                .filter(line -> line.startsWith("etcdctl() {"))
+                .findFirst()
+                .orElseThrow()
+                .replace("'", "");
+        var words = List.of(command.split(" "));
+        for (var word : words) {
+            if (word.matches("/usr/(local/)?bin/etcdctl") && !host.hasProgram(word)
+                    || word.matches("--(cacert|cert|key)=.*")
+                            && !host.file(word.substring(word.indexOf('=') + 1)).isFile()) {
+                throw new OpFailure(1, word + ": No such file or directory");
+            }
+        }
+        var cluster = asked(host, arguments.get(6));
+        var folder = top + "/"
+                + host.now().truncatedTo(ChronoUnit.SECONDS).toString().replaceAll("[-:]", "") + "-" + arguments.get(1);
+        HostParts.of(host).files.mkdir(top, "0700", "root:root");
+        for (var key : arguments.subList(7, arguments.size())) {
+            host.write(
+                    folder + "/keys" + key,
+                    "0600",
+                    "root:root",
+                    Objects.requireNonNull(HostParts.of(host).files.node(key)).bytes());
+        }
+        host.write(folder + "/backup.json", arguments.get(3) + "\n");
+        save(host, folder, cluster);
+        Stream.of(arguments.get(4).split(" "))
+                .filter(old -> !old.isEmpty())
+                .forEach(old -> host.delete(top + "/" + old));
+    }
+
+    /** {@code sh -c .. etcd-log MEMBER}. */
+    static CommandAnswer log(SimulatedHost host, String member) {
+        var etcd = EtcdClusters.in(host.fleet());
+        return etcd.onDisk(host, member)
+                .flatMap(cluster -> etcd.logEnd(cluster, host, member)
+                        .map(index -> Program.ok("2 " + index + " 2 " + index + " 0 0 0.wal\n"
+                                + Long.toUnsignedString(cluster.id) + "\n")))
+                .orElseGet(() -> Program.failed(2, "cd: can't cd to " + member + "/wal"));
+    }
+
+    static void save(SimulatedHost host, String folder, EtcdCluster cluster) {
+        host.write(
+                folder + "/nodes",
+                cluster.objects.all().values().stream()
+                        .filter(object -> object.path("kind").asText().equals("Node"))
+                        .map(node -> node.at("/metadata/name").asText() + "\n")
+                        .sorted()
+                        .collect(Collectors.joining()));
+        var all = Json.object();
+        all.putObject("objects").setAll(cluster.objects.all());
+        cluster.keys.forEach(all.putObject("keys")::put);
+        var alarms = all.putObject("alarms");
+        cluster.alarms.forEach((member, alarm) -> alarms.put(member.toString(), alarm));
+        var data = Json.sorted(all).getBytes(StandardCharsets.UTF_8);
+        var packed = new ByteArrayOutputStream();
+        try (var out = new GZIPOutputStream(packed)) {
+            out.write(data);
+            out.write(HexFormat.of().parseHex(Digests.sha256(data)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        var bytes = packed.toByteArray();
+        int count = 0;
+        for (int at = 0; at < bytes.length; at += 1000) {
+            host.write(
+                    folder + String.format(Locale.ROOT, "/%06d", count++),
+                    "0600",
+                    "root:root",
+                    Arrays.copyOfRange(bytes, at, Math.min(bytes.length, at + 1000)));
+        }
+        host.write(folder + "/count", count + "\n");
+    }
+
+    /** {@code restore-prepare DATA FILE BYTES FLAG..}. */
+    static void prepare(SimulatedHost host, List<String> arguments) {
+        try (var in = new GZIPInputStream(new ByteArrayInputStream(
+                Objects.requireNonNull(HostParts.of(host).files.node(arguments.get(1)))
+                        .bytes()))) {
+            var data = in.readAllBytes();
+            host.write(
+                    arguments.get(0) + "/restored/member",
+                    String.join(" ", arguments) + "\n" + new String(data, 0, data.length - 32, StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new OpFailure(1, "gzip: " + e.getMessage());
+        }
+        host.delete(arguments.get(1));
+    }
+
+    /** {@code restore-swap DATA}. */
+    static void swap(SimulatedHost host, String data) {
+        RestoreScripts.requireFolder(host, data);
+        var prepared = host.text(data + "/restored/member").split("\n", 2);
+        if (prepared.length < 2) {
+            return;
+        }
+        if (Processes.runs(host, "etcd")) {
+            throw new IllegalStateException("the data of a running member is replaced on " + host);
+        }
+        RestoreScripts.putAside(host, data);
+        var argv = List.of((prepared[0] + " --data-dir=" + data).split(" "));
+        var cluster = EtcdClusters.in(host.fleet())
+                .restored(host, EtcdSettings.of(new Launch("etcdutl", argv, Map.of(), Map.of(), false)));
+        var all = Json.read(prepared[1]);
+        all.path("objects")
+                .properties()
+                .forEach(each -> cluster.objects.restore(each.getKey(), (ObjectNode) each.getValue()));
+        all.path("keys")
+                .properties()
+                .forEach(each -> cluster.keys.put(each.getKey(), each.getValue().asText()));
+        all.path("alarms")
+                .properties()
+                .forEach(each -> cluster.alarms.put(
+                        Long.valueOf(each.getKey()), each.getValue().asText()));
+        host.delete(data + "/restored/member");
+    }
+}

@@ -1,0 +1,302 @@
+package io.kha.internal.simulation.transport;
+
+import io.kha.internal.simulation.objects.ApiDefaults;
+import io.kha.internal.simulation.kubernetes.ApiServer;
+import io.kha.internal.simulation.kubernetes.ApiServers;
+import io.kha.internal.simulation.kubernetes.ApiVerbs;
+import io.kha.internal.simulation.kubernetes.Controllers;
+import io.kha.testing.Failure;
+import io.kha.internal.simulation.faults.Faults;
+import io.kha.internal.simulation.host.FleetParts;
+import io.kha.internal.simulation.host.HostParts;
+import io.kha.internal.simulation.base.Json;
+import io.kha.internal.simulation.kubernetes.Kubelet;
+import io.kha.internal.simulation.kubernetes.NodeProxies;
+import io.kha.testing.Point;
+import io.kha.testing.SimulatedFleet;
+import io.kha.testing.SimulatedHost;
+import io.kha.internal.simulation.host.Trust;
+import io.kha.step.ClusterApi;
+import io.kha.step.Fleet;
+import io.kha.transport.ApiAnswer;
+import io.kha.transport.Batch;
+import io.kha.transport.Connection;
+import io.kha.transport.Lease;
+import io.kha.transport.Op;
+import io.kha.transport.OpResult;
+import io.kha.transport.Read;
+import io.kha.transport.Reply;
+import io.kha.transport.TransportException;
+import io.kha.transport.TransportException.Kind;
+import io.kha.transport.Tunnel;
+import io.kha.transport.Watch;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** The Kubernetes API of the cluster that has come about on a fleet; unreachable while there is none, or none of its masters answers. */
+public final class SimulatedApi implements Connection {
+    private static final String NAME = Fleet.API.name();
+    private static final Pattern KUBELET = Pattern.compile("/api/v1/nodes/([^/]+)/proxy/(healthz|configz)");
+    private final SimulatedFleet fleet;
+    private final FleetParts shared;
+    private final List<SimulatedHost> masters;
+    private String writer = "";
+    private boolean closed;
+
+    /** @param masters those of the cluster that is meant; none for any cluster */
+    public SimulatedApi(SimulatedFleet fleet, List<SimulatedHost> masters) {
+        this.fleet = fleet;
+        this.shared = FleetParts.of(fleet);
+        this.masters = masters;
+    }
+
+    @Override
+    public Reply execute(Batch batch, Watch watch) throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        synchronized (shared.lock) {
+            server();
+            shared.traffic.begin(NAME);
+        }
+        try {
+            var results = new ArrayList<OpResult>();
+            for (int i = 0; i < batch.ops().size(); i++) {
+                watch.begin(i);
+                var result = step(batch.ops().get(i), watch);
+                results.add(result);
+                watch.end(i, result);
+                if (!result.ok()) {
+                    break;
+                }
+            }
+            return new Reply(results, read(batch.reads()));
+        } finally {
+            shared.changing(shared.traffic::end);
+        }
+    }
+
+    private OpResult step(Op op, Watch watch) throws InterruptedException {
+        synchronized (shared.lock) {
+            requireWay();
+            var failure = shared.faults.at(NAME, op, shared.traffic.next(NAME));
+            if (failure != null && failure.kind() == Failure.Kind.EXIT) {
+                return logged(op, new OpResult(failure.exit(), "", failure.err()));
+            }
+            requireWay();
+            if (failure != null && failure.kind() == Failure.Kind.UNDONE) {
+                return logged(op, new OpResult(0, "", ""));
+            }
+            if (failure != null) {
+                if (Faults.happens(failure)) {
+                    logged(op, carryOut(op, watch));
+                }
+                throw lost(failure);
+            }
+            return logged(op, carryOut(op, watch));
+        }
+    }
+
+    /** Writes go through masters that the writer locked, until another writer takes over or the connection is closed. */
+    private void requireWay() {
+        requireOpen();
+        if (!writer.isEmpty()
+                && shared.flaws().fencing()
+                && ApiServers.in(fleet).all().stream()
+                        .noneMatch(s -> HostParts.of(s.host()).lease.writer().equals(writer))) {
+            throw new TransportException(Kind.UNREACHABLE, NAME, "the connection broke");
+        }
+    }
+
+    private void requireOpen() {
+        if (closed) {
+            throw new TransportException(Kind.UNREACHABLE, NAME, "the connection broke");
+        }
+    }
+
+    private OpResult carryOut(Op op, Watch watch) throws InterruptedException {
+        shared.observer().acts(op, writer);
+        var result = result(op, watch);
+        shared.observer().acted(op, result);
+        return result;
+    }
+
+    private OpResult result(Op op, Watch watch) throws InterruptedException {
+        if (op instanceof Op.Api api) {
+            var body = new String(api.body().inline(), java.nio.charset.StandardCharsets.UTF_8);
+            var answer = verbs().change(api.method(), api.path(), api.contentType(), body);
+            shared.changed();
+            boolean already = api.method().equals("POST") && answer.body().contains("\"AlreadyExists\"")
+                    || api.method().equals("DELETE") && answer.status() == 404;
+            return answer.status() / 100 == 2 || already
+                    ? new OpResult(0, "", "")
+                    : new OpResult(
+                            1,
+                            "",
+                            "HTTP " + answer.status() + ": "
+                                    + Json.read(answer.body()).path("message").asText());
+        }
+        if (op instanceof Op.AwaitCondition await) {
+            return await(await, watch);
+        }
+        throw new IllegalArgumentException(op.describe() + " is not for the API");
+    }
+
+    private OpResult await(Op.AwaitCondition op, Watch watch) throws InterruptedException {
+        var deadline = fleet.clock().instant().plus(op.deadline());
+        while (true) {
+            requireOpen();
+            var lacking = lacking(op);
+            if (lacking.isEmpty()) {
+                return new OpResult(0, "", "");
+            }
+            if (!fleet.clock().instant().isBefore(deadline)) {
+                var explained = ClusterApi.explained(op, lacking, this::body);
+                return new OpResult(137, "", String.join("\n", explained.orElse(lacking)));
+            }
+            if (!watch.needless().isEmpty()) {
+                lacking.add("kha stopped waiting: " + watch.needless());
+                return new OpResult(1, "", String.join("\n", lacking));
+            }
+            if (!shared.traffic.awaitOthers(shared.lock)) {
+                shared.elapse(op.interval());
+            }
+        }
+    }
+
+    private String body(String path) {
+        return verbs().get(path).body();
+    }
+
+    private List<String> lacking(Op.AwaitCondition op) {
+        try {
+            if (!op.path().startsWith("/")) {
+                var answer = there(URI.create(op.path()));
+                return answer.status() == 0 ? new ArrayList<>(List.of(answer.body())) : new ArrayList<>();
+            }
+            var list = verbs().get(op.path()).body();
+            return new ArrayList<>(ClusterApi.lacking(op, list).orElseGet(() -> ApiVerbs.lacking(Json.read(list), op)));
+        } catch (TransportException e) {
+            return List.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Answers a request that does not come from kha. */
+    public ApiAnswer ask(String method, String path, String contentType, String body) {
+        if (path.matches(".*[?&](watch|follow)=(true|1).*")) {
+            throw new IllegalStateException("the simulated API supports no watches: read the objects again instead");
+        }
+        var answer = method.equals("GET") ? get(server(), path) : verbs().change(method, path, contentType, body);
+        shared.changed();
+        return answer;
+    }
+
+    private OpResult logged(Op op, OpResult result) {
+        shared.traffic.done(NAME, op.describe(), result.exit());
+        return result;
+    }
+
+    private Map<Read<?>, Object> read(List<Read<?>> reads) {
+        synchronized (shared.lock) {
+            var all = new LinkedHashMap<Read<?>, Object>();
+            var failure = shared.faults.at(NAME, Point.Kind.READS);
+            if (failure != null && failure.kind() == Failure.Kind.UNANSWERED) {
+                return all;
+            }
+            if (failure != null) {
+                throw lost(failure);
+            }
+            for (var read : reads) {
+                if (!(read instanceof Read.Api api)) {
+                    throw new IllegalArgumentException(read + " is not for the API");
+                }
+                all.put(read, api.path().startsWith("/") ? get(server(), api.path()) : there(URI.create(api.path())));
+            }
+            return all;
+        }
+    }
+
+    private ApiAnswer there(URI url) {
+        int port = url.getPort() < 0 ? 443 : url.getPort();
+        if ("http".equals(url.getScheme()) && ApiDefaults.answers(fleet, server().etcd().objects, url)) {
+            return new ApiAnswer(200, "ok");
+        }
+        var apis = ApiServers.in(fleet);
+        var server = url.getHost().equals(NodeProxies.ADDRESS) && !masters.isEmpty()
+                ? masters.stream()
+                        .flatMap(master -> apis.at(master, url.getHost(), port).stream())
+                        .findFirst()
+                : apis.at(url.getHost(), port);
+        return server.map(s -> get(s, url.getRawPath() + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery())))
+                .orElseGet(() ->
+                        new ApiAnswer(0, "connect to " + url.getHost() + " port " + port + ": connection refused"));
+    }
+
+    private ApiAnswer get(ApiServer server, String path) {
+        var kubelet = KUBELET.matcher(path);
+        return kubelet.matches()
+                ? Kubelet.proxied(fleet, server, kubelet.group(1), kubelet.group(2))
+                : verbs(server).get(path);
+    }
+
+    private ApiServer server() {
+        var apis = ApiServers.in(fleet);
+        return masters.stream()
+                .filter(master -> master.file(Trust.PKI + "sa.key").isFile())
+                .findFirst()
+                .map(master -> apis.of(master).stream()
+                        .filter(server -> masters.contains(server.host()) || ApiServers.isKnown(server, master))
+                        .toList())
+                .orElseGet(apis::all)
+                .stream()
+                .findFirst()
+                .orElseThrow(() ->
+                        new TransportException(Kind.UNREACHABLE, NAME, "no master has an apiserver that answers"));
+    }
+
+    private ApiVerbs verbs() {
+        return verbs(server());
+    }
+
+    private ApiVerbs verbs(ApiServer server) {
+        var objects = server.etcd().objects;
+        new Controllers(fleet, objects).run();
+        return new ApiVerbs(objects, server.version());
+    }
+
+    private TransportException lost(Failure failure) {
+        shared.dieIfKilled();
+        return Faults.silent(failure)
+                ? new TransportException(Kind.TIMEOUT, NAME, "no answer")
+                : new TransportException(Kind.UNREACHABLE, NAME, "the connection broke");
+    }
+
+    /** Writers are held apart by the hosts' leases; this one stands for them. */
+    @Override
+    public Lease lease(String holder, boolean breaking) {
+        writer = holder;
+        return Lease.ELSEWHERE;
+    }
+
+    @Override
+    public Lease leaseAgain(String holder) {
+        return lease(holder, false);
+    }
+
+    @Override
+    public Tunnel tunnel(String address, int port) {
+        throw new TransportException(Kind.REFUSED, NAME, "the API opens no tunnels");
+    }
+
+    @Override
+    public void close() {
+        synchronized (shared.lock) {
+            closed = true;
+            shared.lock.notifyAll(); // who waits looks again
+        }
+    }
+}
