@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.recipe.StandardRecipe;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.Trait;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -98,7 +99,7 @@ public final class Recipe {
         // Programs that leave out a step must go on to work when kha gets further steps.
         next.replaceAll(p -> p.step() instanceof MaintenanceStep
                         || removed instanceof MaintenanceStep
-                        || p.step().id().startsWith("binaries/")
+                        || Trait.DROPS_WAITS.isOf(p.step().id())
                 ? new Placement(
                         StandardRecipe.fitted(p.step(), next),
                         p.where(),

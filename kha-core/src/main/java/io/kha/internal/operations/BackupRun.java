@@ -25,6 +25,7 @@ import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
 import io.kha.internal.recipe.restore.RestoreFinished;
 import io.kha.internal.recipe.restore.RestoreProgress;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -104,7 +105,7 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
                     .findings("")
                     .forEach(alarm -> warnings.add(new Event.Warned(
                             from.member().name(),
-                            BackupSnapshot.ID,
+                            StepId.BACKUP_SNAPSHOT.id(),
                             "the backup was made, but " + alarm.what() + ": " + alarm.remedy())));
             return take(part, fleet, from.master(), from.member(), from.work());
         });

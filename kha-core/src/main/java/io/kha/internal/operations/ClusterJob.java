@@ -40,6 +40,7 @@ import io.kha.internal.recipe.upgrade.AddonsSpared;
 import io.kha.internal.recipe.upgrade.RemovedApis;
 import io.kha.internal.recipe.workloads.Webhooks;
 import io.kha.internal.step.Destructive;
+import io.kha.internal.step.StepId;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Placement;
@@ -107,7 +108,7 @@ public record ClusterJob(
 
     /** Only a recipe with the step that finds hosts unfit gives advice about workers. */
     private static Optional<WorkerAdvice> workers(Recipe recipe, String call, boolean alsoSilent) {
-        return has(recipe, "host/facts") ? Optional.of(new WorkerAdvice(call, alsoSilent)) : Optional.empty();
+        return has(recipe, StepId.HOST_FACTS.id()) ? Optional.of(new WorkerAdvice(call, alsoSilent)) : Optional.empty();
     }
 
     /** Gets the definition's files. */
@@ -151,10 +152,11 @@ public record ClusterJob(
     public List<Problem> review(
             Fleet fleet, List<PlannedStep> steps, Function<PlannedStep, List<Op>> ops, boolean refused) {
         var problems = new ArrayList<>(NeededFiles.problems(fleet, steps, ops));
-        if (has(recipe, "pki/service-accounts")) { // that step reads the note
+        if (has(recipe, StepId.PKI_SERVICE_ACCOUNTS.id())) { // that step reads the note
             problems.addAll(RotationNote.problems(fleet, steps));
         }
-        if (has(recipe, "host/facts") && has(recipe, "settings/files")) { // the first reads the files
+        if (has(recipe, StepId.HOST_FACTS.id())
+                && has(recipe, StepId.SETTINGS_FILES.id())) { // the first reads the files
             problems.addAll(MissingFiles.problems(fleet, steps, ops));
         }
         problems.addAll(OtherInstallers.problems(fleet, steps));
@@ -162,11 +164,11 @@ public record ClusterJob(
         if (!refused && problems.stream().allMatch(p -> p.severity() == Problem.Severity.WARNING)) {
             problems.addAll(RemovedHosts.warnings(fleet, steps));
             problems.addAll(PulledImages.warnings(fleet));
-            if (has(recipe, "images/loaded")) {
+            if (has(recipe, StepId.IMAGES_LOADED.id())) {
                 problems.addAll(SandboxImage.warnings(fleet));
             }
             problems.addAll(RemovedApis.warnings(fleet));
-            if (has(recipe, StackedEtcdFollows.ID)) {
+            if (has(recipe, StepId.STACKED_NEXT_ETCD.id())) {
                 problems.addAll(StackedEtcdFollows.warnings(fleet));
             }
             problems.addAll(AddonsSpared.warnings(fleet));
@@ -180,10 +182,10 @@ public record ClusterJob(
             problems.addAll(NodeAdopted.warnings(fleet, steps));
             problems.addAll(ResetScope.warnings(fleet, steps));
             problems.addAll(ExistingEtcdLimits.warnings(fleet.cluster(), steps));
-            if (has(recipe, "kubernetes/packages")) {
+            if (has(recipe, StepId.KUBERNETES_PACKAGES.id())) {
                 problems.addAll(SigningKeys.warnings(fleet));
             }
-            if (has(recipe, "addons/objects-removed")) {
+            if (has(recipe, StepId.ADDONS_OBJECTS_REMOVED.id())) {
                 problems.addAll(Purge.warnings(fleet));
             }
             warning.apply(fleet).ifPresent(problems::add);

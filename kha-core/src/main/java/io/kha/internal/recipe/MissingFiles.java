@@ -3,6 +3,7 @@ package io.kha.internal.recipe;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.recipe.host.FlagFiles;
+import io.kha.internal.step.StepId;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
@@ -51,8 +52,6 @@ public final class MissingFiles {
     /** Whether a user's own step runs a program or installs a package, which may make any file. */
     private static boolean isUsersProgram(PlannedStep step, List<Op> ops) {
         return ops.stream().anyMatch(op -> op instanceof Op.Exec || op instanceof Op.Install)
-                && !step.id().matches("(restore|snapshot)/.*")
-                && StandardRecipe.placements(null).stream()
-                        .noneMatch(placement -> placement.step().id().equals(step.id()));
+                && StepId.of(step.id()).isEmpty();
     }
 }

@@ -14,7 +14,6 @@ import io.kha.internal.recipe.backup.SnapshotBefore;
 import io.kha.internal.recipe.backup.SnapshotOccasion;
 import io.kha.internal.recipe.backup.TimerSet;
 import io.kha.internal.recipe.backup.TimerTried;
-import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.binaries.FlagsKnown;
 import io.kha.internal.recipe.binaries.KubeconfigsWritten;
@@ -163,6 +162,7 @@ import io.kha.internal.recipe.workloads.DrainsEnded;
 import io.kha.internal.recipe.workloads.DrainsPaced;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.StepId;
 import io.kha.step.ClusterApi;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
@@ -201,13 +201,13 @@ public final class StandardRecipe {
 
     // spotless:off
     /** After these steps etcd is healthy and accepts writes. */
-    private static final String[] ETCD = {EtcdFlagsKnown.ID, "etcd/healthy", "stacked/flags", EtcdShrunk.ID, "etcd/defragmented", "etcd/writable", "stacked/flags-stored", EtcdDataOurs.ID};
+    private static final String[] ETCD = {StepId.ETCD_FLAGS.id(), StepId.ETCD_HEALTHY.id(), StepId.STACKED_FLAGS.id(), StepId.ETCD_SHRUNK.id(), StepId.ETCD_DEFRAGMENTED.id(), StepId.ETCD_WRITABLE.id(), StepId.STACKED_FLAGS_STORED.id(), StepId.EXISTING_ETCD_DATA.id()};
     /** The steps that change settings or certificates. */
-    private static final String[] SETTINGS = {NodeBack.ID, "kubeadm/renewed", "settings/control-plane", "settings/endpoint", "settings/address", "settings/kubelet", KubeletServes.ID, ServingCertificateRead.ID, "encryption/keys", "encryption/first"};
+    private static final String[] SETTINGS = {StepId.KUBELET_REPORTS.id(), StepId.KUBEADM_RENEWED.id(), StepId.SETTINGS_CONTROL_PLANE.id(), StepId.SETTINGS_ENDPOINT.id(), StepId.SETTINGS_ADDRESS.id(), StepId.SETTINGS_KUBELET.id(), StepId.SETTINGS_KUBELET_CERTIFICATE.id(), StepId.KUBELET_CERTIFICATE_READ.id(), StepId.ENCRYPTION_KEYS.id(), StepId.ENCRYPTION_FIRST.id()};
     /** After these steps the control plane is as defined, and hosts can join it. */
-    private static final String[] CONTROL_PLANE = and(SETTINGS, "kubeadm/init", "kubeadm/etcd-servers", "kubeadm/etcd-servers-stored", "upgrade/control-plane");
+    private static final String[] CONTROL_PLANE = and(SETTINGS, StepId.KUBEADM_INIT.id(), StepId.KUBEADM_ETCD_SERVERS.id(), StepId.KUBEADM_ETCD_SERVERS_STORED.id(), StepId.UPGRADE_CONTROL_PLANE.id());
     /** After these steps the nodes that were there are as defined. */
-    private static final String[] NODES_CHANGED = {"upgrade/containerd", "upgrade/kubelet", "binaries/node-set", "runtime/docker-proxy", "upgrade/host"};
+    private static final String[] NODES_CHANGED = {StepId.UPGRADE_CONTAINERD.id(), StepId.UPGRADE_KUBELET.id(), StepId.BINARIES_NODE_SET.id(), StepId.RUNTIME_DOCKER_PROXY.id(), StepId.UPGRADE_HOST.id()};
 
     private StandardRecipe() {}
 
@@ -215,14 +215,14 @@ public final class StandardRecipe {
     public static List<Placement> placements(@Nullable ClusterApi api) {
         var theApi = Where.when(cluster -> api != null, cluster -> List.of(Fleet.API));
         var maintainedApi = Where.when(cluster -> Release.of(cluster).isMaintained(), theApi);
-        var paced = api == null ? "" : "drains/paced";
-        var flagChecks = Stream.of(UnitProgram.values()).map(program -> on(program::hosts, new FlagsKnown(program)).after("binaries/programs")).toList();
+        var paced = api == null ? "" : StepId.DRAINS_PACED.id();
+        var flagChecks = Stream.of(UnitProgram.values()).map(program -> on(program::hosts, new FlagsKnown(program)).after(StepId.BINARIES_PROGRAMS.id())).toList();
         return Stream.of(
             // An adoption comes first: all other steps would take its nodes for bare hosts.
             List.of(
                 on(Where.adoptable(theApi), new KubeProxyAdopted()),
-                on(Where.adoptable(NODES), new NodeAdopted()).after("adopt/kube-proxy"),
-                on(KUBEADM_MASTERS, new StackedEtcdKept()).after("adopt/node")),
+                on(Where.adoptable(NODES), new NodeAdopted()).after(StepId.ADOPT_KUBE_PROXY.id()),
+                on(KUBEADM_MASTERS, new StackedEtcdKept()).after(StepId.ADOPT_NODE.id())),
             // What forbids the work is found while the cluster is as it was.
             List.of(
                 on(Where.whileLeaving(MASTERS), new ClusterStays()),
@@ -236,10 +236,10 @@ public final class StandardRecipe {
                 on(HOSTS, new HostAddress()),
                 on(MASTERS, new FoundingAllowed()),
                 on(MEMBERS, new EtcdDataChecked(false)),
-                on(HOSTS, new HostClaim(false)).after("host/facts", "adopt/node"),
+                on(HOSTS, new HostClaim(false)).after(StepId.HOST_FACTS.id(), StepId.ADOPT_NODE.id()),
                 on(STACKED_MASTERS, new StackedEtcdFollows()),
                 on(MEMBERS, new EtcdQuorum())),
-            SnapshotBefore.placements(new SnapshotOccasion.BeforeUpgrade(), "host/claim"),
+            SnapshotBefore.placements(new SnapshotOccasion.BeforeUpgrade(), StepId.HOST_CLAIM.id()),
             // The identity comes after the snapshot, whose plan could not know a new one.
             List.of(
                 on(HOSTS, new HostIdentity(ClusterIdentity.NONE)),
@@ -275,12 +275,12 @@ public final class StandardRecipe {
                 on(CertificatesLinked::nodes, new CertificatesLinked()),
                 on(MASTERS, new ServiceAccountKeysPlaced()),
                 on(Where.when(cluster -> !OutsideAuthority.outside(cluster), MASTERS), new AuthoritiesPlaced()),
-                on(Where.when(cluster -> cluster.binaries().isPresent(), HOSTS), new TrustPlaced()).after("pki/service-accounts", "pki/authorities"),
+                on(Where.when(cluster -> cluster.binaries().isPresent(), HOSTS), new TrustPlaced()).after(StepId.PKI_SERVICE_ACCOUNTS.id(), StepId.PKI_AUTHORITIES.id()),
                 on(BINARIES_NODES, new UnitsExpired()),
                 on(BINARIES_NODES, new UnitCertificatesIssued()),
                 on(MASTERS, new ApiserverFilesPlaced()),
                 on(Where.ownEtcd(Where.unlessStacked(MASTERS)), new EtcdClientCertificate()),
-                on(EXTERNAL_MEMBERS, new EtcdCertificates()).after("pki/authorities")),
+                on(EXTERNAL_MEMBERS, new EtcdCertificates()).after(StepId.PKI_AUTHORITIES.id())),
             // Kubernetes' programs, the kubelet and images.
             List.of(
                 on(KUBEADM_NODES, new KubernetesFiles()),
@@ -291,11 +291,11 @@ public final class StandardRecipe {
                 on(Where.kubeadm(PoolFieldsPlaced::nodes), new PoolFieldsPlaced()),
                 on(Where.kubeadm(KubeletFlags::nodes), new KubeletFlags()),
                 on(KubeadmRenewed::masters, new KubeadmExpired()),
-                on(ServingCertificate::nodes, new ServingCertificateIssued()).after("pki/authorities"),
-                on(KubeletExpired::nodes, new KubeletExpired()).after("pki/authorities"),
+                on(ServingCertificate::nodes, new ServingCertificateIssued()).after(StepId.PKI_AUTHORITIES.id()),
+                on(KubeletExpired::nodes, new KubeletExpired()).after(StepId.PKI_AUTHORITIES.id()),
                 on(KUBEADM_NODES, new KubeletRuns()),
                 on(Where.when(cluster -> api != null && Release.of(cluster).isMaintained(), NODES), new NodeRegistered()),
-                on(Where.kubeadm(theApi), new MasterRoles()).after(NodeRegistered.ID),
+                on(Where.kubeadm(theApi), new MasterRoles()).after(StepId.KUBELET_REGISTERED.id()),
                 on(Where::runtimes, new ImagesLoaded())),
             // etcd is formed, gets its new members, and then its new certificates and settings.
             List.of(
@@ -305,17 +305,17 @@ public final class StandardRecipe {
                 on(MEMBERS, new EtcdGuarded()),
                 oneAtATime(EXTERNAL_MEMBERS, new EtcdMovedToUnit()),
                 on(EXTERNAL_MEMBERS, new EtcdFormed()),
-                oneAtATime(EXTERNAL_MEMBERS, new EtcdJoined()).after("etcd/formed"),
-                on(EXTERNAL_MEMBERS, new EtcdRenewed()).after("etcd/formed", "etcd/joined").rolling("etcd/healthy"),
-                on(EXTERNAL_MEMBERS, new EtcdMembersKnown()).after("etcd/formed"),
-                on(EXTERNAL_MEMBERS, new EtcdConfigured()).after("etcd/formed").rolling("etcd/healthy"),
-                on(EXTERNAL_MEMBERS, new EtcdHealthy()).after("etcd/formed")),
+                oneAtATime(EXTERNAL_MEMBERS, new EtcdJoined()).after(StepId.ETCD_FORMED.id()),
+                on(EXTERNAL_MEMBERS, new EtcdRenewed()).after(StepId.ETCD_FORMED.id(), StepId.ETCD_JOINED.id()).rolling(StepId.ETCD_HEALTHY.id()),
+                on(EXTERNAL_MEMBERS, new EtcdMembersKnown()).after(StepId.ETCD_FORMED.id()),
+                on(EXTERNAL_MEMBERS, new EtcdConfigured()).after(StepId.ETCD_FORMED.id()).rolling(StepId.ETCD_HEALTHY.id()),
+                on(EXTERNAL_MEMBERS, new EtcdHealthy()).after(StepId.ETCD_FORMED.id())),
             // An etcd that kha does not run is only asked.
             List.of(
                 oneAtATime(Where.existingEtcd(MASTERS), new EtcdFilesPlaced()),
                 on(Where.existingEtcd(MASTERS), new EtcdDataOurs())),
             // A stacked etcd gets its flags, members give unused space back, and an etcd that has reached its quota accepts writes again.
-            inTurn(List.of(EtcdFlagsKnown.ID, "etcd/healthy"), List.of(
+            inTurn(List.of(StepId.ETCD_FLAGS.id(), StepId.ETCD_HEALTHY.id()), List.of(
                 oneAtATime(STACKED_MASTERS, new StackedFlagsSet()),
                 on(MEMBERS, new EtcdShrunk()),
                 oneAtATime(MEMBERS, new EtcdDefragmented()),
@@ -323,33 +323,33 @@ public final class StandardRecipe {
                 on(Where.stacked(theApi), new StackedFlagsStored()))),
             List.of(
                 on(Where.unlessStacked(MASTERS), new EtcdUndivided()).after(ETCD),
-                on(EXTERNAL_MEMBERS, new EtcdDataMarked("etcd/identity"))),
+                on(EXTERNAL_MEMBERS, new EtcdDataMarked(StepId.ETCD_IDENTITY))),
             // flanneld comes before the load balancer, which may be one of Docker's containers. Version 0.18 misses leases that are made at the same moment.
             List.of(
                 on(Where.when(Flanneld::isUsed, MEMBERS), new FlannelNetworkStored()).after(ETCD),
-                oneAtATime(FLANNELD_NODES, new UnitsStarted("binaries/flanneld", "flanneld runs", List.of(UnitProgram.FLANNELD))).after("binaries/flannel-network"),
-                oneAtATime(FLANNELD_NODES, new UnitsRestarted("binaries/flanneld-set", "flanneld has its settings", List.of(UnitProgram.FLANNELD))).after("binaries/flanneld"),
-                oneAtATime(FLANNELD_NODES, new DockerBridge()).after("binaries/flanneld", "binaries/flanneld-set")),
+                oneAtATime(FLANNELD_NODES, new UnitsStarted(StepId.BINARIES_FLANNELD, "flanneld runs", List.of(UnitProgram.FLANNELD))).after(StepId.BINARIES_FLANNEL_NETWORK.id()),
+                oneAtATime(FLANNELD_NODES, new UnitsRestarted(StepId.BINARIES_FLANNELD_SET, "flanneld has its settings", List.of(UnitProgram.FLANNELD))).after(StepId.BINARIES_FLANNELD.id()),
+                oneAtATime(FLANNELD_NODES, new DockerBridge()).after(StepId.BINARIES_FLANNELD.id(), StepId.BINARIES_FLANNELD_SET.id())),
             // The endpoint, the bridge network, and kubeadm's first control plane.
             List.of(
                 on(LEAVING, new VipGivenUp()).after(ETCD),
-                on(Where.when(Balancer::onEveryNode, MASTERS), new AbsentProxiesNoted()).after("leaving/vip"),
-                on(ProxyCheck::nodes, NginxRuns.asProxy()).after(AbsentProxiesNoted.ID),
+                on(Where.when(Balancer::onEveryNode, MASTERS), new AbsentProxiesNoted()).after(StepId.LEAVING_VIP.id()),
+                on(ProxyCheck::nodes, NginxRuns.asProxy()).after(StepId.ENDPOINT_ABSENT_PROXIES.id()),
                 on(ProxyCheck::nodes, ReadyApiserversListed.forProxy()),
-                on(UNLESS_PROXIES, NginxRuns.behindVip()).after("leaving/vip").rolling("endpoint/keepalived"),
+                on(UNLESS_PROXIES, NginxRuns.behindVip()).after(StepId.LEAVING_VIP.id()).rolling(StepId.ENDPOINT_KEEPALIVED.id()),
                 on(UNLESS_PROXIES, ReadyApiserversListed.behindVip()),
                 on(MASTERS, KeepalivedRuns.keepingPeers()),
                 on(NODES, new BridgeNetwork()),
-                on(KUBEADM_MASTERS, new KubeadmInit()).after(ETCD).after("endpoint/keepalived")),
+                on(KUBEADM_MASTERS, new KubeadmInit()).after(ETCD).after(StepId.ENDPOINT_KEEPALIVED.id())),
             // The same from binaries. All apiservers have the definition's version before a kubelet starts with it.
             List.of(
-                on(BINARIES_NODES, new SettingsKept()).after(ETCD).after("endpoint/keepalived"),
+                on(BINARIES_NODES, new SettingsKept()).after(ETCD).after(StepId.ENDPOINT_KEEPALIVED.id()),
                 on(BINARIES_NODES, new KubeconfigsWritten()),
-                on(BINARIES_MASTERS, new UnitsStarted("binaries/control-plane", "the control plane runs", UnitProgram.CONTROL_PLANE)),
-                oneAtATime(BINARIES_MASTERS, new UnitsRestarted("binaries/control-plane-set", "the control plane has its settings", UnitProgram.CONTROL_PLANE)).after("binaries/control-plane"),
-                on(BINARIES_NODES, new UnitsStarted(Names.NODE_UNITS_STEP, "the kubelet and kube-proxy run", UnitProgram.NODE)).after("binaries/control-plane", "binaries/control-plane-set")),
+                on(BINARIES_MASTERS, new UnitsStarted(StepId.BINARIES_CONTROL_PLANE, "the control plane runs", UnitProgram.CONTROL_PLANE)),
+                oneAtATime(BINARIES_MASTERS, new UnitsRestarted(StepId.BINARIES_CONTROL_PLANE_SET, "the control plane has its settings", UnitProgram.CONTROL_PLANE)).after(StepId.BINARIES_CONTROL_PLANE.id()),
+                on(BINARIES_NODES, new UnitsStarted(StepId.BINARIES_NODE, "the kubelet and kube-proxy run", UnitProgram.NODE)).after(StepId.BINARIES_CONTROL_PLANE.id(), StepId.BINARIES_CONTROL_PLANE_SET.id())),
             // Changes of the nodes that exist, each on all hosts before the next.
-            inTurn(List.of(and(ETCD, "upgrade/dead-nodes", "settings/recovered", "settings/files", "images/loaded", "endpoint/keepalived", ReadyApiserversListed.PROXY, Names.NODE_UNITS_STEP)), List.of(
+            inTurn(List.of(and(ETCD, StepId.UPGRADE_DEAD_NODES.id(), StepId.SETTINGS_RECOVERED.id(), StepId.SETTINGS_FILES.id(), StepId.IMAGES_LOADED.id(), StepId.ENDPOINT_KEEPALIVED.id(), StepId.ENDPOINT_PROXY_APISERVERS.id(), StepId.BINARIES_NODE.id())), List.of(
                 on(KubeletExpired::nodes, new NodeBack()), // all at once: a stacked etcd needs the other masters
                 oneAtATime(STACKED_MASTERS, new DeadMembersRemoved()),
                 oneAtATime(Where.unlessStacked(KUBEADM_MASTERS), new EtcdServersListed()),
@@ -369,48 +369,48 @@ public final class StandardRecipe {
                 oneAtATime(EncryptionStage::masters, EncryptionStage.REWRITTEN),
                 oneAtATime(Pending::upgradableMasters, new AddonsUpgraded()),
                 on(DrainingStep::hosts, KUBELET).rolling(paced),
-                oneAtATime(BINARIES_NODES, new UnitsRestarted("binaries/node-set", "the kubelet and kube-proxy have their settings", UnitProgram.NODE)),
+                oneAtATime(BINARIES_NODES, new UnitsRestarted(StepId.BINARIES_NODE_SET, "the kubelet and kube-proxy have their settings", UnitProgram.NODE)),
                 on(DrainingStep::hosts, DOCKER_PROXY).rolling(paced),
                 on(DrainingStep::hosts, HOST_UPDATE).rolling(paced),
                 on(theApi, paced(DRAINS)))),
             // New hosts join, with the new version. A stacked etcd takes one new member at a time.
             List.of(
                 on(SettingNotes.on(NODES), new SettingsNoted()).after(CONTROL_PLANE),
-                oneAtATime(STACKED_MASTERS, new StackedJoin()).after(CONTROL_PLANE).after("stacked/dead-members"),
-                on(STACKED_MASTERS, new StackedEtcdHealthy()).after("kubeadm/join-stacked"),
-                on(STACKED_MASTERS, new EtcdDataMarked("stacked/identity")),
+                oneAtATime(STACKED_MASTERS, new StackedJoin()).after(CONTROL_PLANE).after(StepId.STACKED_DEAD_MEMBERS.id()),
+                on(STACKED_MASTERS, new StackedEtcdHealthy()).after(StepId.KUBEADM_JOIN_STACKED.id()),
+                on(STACKED_MASTERS, new EtcdDataMarked(StepId.STACKED_IDENTITY)),
                 on(KUBEADM_MASTERS, KubeadmJoin.master()).after(CONTROL_PLANE),
                 on(MASTERS, new KubectlUsers()),
                 on(Where.kubeadm(Cluster::workers), KubeadmJoin.worker()).after(CONTROL_PLANE)),
             // Labels and taints come before hosts leave: their pods may need the masters or another pool.
-            inTurn(List.of(and(and(CONTROL_PLANE, NODES_CHANGED), Names.JOIN_MASTER_STEP, "kubeadm/join", Names.NODE_UNITS_STEP)), List.of(
+            inTurn(List.of(and(and(CONTROL_PLANE, NODES_CHANGED), StepId.KUBEADM_JOIN_CONTROL_PLANE.id(), StepId.KUBEADM_JOIN.id(), StepId.BINARIES_NODE.id())), List.of(
                 on(maintainedApi, new NodesListed()),
                 on(maintainedApi, new NodesMarked(false)))),
             // Hosts leave after the new ones have joined.
-            inTurn(List.of(and(NODES_CHANGED, Names.JOIN_MASTER_STEP, "kubeadm/join", Names.NODE_UNITS_STEP, NodesMarked.ID)), List.of(
-                on(LEAVING, new NodeStopped("leaving/drained")).rolling(api == null ? "" : "leaving/paced"),
-                on(Where.whileLeaving(theApi), NodeStopped.gate("leaving/paced", LEAVING)),
-                on(Where.whileLeaving(theApi), new NodesDeleted("leaving/nodes", Cluster::leaving)),
+            inTurn(List.of(and(NODES_CHANGED, StepId.KUBEADM_JOIN_CONTROL_PLANE.id(), StepId.KUBEADM_JOIN.id(), StepId.BINARIES_NODE.id(), StepId.NODES_MARKS.id())), List.of(
+                on(LEAVING, new NodeStopped(StepId.LEAVING_DRAINED)).rolling(api == null ? "" : StepId.LEAVING_PACED.id()),
+                on(Where.whileLeaving(theApi), NodeStopped.gate(StepId.LEAVING_PACED, LEAVING)),
+                on(Where.whileLeaving(theApi), new NodesDeleted(StepId.LEAVING_NODES, Cluster::leaving)),
                 on(Where.whileLeaving(NODES), new RoutesRemoved()),
                 on(Where.whileLeaving(MEMBERS), new LeavingMembersRemoved()),
-                on(LEAVING, new HostReset("leaving/reset", "nothing of the cluster is on the host")),
+                on(LEAVING, new HostReset(StepId.LEAVING_RESET, "nothing of the cluster is on the host")),
                 on(Where.whileLeaving(HOSTS), new Distrusted()))),
             // kubeadm has written its manifests by now, and etcd has only the definition's members.
-            inTurn(List.of(and(and(CONTROL_PLANE, NODES_CHANGED), "etcd/configured", "stacked/healthy", Names.JOIN_MASTER_STEP, "kubeadm/join", "leaving/reset")), List.of(
+            inTurn(List.of(and(and(CONTROL_PLANE, NODES_CHANGED), StepId.ETCD_CONFIGURED.id(), StepId.STACKED_HEALTHY.id(), StepId.KUBEADM_JOIN_CONTROL_PLANE.id(), StepId.KUBEADM_JOIN.id(), StepId.LEAVING_RESET.id())), List.of(
                 oneAtATime(STACKED_MASTERS, new StackedUserSet()),
                 on(HOSTS, new HardeningUndone()))),
             // Add-ons change after lost nodes are deleted, at which the restart of a DaemonSet would stop.
-            inTurn(List.of(and(SETTINGS, StackedUserSet.ID, Names.JOIN_MASTER_STEP, "kubeadm/join", api == null ? "leaving/drained" : "leaving/nodes")), List.of(
+            inTurn(List.of(and(SETTINGS, StepId.HARDENING_STACKED.id(), StepId.KUBEADM_JOIN_CONTROL_PLANE.id(), StepId.KUBEADM_JOIN.id(), api == null ? StepId.LEAVING_DRAINED.id() : StepId.LEAVING_NODES.id())), List.of(
                 oneAtATime(SettingNotes.on(MASTERS), new AddonsSet()),
                 oneAtATime(MASTERS, new VipReleased()))),
-            List.of(on(HOSTS, new DroppedFilesRemoved()).after(and(and(CONTROL_PLANE, NODES_CHANGED), "stacked/flags", "binaries/control-plane-set"))),
+            List.of(on(HOSTS, new DroppedFilesRemoved()).after(and(and(CONTROL_PLANE, NODES_CHANGED), StepId.STACKED_FLAGS.id(), StepId.BINARIES_CONTROL_PLANE_SET.id()))),
             // The timer labels its snapshots with the definition, so it changes after the cluster has.
-            List.of(on(Where::mastersAndEtcd, new TimerSet(true)).after(ETCD).after(CONTROL_PLANE).after("encryption/rewritten", Names.NODE_UNITS_STEP)),
+            List.of(on(Where::mastersAndEtcd, new TimerSet(true)).after(ETCD).after(CONTROL_PLANE).after(StepId.ENCRYPTION_REWRITTEN.id(), StepId.BINARIES_NODE.id())),
             // Last come the steps on the API, which kha-k8s brings, and the add-ons.
             AddonRecipe.around(api).stream().map(StandardRecipe::afterHosts).toList(),
             List.of(on(theApi, ended(DRAINS)).after(NODES_CHANGED).after(RUNTIME.id())),
             // A snapshot that fails holds up nothing else.
-            List.of(oneAtATime(TimerTried::members, new TimerTried(true)).after(ids(api)).after(NODES_CHANGED).after(TimerSet.ID, Names.JOIN_MASTER_STEP, "kubeadm/join-stacked", "kubeadm/join", "leaving/reset")))
+            List.of(oneAtATime(TimerTried::members, new TimerTried(true)).after(ids(api)).after(NODES_CHANGED).after(StepId.TIMER_SET.id(), StepId.KUBEADM_JOIN_CONTROL_PLANE.id(), StepId.KUBEADM_JOIN_STACKED.id(), StepId.KUBEADM_JOIN.id(), StepId.LEAVING_RESET.id())))
         .flatMap(List::stream).toList();
     }
     // spotless:on
@@ -426,7 +426,7 @@ public final class StandardRecipe {
     }
 
     private static Step paced(List<DrainingStep> drains) {
-        return DrainsPaced.ofMaintenance("drains/paced", fleet -> DrainingStep.due(drains, fleet));
+        return DrainsPaced.ofMaintenance(StepId.DRAINS_PACED, fleet -> DrainingStep.due(drains, fleet));
     }
 
     private static Step ended(List<DrainingStep> drains) {
@@ -447,9 +447,13 @@ public final class StandardRecipe {
     private static Placement afterHosts(Placement placement) {
         var placed = placement
                 .after(SETTINGS)
-                .after("kubeadm/init", "upgrade/control-plane", Names.NODE_UNITS_STEP)
-                .after(StackedUserSet.ID, "upgrade/addons", "settings/addons", "settings/former-vip");
-        return placement.after().contains("kubeadm/join") ? placed.after(NODES_CHANGED) : placed;
+                .after(StepId.KUBEADM_INIT.id(), StepId.UPGRADE_CONTROL_PLANE.id(), StepId.BINARIES_NODE.id())
+                .after(
+                        StepId.HARDENING_STACKED.id(),
+                        StepId.UPGRADE_ADDONS.id(),
+                        StepId.SETTINGS_ADDONS.id(),
+                        StepId.SETTINGS_FORMER_VIP.id());
+        return placement.after().contains(StepId.KUBEADM_JOIN.id()) ? placed.after(NODES_CHANGED) : placed;
     }
 
     private static String[] and(String[] ids, String... more) {

@@ -7,8 +7,14 @@ public abstract class NamedStep implements Step {
     private final String id;
     private final String title;
 
-    protected NamedStep(String id, String title) {
-        this.id = id;
+    protected NamedStep(StepId id, String title) {
+        this.id = id.id();
+        this.title = title;
+    }
+
+    /** A step of the add-on with this name. */
+    protected NamedStep(StepId id, String addon, String title) {
+        this.id = id.ofAddon(addon);
         this.title = title;
     }
 

@@ -19,13 +19,13 @@ import java.util.function.Function;
 public final class StepSeries extends NamedStep implements MaintenanceStep {
     private final Function<Cluster, List<Placement>> members;
 
-    private StepSeries(String id, String title, Function<Cluster, List<Placement>> members) {
+    private StepSeries(StepId id, String title, Function<Cluster, List<Placement>> members) {
         super(id, title);
         this.members = members;
     }
 
     /** Places a series. What the placement waits for, its members wait for. */
-    public static Placement of(String id, String title, Function<Cluster, List<Placement>> members) {
+    public static Placement of(StepId id, String title, Function<Cluster, List<Placement>> members) {
         return Placement.on(cluster -> List.of(), new StepSeries(id, title, members));
     }
 

@@ -6,11 +6,12 @@ import io.kha.Cluster;
 import io.kha.Manifests;
 import io.kha.internal.model.Artifacts;
 import io.kha.internal.model.Charts;
-import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Order;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.step.StepSeries;
+import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
 import io.kha.step.ClusterApi;
 import io.kha.step.Decision;
@@ -37,7 +38,8 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  */
 public final class AddonRecipe {
-    private static final List<String> JOINED = List.of(Names.JOIN_MASTER_STEP, "kubeadm/join");
+    private static final List<String> JOINED =
+            List.of(StepId.KUBEADM_JOIN_CONTROL_PLANE.id(), StepId.KUBEADM_JOIN.id());
 
     private AddonRecipe() {}
 
@@ -45,7 +47,8 @@ public final class AddonRecipe {
     public static List<Placement> around(@Nullable ClusterApi api) {
         var all = new ArrayList<>(api == null ? List.<Placement>of() : api.placements());
         int nodes = (int) all.stream()
-                .takeWhile(placement -> !placement.step().id().equals("nodes/ready"))
+                .takeWhile(
+                        placement -> !Trait.AWAITS_NODES.isOf(placement.step().id()))
                 .count();
         var earlier = all.subList(0, nodes).stream()
                 .map(placement -> placement.step().id())
@@ -69,12 +72,12 @@ public final class AddonRecipe {
                                         Where.when(cluster -> !Artifacts.sendsHelm(cluster), masters),
                                         new HelmRemoved()),
                                 StepSeries.of(
-                                        "addons/before-nodes",
+                                        StepId.ADDONS_BEFORE_NODES,
                                         "the charts that nodes need",
                                         cluster -> beforeNodes(cluster, api)))));
-        all.add(StepSeries.of("addons/installed", "the add-ons", cluster -> listed(cluster, api))
+        all.add(StepSeries.of(StepId.ADDONS_INSTALLED, "the add-ons", cluster -> listed(cluster, api))
                 .after(JOINED.toArray(String[]::new))
-                .after(HelmPlaced.ID, ChartsRemoved.ID));
+                .after(StepId.CHARTS_HELM.id(), StepId.CHARTS_REMOVED.id()));
         return all;
     }
 
@@ -106,7 +109,7 @@ public final class AddonRecipe {
     /** Refuses an add-on that the recipe has no steps for. */
     private static final class Impossible extends NamedStep {
         Impossible(Addon addon) {
-            super((addon instanceof Chart ? "chart/" : "manifests/") + addon.name(), addon.toString());
+            super(addon instanceof Chart ? StepId.CHART : StepId.MANIFESTS, addon.name(), addon.toString());
         }
 
         @Override

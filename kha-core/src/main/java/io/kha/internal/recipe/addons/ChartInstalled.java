@@ -9,6 +9,7 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.PasswordFiles;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -32,7 +33,7 @@ final class ChartInstalled extends NamedStep {
     private final Chart chart;
 
     ChartInstalled(Chart chart) {
-        super("chart/" + chart.name(), "the chart " + chart.name());
+        super(StepId.CHART, chart.name(), "the chart " + chart.name());
         this.chart = chart;
     }
 

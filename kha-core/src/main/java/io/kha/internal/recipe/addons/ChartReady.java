@@ -11,6 +11,7 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -35,7 +36,7 @@ final class ChartReady extends NamedStep {
     private final Chart chart;
 
     ChartReady(Chart chart) {
-        super("chart-ready/" + chart.name(), "the chart " + chart.name() + " serves");
+        super(StepId.CHART_READY, chart.name(), "the chart " + chart.name() + " serves");
         this.chart = chart;
     }
 

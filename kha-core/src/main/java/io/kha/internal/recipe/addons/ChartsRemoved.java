@@ -8,6 +8,7 @@ import io.kha.internal.step.Destructive;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -29,11 +30,10 @@ import java.util.stream.Stream;
 
 /** {@code charts/removed}: the cluster has no release of kha's that the definition lacks. */
 final class ChartsRemoved extends NamedStep implements MaintenanceStep, Destructive {
-    static final String ID = "charts/removed";
     static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     ChartsRemoved() {
-        super(ID, "dropped charts are uninstalled");
+        super(StepId.CHARTS_REMOVED, "dropped charts are uninstalled");
     }
 
     /** The last revision of each release that the definition neither has nor keeps. */
@@ -148,10 +148,10 @@ final class ChartsRemoved extends NamedStep implements MaintenanceStep, Destruct
                     Loss.ADDON,
                     api,
                     last.name(),
-                    ID,
+                    StepId.CHARTS_REMOVED.id(),
                     "the release in the namespace " + last.namespace() + " is uninstalled"
                             + (purged.isEmpty() ? "; its CRDs, namespaces and volume claims stay" : "")));
-            purged.forEach(object -> losses.add(object.loss(api, ID)));
+            purged.forEach(object -> losses.add(object.loss(api, StepId.CHARTS_REMOVED.id())));
         }
         return losses;
     }

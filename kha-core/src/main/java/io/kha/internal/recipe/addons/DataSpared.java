@@ -3,6 +3,7 @@ package io.kha.internal.recipe.addons;
 import io.kha.internal.model.Artifacts;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -14,10 +15,8 @@ import java.util.List;
 
 /** {@code charts/spared}: Helm's records of dropped releases tell it to leave their CRDs, namespaces and claims, and no CRD in use is purged. */
 final class DataSpared extends NamedStep implements MaintenanceStep {
-    static final String ID = "charts/spared";
-
     DataSpared() {
-        super(ID, "dropped charts leave their data");
+        super(StepId.CHARTS_SPARED, "dropped charts leave their data");
     }
 
     @Override

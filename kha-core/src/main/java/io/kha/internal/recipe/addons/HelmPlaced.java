@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -25,10 +26,8 @@ import java.util.Objects;
 
 /** {@code charts/helm}: a master has the definition's Helm, and no Helm of an earlier apply runs there. */
 final class HelmPlaced extends NamedStep implements MaintenanceStep {
-    static final String ID = "charts/helm";
-
     HelmPlaced() {
-        super(ID, "Helm");
+        super(StepId.CHARTS_HELM, "Helm");
     }
 
     @Override

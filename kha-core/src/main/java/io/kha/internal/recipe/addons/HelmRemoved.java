@@ -6,6 +6,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -18,7 +19,7 @@ import java.util.List;
 /** {@code charts/helm-removed}: the masters of a definition without Helm have none. Until then, it shows that there may be releases. */
 final class HelmRemoved extends NamedStep implements MaintenanceStep {
     HelmRemoved() {
-        super("charts/helm-removed", "no Helm");
+        super(StepId.CHARTS_HELM_REMOVED, "no Helm");
     }
 
     @Override

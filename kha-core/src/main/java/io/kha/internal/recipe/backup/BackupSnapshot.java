@@ -16,6 +16,7 @@ import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.render.EtcdUnit;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -37,8 +38,6 @@ import java.util.function.Supplier;
  * @param prefix what the keys of Kubernetes' objects begin with
  */
 public record BackupSnapshot(SnapshotFolder folder, String prefix, Work work) implements Step {
-    public static final String ID = "backup/snapshot";
-
     /** What is to be done. */
     public enum Work {
         /** Asks the running member. */
@@ -62,7 +61,7 @@ public record BackupSnapshot(SnapshotFolder folder, String prefix, Work work) im
 
     @Override
     public String id() {
-        return ID;
+        return StepId.BACKUP_SNAPSHOT.id();
     }
 
     @Override

@@ -24,6 +24,8 @@ import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.Safeguard;
+import io.kha.internal.step.StepId;
+import io.kha.internal.step.StepWithId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -59,16 +61,12 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements Safeguard {
         var step = new SnapshotBefore(occasion);
         return List.of(
                 Placement.on(Where.ownEtcd(Cluster::masters), step).after(after).rolling(""),
-                Placement.on(Where.ownEtcd(Cluster::hosts), new Awaited(step.id()))
+                Placement.on(Where.ownEtcd(Cluster::hosts), new Awaited(occasion.awaited(), step.id()))
                         .after(step.id()));
     }
 
     /** Also announces what the masters' step reads of members. */
-    private record Awaited(String shownAs) implements Safeguard {
-        @Override
-        public String id() {
-            return shownAs + "-awaited";
-        }
+    private record Awaited(StepId stepId, String shownAs) implements StepWithId, Safeguard {
 
         @Override
         public String title() {
@@ -92,7 +90,7 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements Safeguard {
 
     @Override
     public String id() {
-        return "snapshot/" + occasion.kind();
+        return occasion.step().id();
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -21,8 +22,16 @@ import java.util.stream.Collectors;
 
 /** An operation before which a master keeps a snapshot. */
 public interface SnapshotOccasion {
-    /** The word for the operation in step ids and in the names of snapshots. */
-    String kind();
+    /** The step that keeps the snapshot. */
+    StepId step();
+
+    /** The step at which hosts wait for it. */
+    StepId awaited();
+
+    /** The word for the operation in the names of snapshots. */
+    default String kind() {
+        return step().withoutGroup();
+    }
 
     /** What {@link #due} reads of a master beside its settings. */
     List<Read<?>> reads();
@@ -53,8 +62,13 @@ public interface SnapshotOccasion {
         private static final Read.File ETCD = Read.file(EtcdProgram.path("etcd", true));
 
         @Override
-        public String kind() {
-            return "upgrade";
+        public StepId step() {
+            return StepId.SNAPSHOT_UPGRADE;
+        }
+
+        @Override
+        public StepId awaited() {
+            return StepId.SNAPSHOT_UPGRADE_AWAITED;
         }
 
         @Override
@@ -112,8 +126,13 @@ public interface SnapshotOccasion {
     /** The first stage of a rotation. */
     record BeforeRotation() implements SnapshotOccasion {
         @Override
-        public String kind() {
-            return "rotation";
+        public StepId step() {
+            return StepId.SNAPSHOT_ROTATION;
+        }
+
+        @Override
+        public StepId awaited() {
+            return StepId.SNAPSHOT_ROTATION_AWAITED;
         }
 
         @Override

@@ -14,6 +14,7 @@ import io.kha.internal.render.SnapshotUnits;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -27,13 +28,11 @@ import java.util.stream.Stream;
 
 /** Gives each member of etcd the definition's timer for snapshots, and takes one away that the definition has dropped. */
 public final class TimerSet extends NamedStep implements MaintenanceStep, Destructive {
-    public static final String ID = "timer/set";
-
     private final boolean deletes;
 
     /** @param deletes false in a restore, after which another of the snapshots may be needed */
     public TimerSet(boolean deletes) {
-        super(ID, "the host has the definition's timer for snapshots, or none");
+        super(StepId.TIMER_SET, "the host has the definition's timer for snapshots, or none");
         this.deletes = deletes;
     }
 
@@ -63,7 +62,7 @@ public final class TimerSet extends NamedStep implements MaintenanceStep, Destru
     public List<Loss> losses(Seen seen, Fleet fleet) {
         return !deletes || TimerFiles.wanted(seen.host(), fleet.cluster()).isPresent()
                 ? List.of()
-                : TimerFiles.losses(ID, seen.host(), TimerFiles.folders(seen));
+                : TimerFiles.losses(StepId.TIMER_SET.id(), seen.host(), TimerFiles.folders(seen));
     }
 
     private static List<Op> set(SnapshotTimer timer, Seen seen, Fleet fleet) {

@@ -7,6 +7,7 @@ import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -23,13 +24,11 @@ import java.util.Map;
  * upgrade. Only then do the snapshots in a former folder go.
  */
 public final class TimerTried extends NamedStep implements MaintenanceStep, Destructive {
-    public static final String ID = "timer/tried";
-
     private final boolean deletes;
 
     /** @param deletes false in a restore, which leaves a change of the folder to the next plan */
     public TimerTried(boolean deletes) {
-        super(ID, "the timer has taken a snapshot of the cluster as it is defined");
+        super(StepId.TIMER_TRIED, "the timer has taken a snapshot of the cluster as it is defined");
         this.deletes = deletes;
     }
 
@@ -70,6 +69,8 @@ public final class TimerTried extends NamedStep implements MaintenanceStep, Dest
 
     @Override
     public List<Loss> losses(Seen seen, Fleet fleet) {
-        return deletes ? TimerFiles.losses(ID, seen.host(), former(seen, fleet.cluster())) : List.of();
+        return deletes
+                ? TimerFiles.losses(StepId.TIMER_TRIED.id(), seen.host(), former(seen, fleet.cluster()))
+                : List.of();
     }
 }

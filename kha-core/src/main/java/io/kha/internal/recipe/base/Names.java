@@ -4,9 +4,8 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Ip;
 
-/** The names of units, files and steps that several chapters use. */
+/** The names of units and files that several chapters use. */
 public final class Names {
-
     public static final String KUBELET = "kubelet.service";
 
     /** Where the kubelet of an upgrade is asked for its flags, before it replaces the node's. */
@@ -34,10 +33,6 @@ public final class Names {
     public static final String BEFORE_RESTORE = "before-restore";
     public static final String UNDONE_RESTORE = "undone-restore";
 
-    public static final String DESTROY_STEP = "destroy/cluster";
-
-    public static final String RESTORE_DONE_STEP = "restore/done";
-
     /** Marks a master whose etcd kha does not run. */
     public static final String EXISTING_ETCD = "/etc/kubernetes/kha-existing-etcd";
 
@@ -47,9 +42,6 @@ public final class Names {
     public static final String JOIN_DOCUMENT = "/etc/kubernetes/kha-join.yaml";
     public static final String INIT_RUN = "kubeadm-init";
     public static final String JOIN_RUN = "kubeadm-join";
-    public static final String JOIN_MASTER_STEP = "kubeadm/join-control-plane";
-
-    public static final String NODE_UNITS_STEP = "binaries/node";
 
     private Names() {}
 

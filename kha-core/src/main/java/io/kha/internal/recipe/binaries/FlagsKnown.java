@@ -9,11 +9,12 @@ import io.kha.internal.render.FeatureGates;
 import io.kha.internal.render.NodeFlags;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.StepId;
+import io.kha.internal.step.StepWithId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
  * Asks a program on its host whether it has the definition's version and takes its new flags. The plan tells if the program is there
  * already. Otherwise the apply does, when it has sent the programs and before it changes settings.
  */
-public record FlagsKnown(UnitProgram program) implements Step {
+public record FlagsKnown(UnitProgram program) implements StepWithId {
     /** The shell's status for a file that cannot be run. */
     private static final int NO_START = 126;
 
@@ -38,8 +39,15 @@ public record FlagsKnown(UnitProgram program) implements Step {
             Pattern.compile("(?im)(unknown flag|flag provided but|invalid (argument|value)|unrecognized).*");
 
     @Override
-    public String id() {
-        return "binaries/flags-" + program.stem();
+    public StepId stepId() {
+        return switch (program) {
+            case APISERVER -> StepId.BINARIES_FLAGS_APISERVER;
+            case CONTROLLER_MANAGER -> StepId.BINARIES_FLAGS_CONTROLLER_MANAGER;
+            case SCHEDULER -> StepId.BINARIES_FLAGS_SCHEDULER;
+            case KUBELET -> StepId.BINARIES_FLAGS_KUBELET;
+            case PROXY -> StepId.BINARIES_FLAGS_PROXY;
+            case FLANNELD -> StepId.BINARIES_FLAGS_FLANNELD;
+        };
     }
 
     @Override

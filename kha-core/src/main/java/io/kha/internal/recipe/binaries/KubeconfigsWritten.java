@@ -11,6 +11,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -37,7 +38,7 @@ public final class KubeconfigsWritten extends NamedStep {
     }
 
     public KubeconfigsWritten() {
-        super("binaries/kubeconfigs", "the programs have their kubeconfigs");
+        super(StepId.BINARIES_KUBECONFIGS, "the programs have their kubeconfigs");
     }
 
     /** Controller-manager and scheduler use their own apiserver, which in an upgrade is never older than they are. */

@@ -13,6 +13,7 @@ import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -32,7 +33,7 @@ public final class ProgramsPlaced extends NamedStep {
     static final String FOLDER = "/opt/kubernetes/bin/";
 
     public ProgramsPlaced() {
-        super("binaries/programs", "Kubernetes' programs are installed");
+        super(StepId.BINARIES_PROGRAMS, "Kubernetes' programs are installed");
     }
 
     /** The program's file on its hosts. */

@@ -11,6 +11,7 @@ import io.kha.internal.recipe.host.RepositoriesPlaced;
 import io.kha.internal.recipe.pki.LeafFiles;
 import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
@@ -33,7 +34,7 @@ public final class RequestsMade extends NamedStep {
     public static final String PACKAGE = "openssl";
 
     private RequestsMade() {
-        super("binaries/requests", "the host has keys and certificate requests");
+        super(StepId.BINARIES_REQUESTS, "the host has keys and certificate requests");
     }
 
     /** Hosts are claimed first, so that a reset finds the keys. */

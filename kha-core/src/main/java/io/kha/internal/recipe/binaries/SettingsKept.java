@@ -13,6 +13,7 @@ import io.kha.internal.render.SettingLines;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -36,7 +37,7 @@ public final class SettingsKept extends NamedStep {
     private static final List<String> UNNOTED = List.of("serviceProxy=kube-proxy", "cloudProvider=none");
 
     public SettingsKept() {
-        super("binaries/settings", "the host has noted its lasting settings");
+        super(StepId.BINARIES_SETTINGS, "the host has noted its lasting settings");
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.binaries;
 
 import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -17,7 +18,7 @@ import java.util.Optional;
 /** Refuses certificates of outside authorities that are missing or would not work. */
 public final class SignedCertificatesChecked extends NamedStep {
     public SignedCertificatesChecked() {
-        super("binaries/signed", "the signed certificates fit");
+        super(StepId.BINARIES_SIGNED, "the signed certificates fit");
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 /** Gives hosts the certificates of the authorities that they trust, without keys. An authority is never overwritten by another. */
 public final class TrustPlaced extends NamedStep {
     public TrustPlaced() {
-        super("binaries/trust", "the host has the authorities' certificates");
+        super(StepId.BINARIES_TRUST, "the host has the authorities' certificates");
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.binaries;
 
 import io.kha.internal.recipe.pki.LeafFiles;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -15,7 +16,7 @@ import java.util.List;
 /** Gives the programs of a node their certificates, and renews them. Later steps restart the programs, one host at a time. */
 public final class UnitCertificatesIssued extends NamedStep {
     public UnitCertificatesIssued() {
-        super("binaries/certificates", "the programs have their certificates");
+        super(StepId.BINARIES_CERTIFICATES, "the programs have their certificates");
     }
 
     @Override

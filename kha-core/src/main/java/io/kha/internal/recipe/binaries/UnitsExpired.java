@@ -8,6 +8,7 @@ import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
  */
 public final class UnitsExpired extends NamedStep implements MaintenanceStep {
     public UnitsExpired() {
-        super("binaries/expired", "no program runs with an expired certificate");
+        super(StepId.BINARIES_EXPIRED, "no program runs with an expired certificate");
     }
 
     private static LeafFiles own(UnitProgram program, Host host, Cluster cluster) {

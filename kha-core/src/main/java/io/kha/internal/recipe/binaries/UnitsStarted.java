@@ -3,11 +3,12 @@ package io.kha.internal.recipe.binaries;
 import io.kha.internal.recipe.endpoint.EndpointReached;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.StepId;
+import io.kha.internal.step.StepWithId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -16,7 +17,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Starts programs that are off. Programs that run are restarted by a later step. */
-public record UnitsStarted(String id, String title, List<UnitProgram> programs) implements Step {
+public record UnitsStarted(StepId stepId, String title, List<UnitProgram> programs) implements StepWithId {
     @Override
     public List<Read<?>> reads(Scope scope) {
         return HostUnit.reads(programs, scope);

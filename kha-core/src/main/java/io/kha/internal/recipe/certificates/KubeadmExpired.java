@@ -10,6 +10,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -29,7 +30,7 @@ public final class KubeadmExpired extends NamedStep implements MaintenanceStep {
     private static final Read.Certificates APISERVER = new Read.Certificates(PkiFiles.FOLDER + "apiserver.crt");
 
     public KubeadmExpired() {
-        super("kubeadm/expired", "the control plane's certificates have not expired");
+        super(StepId.KUBEADM_EXPIRED, "the control plane's certificates have not expired");
     }
 
     private static Stream<Read.Certificates> needed(Cluster cluster) {

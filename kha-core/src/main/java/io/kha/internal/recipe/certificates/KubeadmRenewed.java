@@ -14,6 +14,7 @@ import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -59,7 +60,7 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
     }
 
     public KubeadmRenewed() {
-        super("kubeadm/renewed", "kubeadm's certificates do not expire soon");
+        super(StepId.KUBEADM_RENEWED, "kubeadm's certificates do not expire soon");
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -43,7 +44,7 @@ public final class KubectlUsers extends NamedStep {
                     + "' config; }; exit 0";
 
     public KubectlUsers() {
-        super("kubeadm/kubectl-users", "users have a kubeconfig");
+        super(StepId.KUBEADM_KUBECTL_USERS, "users have a kubeconfig");
     }
 
     private static Read.Command read(String user) {

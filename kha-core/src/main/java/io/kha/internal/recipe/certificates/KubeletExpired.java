@@ -13,6 +13,7 @@ import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -50,7 +51,7 @@ public final class KubeletExpired extends NamedStep implements MaintenanceStep {
     }
 
     public KubeletExpired() {
-        super("kubelet/expired", "the kubelet's certificate has not expired");
+        super(StepId.KUBELET_EXPIRED, "the kubelet's certificate has not expired");
     }
 
     @Override

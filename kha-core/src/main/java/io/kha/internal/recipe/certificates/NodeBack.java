@@ -5,6 +5,7 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -21,8 +22,6 @@ import java.util.List;
  * Ready.
  */
 public final class NodeBack extends NamedStep implements MaintenanceStep {
-    public static final String ID = "kubelet/reports";
-
     /** Begun by the steps that replace expired certificates, which cannot wait themselves because the API comes back later. */
     static final Unfinished AWAITED = new Unfinished("node-back");
 
@@ -31,7 +30,7 @@ public final class NodeBack extends NamedStep implements MaintenanceStep {
             "was=$(\"$@\") || exit; for turn in 1 2 3 4 5 6; do sleep 2; now=$(\"$@\") || exit; [ \"$was\" = \"$now\" ] || exit 0; done; exit 1";
 
     public NodeBack() {
-        super(ID, "the node works with its new certificates");
+        super(StepId.KUBELET_REPORTS, "the node works with its new certificates");
     }
 
     @Override

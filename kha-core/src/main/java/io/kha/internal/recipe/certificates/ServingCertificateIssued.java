@@ -5,6 +5,7 @@ import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -18,7 +19,7 @@ import java.util.List;
 /** Gives a kubelet of kubeadm its serving certificate, before the host joins, and renews it. A later step restarts the kubelet. */
 public final class ServingCertificateIssued extends NamedStep implements MaintenanceStep {
     public ServingCertificateIssued() {
-        super("kubelet/certificate", "the kubelet has its serving certificate");
+        super(StepId.KUBELET_CERTIFICATE, "the kubelet has its serving certificate");
     }
 
     @Override

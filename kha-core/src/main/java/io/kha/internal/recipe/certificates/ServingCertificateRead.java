@@ -6,6 +6,7 @@ import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.components.ServingCertificate;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -18,10 +19,8 @@ import java.util.List;
 
 /** Restarts a kubelet whose serving certificate was renewed. Only from 1.32 on, and with a feature gate, would it notice the new file. */
 public final class ServingCertificateRead extends NamedStep implements BatchedStep {
-    public static final String ID = "kubelet/certificate-read";
-
     public ServingCertificateRead() {
-        super(ID, "the kubelet serves with its renewed certificate");
+        super(StepId.KUBELET_CERTIFICATE_READ, "the kubelet serves with its renewed certificate");
     }
 
     @Override

@@ -11,6 +11,8 @@ import io.kha.internal.recipe.binaries.UnitHealth;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.StepId;
+import io.kha.internal.step.StepWithId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -29,7 +31,8 @@ import java.util.stream.Collectors;
  * Restarts the programs whose version, settings or certificates have changed, host by host. The step is done on a host only when the
  * programs are well, so a setting with which they do not start stays on one host, also after an interruption.
  */
-public record UnitsRestarted(String id, String title, List<UnitProgram> programs) implements BatchedStep, Disruptive {
+public record UnitsRestarted(StepId stepId, String title, List<UnitProgram> programs)
+        implements StepWithId, BatchedStep, Disruptive {
 
     @Override
     public List<Read<?>> reads(Scope scope) {

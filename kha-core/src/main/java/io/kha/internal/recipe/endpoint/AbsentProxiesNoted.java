@@ -8,6 +8,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.NginxConfig;
 import io.kha.internal.render.ReadyApiservers;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -26,13 +27,11 @@ import java.util.stream.Stream;
  * these leave: the node would not find the cluster when it comes back.
  */
 public final class AbsentProxiesNoted extends NamedStep {
-    public static final String ID = "endpoint/absent-proxies";
-
     /** A line for each node: its name, and the addresses of the masters that it knows. */
     private static final String NOTE = ReadyApiservers.FOLDER + "/absent";
 
     public AbsentProxiesNoted() {
-        super(ID, "absent nodes still know a master");
+        super(StepId.ENDPOINT_ABSENT_PROXIES, "absent nodes still know a master");
     }
 
     @Override

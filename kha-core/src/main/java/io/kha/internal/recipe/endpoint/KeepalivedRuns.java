@@ -9,6 +9,7 @@ import io.kha.internal.recipe.base.Service;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.render.Keepalived;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -42,7 +43,7 @@ public record KeepalivedRuns(boolean keepsPeers) implements Step {
 
     @Override
     public String id() {
-        return "endpoint/keepalived";
+        return StepId.ENDPOINT_KEEPALIVED.id();
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.NginxConfig;
 import io.kha.internal.render.ReadyApiservers;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -40,18 +41,18 @@ public final class NginxRuns extends NamedStep {
 
     private static final PackageUnit PACKAGES = new PackageUnit("nginx.service");
 
-    private NginxRuns(String id, String title) {
+    private NginxRuns(StepId id, String title) {
         super(id, title);
     }
 
     /** The step for the masters of a cluster with a VIP. */
     public static NginxRuns behindVip() {
-        return new NginxRuns("endpoint/nginx", "the load balancer runs");
+        return new NginxRuns(StepId.ENDPOINT_NGINX, "the load balancer runs");
     }
 
     /** The step for the nodes of a cluster with a proxy on every node. */
     public static NginxRuns asProxy() {
-        return new NginxRuns("endpoint/proxy", "the node's proxy for the API runs");
+        return new NginxRuns(StepId.ENDPOINT_PROXY, "the node's proxy for the API runs");
     }
 
     private static Service service(String config) {

@@ -7,6 +7,7 @@ import io.kha.internal.model.Balancer;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.render.NginxConfig;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -18,7 +19,7 @@ import java.util.List;
 /** Checks that the proxy of every node runs, and that it knows the definition's masters and no others. */
 public final class ProxyCheck extends NamedCheck {
     public ProxyCheck() {
-        super("endpoint/proxy");
+        super(StepId.ENDPOINT_PROXY.id());
     }
 
     /** The hosts on which kha runs a proxy. */

@@ -7,6 +7,7 @@ import io.kha.internal.recipe.base.Service;
 import io.kha.internal.render.NginxConfig;
 import io.kha.internal.render.ReadyApiservers;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -19,23 +20,22 @@ import java.util.Map;
 
 /** Runs kha-apiservers beside nginx. It keeps nginx's list of ready apiservers, and has nginx read its lists again whenever it starts. */
 public final class ReadyApiserversListed extends NamedStep {
-    /** The id of {@link #forProxy}. */
-    public static final String PROXY = "endpoint/proxy-apiservers";
-
     static final Read.Unit UNIT = new Read.Unit(ReadyApiservers.UNIT);
 
-    private ReadyApiserversListed(String id, String title) {
+    private ReadyApiserversListed(StepId id, String title) {
         super(id, title);
     }
 
     /** The step for the masters of a cluster with a VIP. */
     public static ReadyApiserversListed behindVip() {
-        return new ReadyApiserversListed("endpoint/apiservers", "the load balancer knows which apiservers are ready");
+        return new ReadyApiserversListed(
+                StepId.ENDPOINT_APISERVERS, "the load balancer knows which apiservers are ready");
     }
 
     /** The step for the nodes of a cluster with a proxy on every node. */
     public static ReadyApiserversListed forProxy() {
-        return new ReadyApiserversListed(PROXY, "the node's proxy knows the masters, and which are ready");
+        return new ReadyApiserversListed(
+                StepId.ENDPOINT_PROXY_APISERVERS, "the node's proxy knows the masters, and which are ready");
     }
 
     private static Service service(Cluster cluster, List<Host> masters, Balancer balancer) {

@@ -7,6 +7,7 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.render.Keepalived;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -21,7 +22,7 @@ public final class VipGivenUp extends NamedStep implements MaintenanceStep {
     private static final PackageUnit PACKAGES = new PackageUnit("keepalived.service");
 
     public VipGivenUp() {
-        super("leaving/vip", "the leaving host cannot get the VIP");
+        super(StepId.LEAVING_VIP, "the leaving host cannot get the VIP");
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.endpoint;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -14,7 +15,7 @@ import java.util.Map;
 /** Takes a former VIP out of keepalived, after all nodes and kube-proxy have moved to the new VIP. */
 public final class VipReleased extends NamedStep implements MaintenanceStep {
     public VipReleased() {
-        super("settings/former-vip", "the former VIP is released");
+        super(StepId.SETTINGS_FORMER_VIP, "the former VIP is released");
     }
 
     @Override

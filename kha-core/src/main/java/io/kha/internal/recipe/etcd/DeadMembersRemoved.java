@@ -8,6 +8,7 @@ import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -25,7 +26,7 @@ public final class DeadMembersRemoved extends NamedStep implements MaintenanceSt
     private static final Read.Run JOIN = new Read.Run(Names.JOIN_RUN);
 
     public DeadMembersRemoved() {
-        super("stacked/dead-members", "etcd has no dead members");
+        super(StepId.STACKED_DEAD_MEMBERS, "etcd has no dead members");
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -17,7 +18,7 @@ public final class EtcdAlarmLifted extends NamedStep implements MaintenanceStep 
     public static final String LIFT = "lift the alarm NOSPACE";
 
     public EtcdAlarmLifted() {
-        super("etcd/writable", "etcd accepts writes");
+        super(StepId.ETCD_WRITABLE, "etcd accepts writes");
     }
 
     @Override

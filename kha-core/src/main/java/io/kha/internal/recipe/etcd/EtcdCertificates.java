@@ -11,6 +11,7 @@ import io.kha.internal.recipe.pki.LeafFiles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -28,9 +29,8 @@ import java.util.Optional;
  * member, where {@link EtcdRenewed} does so.
  */
 public final class EtcdCertificates extends NamedStep {
-
     public EtcdCertificates() {
-        super("pki/etcd-members", "etcd's members have their certificates");
+        super(StepId.PKI_ETCD_MEMBERS, "etcd's members have their certificates");
     }
 
     public static List<LeafFiles> leaves(Host host) {

@@ -6,6 +6,7 @@ import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -22,7 +23,7 @@ public final class EtcdConfigured extends NamedStep implements Disruptive {
     private static final String REASON = "the member runs with another configuration";
 
     public EtcdConfigured() {
-        super("etcd/configured", "etcd's members run with the wanted configuration");
+        super(StepId.ETCD_CONFIGURED, "etcd's members run with the wanted configuration");
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.ResetScope;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -22,11 +23,9 @@ import java.util.Optional;
  * @param restoring whether the data is about to be replaced, so that it may be missing
  */
 public record EtcdDataChecked(boolean restoring) implements MaintenanceStep {
-    public static final String ID = "etcd/data";
-
     @Override
     public String id() {
-        return ID;
+        return StepId.ETCD_DATA.id();
     }
 
     @Override

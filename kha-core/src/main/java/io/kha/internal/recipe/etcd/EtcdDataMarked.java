@@ -7,6 +7,8 @@ import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.identity.ClusterIdentity;
 import io.kha.internal.step.Safeguard;
+import io.kha.internal.step.StepId;
+import io.kha.internal.step.StepWithId;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -20,7 +22,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Writes the cluster's identity into the data of a member that has had a quorum. */
-public record EtcdDataMarked(String id) implements Safeguard {
+public record EtcdDataMarked(StepId stepId) implements StepWithId, Safeguard {
 
     @Override
     public String title() {

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.etcd;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -16,7 +17,7 @@ import java.util.List;
  */
 public final class EtcdDefragmented extends NamedStep implements MaintenanceStep {
     public EtcdDefragmented() {
-        super("etcd/defragmented", "the member's database has room within its quota");
+        super(StepId.ETCD_DEFRAGMENTED, "the member's database has room within its quota");
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -29,10 +30,8 @@ import java.util.Optional;
  * its version is known to lack a flag. Otherwise the apply does, before the first member restarts and the first node is drained.
  */
 public final class EtcdFlagsKnown extends NamedStep {
-    public static final String ID = "etcd/flags";
-
     public EtcdFlagsKnown() {
-        super(ID, "etcd takes its flags");
+        super(StepId.ETCD_FLAGS, "etcd takes its flags");
     }
 
     public static List<Host> hosts(Cluster cluster) {

@@ -6,6 +6,7 @@ import io.kha.internal.recipe.etcdmember.EtcdImage;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -21,9 +22,8 @@ import java.util.Optional;
  * members of an existing etcd are left to {@link EtcdJoined}.
  */
 public final class EtcdFormed extends NamedStep {
-
     public EtcdFormed() {
-        super("etcd/formed", "etcd's members run");
+        super(StepId.ETCD_FORMED, "etcd's members run");
     }
 
     @Override

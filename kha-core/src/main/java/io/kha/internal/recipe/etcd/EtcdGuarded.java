@@ -10,6 +10,7 @@ import io.kha.internal.render.EtcdGuard;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Safeguard;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -25,7 +26,7 @@ public final class EtcdGuarded extends NamedStep implements Safeguard {
     private static final Unfinished UNFINISHED = new Unfinished("etcd-guard");
 
     public EtcdGuarded() {
-        super("etcd/guarded", "the member does not start without its data");
+        super(StepId.ETCD_GUARDED, "the member does not start without its data");
     }
 
     /** The unit that starts the member. */

@@ -5,6 +5,7 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdHealth;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -17,9 +18,8 @@ import java.util.List;
 
 /** Waits until a member takes part in a quorum, then writes the marker file that says that etcd exists. */
 public final class EtcdHealthy extends NamedStep {
-
     public EtcdHealthy() {
-        super("etcd/healthy", "etcd has a quorum");
+        super(StepId.ETCD_HEALTHY, "etcd has a quorum");
     }
 
     @Override

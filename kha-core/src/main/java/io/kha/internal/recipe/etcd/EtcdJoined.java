@@ -12,6 +12,7 @@ import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
  */
 public final class EtcdJoined extends NamedStep implements MaintenanceStep {
     public EtcdJoined() {
-        super("etcd/joined", "the host is a member of etcd");
+        super(StepId.ETCD_JOINED, "the host is a member of etcd");
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.etcd;
 
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -16,9 +17,8 @@ import java.util.List;
  * members are started before this step. A cluster of one member that does not serve is not waited for, because a restart may repair it.
  */
 public final class EtcdMembersKnown extends NamedStep {
-
     public EtcdMembersKnown() {
-        super("etcd/tells", "etcd's member list is known");
+        super(StepId.ETCD_TELLS, "etcd's member list is known");
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.kha.internal.recipe.etcdmember.EtcdVersions;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -26,7 +27,7 @@ import java.util.Set;
 /** Turns members that are Docker containers into units with the same data, one at a time. */
 public final class EtcdMovedToUnit extends NamedStep implements MaintenanceStep, Disruptive {
     public EtcdMovedToUnit() {
-        super("etcd/unit", "the member is a systemd unit");
+        super(StepId.ETCD_UNIT, "the member is a systemd unit");
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -23,10 +24,8 @@ import java.util.stream.Stream;
 
 /** Refuses a plan that would wait in vain for a quorum, because half of etcd's members or more are lost. It comes before the steps that start members. */
 public final class EtcdQuorum extends NamedStep implements MaintenanceStep {
-    public static final String ID = "etcd/quorum";
-
     public EtcdQuorum() {
-        super(ID, "enough members are left for a quorum");
+        super(StepId.ETCD_QUORUM, "enough members are left for a quorum");
     }
 
     @Override

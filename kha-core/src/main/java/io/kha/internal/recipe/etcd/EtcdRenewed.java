@@ -5,6 +5,7 @@ import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.pki.LeafFiles;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -29,7 +30,7 @@ public final class EtcdRenewed extends NamedStep {
     private static final Duration URGENT = Duration.ofDays(7);
 
     public EtcdRenewed() {
-        super("etcd/renewed", "etcd's certificates do not expire soon");
+        super(StepId.ETCD_RENEWED, "etcd's certificates do not expire soon");
     }
 
     @Override

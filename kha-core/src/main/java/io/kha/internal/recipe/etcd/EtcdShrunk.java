@@ -13,6 +13,7 @@ import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.recipe.etcdmember.FreeSpace;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -34,13 +35,11 @@ import java.util.stream.Collectors;
  * a risk, and holds up no plan that repairs the cluster.
  */
 public final class EtcdShrunk extends NamedStep implements MaintenanceStep, Disruptive {
-    public static final String ID = "etcd/shrunk";
-
     /** Less is not worth the time in which the member answers nothing. */
     private static final long LEAST_GAIN = 100L << 20;
 
     public EtcdShrunk() {
-        super(ID, "no member's database is mostly unused space");
+        super(StepId.ETCD_SHRUNK, "no member's database is mostly unused space");
     }
 
     private static boolean gains(EtcdStatus status) {

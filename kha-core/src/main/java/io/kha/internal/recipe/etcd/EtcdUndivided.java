@@ -4,6 +4,7 @@ import io.kha.Host;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -17,10 +18,8 @@ import java.util.stream.Collectors;
 
 /** Refuses members of different etcds, as after a restore that left some out, before an apiserver is told of both. */
 public final class EtcdUndivided extends NamedStep {
-    public static final String ID = "etcd/undivided";
-
     public EtcdUndivided() {
-        super(ID, "all members belong to one etcd");
+        super(StepId.ETCD_UNDIVIDED, "all members belong to one etcd");
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -18,7 +19,7 @@ import java.util.List;
 /** Removes leaving hosts from etcd, dead ones first, each while all members that stay are healthy. The first member that answers does it. */
 public final class LeavingMembersRemoved extends NamedStep implements MaintenanceStep {
     public LeavingMembersRemoved() {
-        super("leaving/etcd", "leaving hosts are no members of etcd");
+        super(StepId.LEAVING_ETCD, "leaving hosts are no members of etcd");
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -22,10 +23,8 @@ import org.semver4j.Semver;
 
 /** Refuses an upgrade of Kubernetes whose etcd would not start with a stacked member's data. kubeadm would notice after the member is down. */
 public final class StackedEtcdFollows extends NamedStep implements MaintenanceStep {
-    public static final String ID = "stacked/next-etcd";
-
     public StackedEtcdFollows() {
-        super(ID, "kubeadm's next etcd can use the member's data");
+        super(StepId.STACKED_NEXT_ETCD, "kubeadm's next etcd can use the member's data");
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.etcd;
 
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -14,7 +15,7 @@ public final class StackedEtcdHealthy extends NamedStep implements MaintenanceSt
     private final EtcdHealthy healthy = new EtcdHealthy();
 
     public StackedEtcdHealthy() {
-        super("stacked/healthy", "etcd has a quorum");
+        super(StepId.STACKED_HEALTHY, "etcd has a quorum");
     }
 
     @Override

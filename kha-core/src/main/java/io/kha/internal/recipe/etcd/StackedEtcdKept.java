@@ -12,6 +12,7 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -30,7 +31,7 @@ public final class StackedEtcdKept extends NamedStep implements MaintenanceStep 
             Pattern.compile("http://(127\\.0\\.0\\.1|localhost|0\\.0\\.0\\.0|\\[::1?]):2381(,.*)?");
 
     public StackedEtcdKept() {
-        super("stacked/kind", "etcd stays as it was made");
+        super(StepId.STACKED_KIND, "etcd stays as it was made");
     }
 
     @Override

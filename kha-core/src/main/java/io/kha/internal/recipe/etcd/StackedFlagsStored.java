@@ -7,6 +7,7 @@ import io.kha.internal.recipe.etcdmember.StackedFlags;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -26,7 +27,7 @@ public final class StackedFlagsStored extends NamedStep implements MaintenanceSt
     private static final Read.Api CONFIG = new Read.Api("/api/v1/namespaces/kube-system/configmaps/kubeadm-config");
 
     public StackedFlagsStored() {
-        super("stacked/flags-stored", "kubeadm-config has etcd's flags");
+        super(StepId.STACKED_FLAGS_STORED, "kubeadm-config has etcd's flags");
     }
 
     @Override

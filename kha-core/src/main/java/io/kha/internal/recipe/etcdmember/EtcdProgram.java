@@ -9,6 +9,7 @@ import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -38,7 +39,7 @@ public final class EtcdProgram extends NamedStep {
     private static final Pattern CANDIDATE = Pattern.compile("(?m)^ *Candidate: (?:\\d+:)?(\\d\\S*)");
 
     public EtcdProgram() {
-        super("etcd/program", "etcd's programs are installed");
+        super(StepId.ETCD_PROGRAM, "etcd's programs are installed");
     }
 
     /** The path of a program, which depends on whether kha sends it. */

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.etcdmember;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -15,7 +16,7 @@ public final class NextEtcdSent extends NamedStep {
     static final String PATH = EtcdProgram.path("etcd", true) + ".new";
 
     public NextEtcdSent() {
-        super("etcd/next-program", "another etcd is on the host, to be checked before it gets the data");
+        super(StepId.ETCD_NEXT_PROGRAM, "another etcd is on the host, to be checked before it gets the data");
     }
 
     @Override

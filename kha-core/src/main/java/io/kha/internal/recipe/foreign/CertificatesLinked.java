@@ -8,6 +8,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -24,7 +25,7 @@ public final class CertificatesLinked extends NamedStep implements MaintenanceSt
     private static final Read.File USUAL = Read.file(PkiFiles.USUAL);
 
     public CertificatesLinked() {
-        super("pki/linked", "the usual folder of certificates leads to the cluster's");
+        super(StepId.PKI_LINKED, "the usual folder of certificates leads to the cluster's");
     }
 
     public static List<Host> nodes(Cluster cluster) {

@@ -9,6 +9,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.shell.Words;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -23,7 +24,6 @@ import java.util.Optional;
 
 /** Refuses an existing etcd that a master cannot use, that has another cluster's data, or that lacks the data of a cluster which exists. */
 public final class EtcdDataOurs extends NamedStep {
-    public static final String ID = "existing-etcd/data";
     static final String REACH =
             "check that etcd runs with a quorum, that the master reaches its port, and that the credentials are for this etcd";
 
@@ -31,7 +31,7 @@ public final class EtcdDataOurs extends NamedStep {
     private static final String WHERE = "etcd.existing";
 
     public EtcdDataOurs() {
-        super(ID, "etcd answers, and has no other data than the cluster's");
+        super(StepId.EXISTING_ETCD_DATA, "etcd answers, and has no other data than the cluster's");
     }
 
     @Override

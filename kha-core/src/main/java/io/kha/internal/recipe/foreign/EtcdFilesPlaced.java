@@ -15,6 +15,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
@@ -38,7 +39,7 @@ public final class EtcdFilesPlaced extends NamedStep implements Disruptive {
     private static final String NEW = ".kha-new";
 
     public EtcdFilesPlaced() {
-        super("existing-etcd/files", "the apiserver has its credentials for etcd");
+        super(StepId.EXISTING_ETCD_FILES, "the apiserver has its credentials for etcd");
     }
 
     static List<String> paths(Cluster cluster) {

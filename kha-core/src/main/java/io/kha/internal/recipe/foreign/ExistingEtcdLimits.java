@@ -4,10 +4,12 @@ import io.kha.Cluster;
 import io.kha.KhaException;
 import io.kha.PlannedStep;
 import io.kha.Problem;
-import io.kha.internal.recipe.base.Names;
+import io.kha.Rotation;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.shell.Words;
+import io.kha.internal.step.StepId;
+import io.kha.internal.step.Trait;
 import io.kha.step.Decision;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
@@ -52,13 +54,14 @@ public final class ExistingEtcdLimits {
         if (cluster.etcd().existing().isEmpty()) {
             return List.of();
         }
-        if (steps.stream().anyMatch(step -> step.id().equals(Names.DESTROY_STEP))) {
+        if (Trait.DESTROYS_CLUSTER.isAmong(steps)) {
             return List.of(Problem.warning(
                     WHERE,
                     "the cluster's data stays in etcd, with its Secrets, and kha founds no new cluster over it",
                     "after the reset, run `etcdctl del --prefix " + Words.quote(EtcdAnswers.prefix(cluster)) + "`"));
         }
-        return steps.stream().anyMatch(step -> step.id().matches("upgrade/control-plane|trust-both/.*"))
+        return StepId.UPGRADE_CONTROL_PLANE.isAmong(steps)
+                        || StepId.stage(steps).equals(Optional.of(Rotation.TRUST_BOTH))
                 ? List.of(Problem.warning(
                         WHERE,
                         "kha keeps no snapshot of an existing etcd before an upgrade or a rotation",

@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.endpoint.EndpointReached;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.step.Trait;
 import io.kha.step.Fleet;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,15 +19,12 @@ import java.util.stream.Collectors;
 
 /** Refuses work that would not reach the kubelets, or not fit the proxies, that another installer has set up. adopt/node reads for it. */
 public final class OtherInstallers {
-    private static final String PROGRAMS = "kubernetes/(files|packages)|upgrade/kubelet";
-    private static final String JOIN = "kubeadm/join(-control-plane|-stacked)?";
-    private static final String SETTINGS = "settings/(kubelet|address)|kubelet/pool|kubeadm/init|" + JOIN;
-
     private OtherInstallers() {}
 
     public static List<Problem> problems(Fleet fleet, List<PlannedStep> steps) {
         var problems = new ArrayList<Problem>();
-        var moved = hosts(fleet, steps, PROGRAMS, host -> !new NodeFiles(fleet.seen(host)).takesKhasPrograms());
+        var moved = hosts(
+                fleet, steps, Trait.INSTALLS_PROGRAMS, host -> !new NodeFiles(fleet.seen(host)).takesKhasPrograms());
         if (!moved.isEmpty()) {
             problems.add(Problem.error(
                     "programs",
@@ -34,7 +32,7 @@ public final class OtherInstallers {
                             + moved,
                     "keep Programs.present(); or first " + NodeFiles.HAND_OVER));
         }
-        var deaf = hosts(fleet, steps, SETTINGS, host -> new NodeFiles(fleet.seen(host)).ignoresKubeadm());
+        var deaf = hosts(fleet, steps, Trait.SETS_KUBELET, host -> new NodeFiles(fleet.seen(host)).ignoresKubeadm());
         if (!deaf.isEmpty()) {
             problems.add(Problem.error(
                     "kubeadm",
@@ -54,7 +52,7 @@ public final class OtherInstallers {
         var without = hosts(
                 fleet,
                 steps,
-                JOIN,
+                Trait.JOINS,
                 host -> ControlPlane.existing(fleet).isPresent()
                         && !fleet.seen(host)
                                 .get(EndpointReached.connecting(cluster))
@@ -65,7 +63,7 @@ public final class OtherInstallers {
                     endpoint + ", and these hosts cannot join without one: " + without,
                     "first apply the definition with .endpoint(Endpoint.nodeProxy()) and without these hosts"));
         }
-        if (steps.stream().anyMatch(step -> step.id().matches("leaving/nodes|reset/nodes|upgrade/dead-nodes"))) {
+        if (Trait.DELETES_NODES.isAmong(steps)) {
             problems.add(Problem.warning(
                     "endpoint",
                     endpoint + ", so a master that goes stays in the proxies' lists",
@@ -75,14 +73,14 @@ public final class OtherInstallers {
 
     /** On a node that exists, init and join remove no more than credentials that kubeadm has left. */
     private static boolean onlyCleansUp(PlannedStep step) {
-        return step.id().startsWith("kubeadm/")
+        return Trait.RUNS_KUBEADM.isOf(step.id())
                 && step.ops().stream().allMatch(op -> op.kind().equals("remove"));
     }
 
-    /** The nodes with one of these steps for which a test holds. A recipe without adopt/node has not read what the tests need. */
-    private static List<Host> hosts(Fleet fleet, List<PlannedStep> steps, String ids, Predicate<Host> test) {
+    /** The nodes with such a step for which a test holds. A recipe without adopt/node has not read what the tests need. */
+    private static List<Host> hosts(Fleet fleet, List<PlannedStep> steps, Trait trait, Predicate<Host> test) {
         Set<String> names = steps.stream()
-                .filter(step -> step.id().matches(ids) && !onlyCleansUp(step))
+                .filter(step -> trait.isOf(step.id()) && !onlyCleansUp(step))
                 .map(PlannedStep::host)
                 .collect(Collectors.toSet());
         return Where.adoptable(Where::nodes).apply(fleet.cluster()).stream()

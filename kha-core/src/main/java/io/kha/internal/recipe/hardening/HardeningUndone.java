@@ -7,6 +7,7 @@ import io.kha.internal.render.EtcdUser;
 import io.kha.internal.render.HardenedFiles;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -20,7 +21,7 @@ import java.util.List;
 /** After the definition has dropped its hardening, and the member runs as root again: gives root the data, and removes the kubelet's drop-in. */
 public final class HardeningUndone extends NamedStep implements MaintenanceStep {
     public HardeningUndone() {
-        super("hardening/undone", "the host has no hardening that the definition lacks");
+        super(StepId.HARDENING_UNDONE, "the host has no hardening that the definition lacks");
     }
 
     @Override

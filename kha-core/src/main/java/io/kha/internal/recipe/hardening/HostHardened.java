@@ -14,6 +14,7 @@ import io.kha.internal.render.EtcdUser;
 import io.kha.internal.render.HardenedFiles;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -36,7 +37,7 @@ public final class HostHardened extends NamedStep {
     private static final Read.Command USER = Read.command("getent", "passwd", EtcdUser.NAME);
 
     public HostHardened() {
-        super("hardening/host", "the host has the modes, owners and users of the benchmark");
+        super(StepId.HARDENING_HOST, "the host has the modes, owners and users of the benchmark");
     }
 
     public static List<Host> hosts(Cluster cluster) {

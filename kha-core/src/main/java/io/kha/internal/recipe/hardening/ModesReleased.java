@@ -4,6 +4,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.render.HardenedFiles;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -18,7 +19,7 @@ import java.util.List;
  */
 public final class ModesReleased extends NamedStep implements MaintenanceStep {
     public ModesReleased() {
-        super("hardening/modes-released", "the kubelet changes no modes when it starts");
+        super(StepId.HARDENING_MODES_RELEASED, "the kubelet changes no modes when it starts");
     }
 
     @Override

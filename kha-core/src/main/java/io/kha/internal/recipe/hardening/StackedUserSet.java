@@ -21,6 +21,7 @@ import io.kha.internal.render.Patches;
 import io.kha.internal.shell.Words;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -39,12 +40,10 @@ import java.util.stream.Collectors;
  * upgrade. Root can use the data whoever owns it, so this step can come after them.
  */
 public final class StackedUserSet extends NamedStep implements MaintenanceStep, Disruptive {
-    public static final String ID = "hardening/stacked";
-
     private static final Unfinished UNFINISHED = new Unfinished("etcd-user");
 
     public StackedUserSet() {
-        super(ID, "the member of etcd runs as its user");
+        super(StepId.HARDENING_STACKED, "the member of etcd runs as its user");
     }
 
     @Override

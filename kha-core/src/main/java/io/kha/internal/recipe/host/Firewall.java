@@ -10,6 +10,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -44,7 +45,7 @@ public final class Firewall extends NamedStep {
     private static final Pattern PORT = Pattern.compile("<port [^>]*\\bport=\"(\\d{1,5})(?:-(\\d{1,5}))?\"[^>]*>");
 
     public Firewall() {
-        super("host/firewall", "the firewall lets the cluster's traffic in");
+        super(StepId.HOST_FIREWALL, "the firewall lets the cluster's traffic in");
     }
 
     @Override

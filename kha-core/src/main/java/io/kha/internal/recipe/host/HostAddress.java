@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.HostAddresses;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -25,7 +26,7 @@ public final class HostAddress extends NamedStep {
     private static final Pattern ADVERTISED = Pattern.compile("--advertise-address=([0-9A-Fa-f.:]+)");
 
     public HostAddress() {
-        super("host/address", "the host has its address");
+        super(StepId.HOST_ADDRESS, "the host has its address");
     }
 
     @Override

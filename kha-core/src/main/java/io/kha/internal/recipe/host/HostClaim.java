@@ -8,6 +8,7 @@ import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -26,10 +27,9 @@ import java.util.Optional;
  * @param restoring whether a backup tells which cluster is meant, where the masters do not
  */
 public record HostClaim(boolean restoring) implements Step {
-
     @Override
     public String id() {
-        return "host/claim";
+        return StepId.HOST_CLAIM.id();
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -25,7 +26,6 @@ import java.util.stream.Collectors;
 
 /** Refuses hosts that are unfit for a cluster, before any host is changed. */
 public final class HostFacts extends NamedStep {
-
     private static final Read.Command USER = Read.command("id", "-u");
     static final Read.Command CLOCK = Read.passing("date", "+%s");
     static final Read.Command SPACE = Read.passing("df", "-Pk", "/etc", "/usr", "/var/lib");
@@ -39,7 +39,7 @@ public final class HostFacts extends NamedStep {
     private static final long SPACE_KIB = 256 * 1024L;
 
     public HostFacts() {
-        super("host/facts", "the host is fit for a cluster");
+        super(StepId.HOST_FACTS, "the host is fit for a cluster");
     }
 
     @Override

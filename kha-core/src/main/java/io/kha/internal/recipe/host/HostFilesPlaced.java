@@ -9,6 +9,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.HostFileReaders;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
 /** Writes the files that the definition gives to hosts. It replaces no file of others, which dropping the file could not bring back. */
 public final class HostFilesPlaced extends NamedStep {
     public HostFilesPlaced() {
-        super("host/files", "the host has the definition's files");
+        super(StepId.HOST_FILES, "the host has the definition's files");
     }
 
     public static List<Host> hosts(Cluster cluster) {

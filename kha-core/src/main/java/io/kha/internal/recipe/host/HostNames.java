@@ -9,6 +9,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.render.HostsFile;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -29,7 +30,6 @@ import java.util.stream.Collectors;
  * one would be a write on all the others. It keeps the names that it has.
  */
 public final class HostNames extends NamedStep {
-
     /**
      * The template from which cloud-init writes {@link Names#ETC_HOSTS} at each boot if {@code manage_etc_hosts} is true, which a comment in the file
      * says.
@@ -45,7 +45,7 @@ public final class HostNames extends NamedStep {
     private static final int BESIDE = 2;
 
     public HostNames() {
-        super("host/hosts", "the hosts know each other by name");
+        super(StepId.HOST_HOSTS, "the hosts know each other by name");
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.render.TokenIssuer;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -42,7 +43,7 @@ public final class HostPackages extends NamedStep {
     private static final Read.File KHA_SOURCE = Read.text(Names.APT_SOURCE);
 
     public HostPackages() {
-        super("host/packages", "the distribution's packages are installed");
+        super(StepId.HOST_PACKAGES, "the distribution's packages are installed");
     }
 
     /** The packages of a host, as Debian calls them. */

@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -38,7 +39,7 @@ public final class KernelModules extends NamedStep {
             "(?m)^[ \\t]*(?:blacklist[ \\t]+(overlay|br[_-]netfilter)|install[ \\t]+(overlay|br[_-]netfilter)[ \\t]+\\S*(?:true|false))\\b.*$");
 
     public KernelModules() {
-        super("host/modules", "kernel modules are loaded");
+        super(StepId.HOST_MODULES, "kernel modules are loaded");
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -23,7 +24,6 @@ import java.util.stream.Collectors;
 
 /** Sets the kernel settings for routing between pods, now and at each boot, even if other files on the host say otherwise. */
 public final class KernelSettings extends NamedStep {
-
     /** Ubuntu's firewall applies this file after systemd has applied all others. */
     private static final String UFW = "/etc/ufw/sysctl.conf";
 
@@ -44,7 +44,7 @@ public final class KernelSettings extends NamedStep {
     }
 
     public KernelSettings() {
-        super("host/sysctl", "kernel settings are set");
+        super(StepId.HOST_SYSCTL, "kernel settings are set");
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.render.Keepalived;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -39,7 +40,7 @@ public final class NetworkManager extends NamedStep {
             """.formatted(Keepalived.CONFIG, Keepalived.UNIT);
 
     public NetworkManager() {
-        super("host/network-manager", "NetworkManager leaves the pods' links and the VIP alone");
+        super(StepId.HOST_NETWORK_MANAGER, "NetworkManager leaves the pods' links and the VIP alone");
     }
 
     @Override

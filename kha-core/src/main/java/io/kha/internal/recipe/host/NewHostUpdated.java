@@ -13,6 +13,7 @@ import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -38,7 +39,7 @@ public final class NewHostUpdated extends NamedStep {
             "# Written by kha for one update.\nPackage: containerd containerd.io\nPin: version 2.*\nPin-Priority: -1\n";
 
     public NewHostUpdated() {
-        super("host/updated", "the host's packages are up to date");
+        super(StepId.HOST_UPDATED, "the host's packages are up to date");
     }
 
     @Override

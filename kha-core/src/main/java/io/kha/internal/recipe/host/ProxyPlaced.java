@@ -5,6 +5,7 @@ import io.kha.internal.recipe.base.PasswordFiles;
 import io.kha.internal.render.ProxyFiles;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -16,7 +17,7 @@ import java.util.List;
 /** Writes the proxy with which kha runs apt and dnf, or removes it. */
 public final class ProxyPlaced extends NamedStep implements MaintenanceStep {
     public ProxyPlaced() {
-        super("host/proxy", "packages are fetched with the definition's proxy");
+        super(StepId.HOST_PROXY, "packages are fetched with the definition's proxy");
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -24,7 +25,7 @@ public final class RepositoriesPlaced extends NamedStep {
             Pattern.compile("(?im)(?:\\bsigned-by\\s*[=:][ \\t]*|^gpgkey\\s*=\\s*file://)(/[\\w./+-]+)");
 
     public RepositoriesPlaced() {
-        super("host/repositories", "the definition's package repositories are known");
+        super(StepId.HOST_REPOSITORIES, "the definition's package repositories are known");
     }
 
     private static boolean isRpm(String name) {

@@ -4,6 +4,7 @@ import io.kha.internal.model.Balancer;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -43,7 +44,7 @@ public final class Selinux extends NamedStep {
     private static final Duration LONG = Duration.ofMinutes(5); // the whole policy is built anew
 
     public Selinux() {
-        super("host/selinux", "SELinux lets the load balancer work");
+        super(StepId.HOST_SELINUX, "SELinux lets the load balancer work");
     }
 
     @Override

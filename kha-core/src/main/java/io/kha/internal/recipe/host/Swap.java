@@ -7,6 +7,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.render.KubeletUnit;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -43,7 +44,7 @@ public final class Swap extends NamedStep {
     public static final Read.Command ACTIVE = Read.passing("cat", "/proc/swaps");
 
     public Swap() {
-        super("host/swap", "swap is off");
+        super(StepId.HOST_SWAP, "swap is off");
     }
 
     @Override

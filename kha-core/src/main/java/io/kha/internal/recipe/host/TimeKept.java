@@ -4,6 +4,7 @@ import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -25,7 +26,7 @@ public final class TimeKept extends NamedStep {
             CHRONY, "ntpd.service", "ntpsec.service", "openntpd.service", "systemd-timesyncd.service", "ptp4l.service");
 
     public TimeKept() {
-        super("host/time", "the host keeps its time");
+        super(StepId.HOST_TIME, "the host keeps its time");
     }
 
     @Override

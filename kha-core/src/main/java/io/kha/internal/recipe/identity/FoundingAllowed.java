@@ -6,6 +6,7 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -15,13 +16,11 @@ import java.util.List;
 
 /** Refuses to found a cluster while hosts of the definition are nodes of an earlier one, whose backups would no longer fit. */
 public final class FoundingAllowed extends NamedStep {
-    public static final String ID = "cluster/founding";
-
     /** The place that the refusal names. */
     public static final String WHERE = "new cluster";
 
     public FoundingAllowed() {
-        super(ID, "no new cluster takes the place of an earlier one");
+        super(StepId.CLUSTER_FOUNDING, "no new cluster takes the place of an earlier one");
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.identity;
 
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.step.Safeguard;
+import io.kha.internal.step.StepId;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 public record HostIdentity(ClusterIdentity origin) implements Safeguard {
     @Override
     public String id() {
-        return "host/identity";
+        return StepId.HOST_IDENTITY.id();
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Host;
 import io.kha.internal.recipe.base.NamedCheck;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -14,7 +15,7 @@ import java.util.List;
 /** Checks that all hosts belong to one cluster. */
 public final class IdentityCheck extends NamedCheck {
     public IdentityCheck() {
-        super("host/identity");
+        super(StepId.HOST_IDENTITY.id());
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.kubeadm;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Secret;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -61,7 +62,7 @@ public record JoinToken(String key, Secret secret, Instant end) implements Step 
 
     @Override
     public String id() {
-        return "join/token";
+        return StepId.JOIN_TOKEN.id();
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.kha.internal.adoption.FoundCluster;
 import io.kha.internal.recipe.etcd.FullEtcd;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -28,7 +29,7 @@ public final class KubeProxyAdopted extends NamedStep implements MaintenanceStep
     private static final Read.Api DAEMON_SET = FoundChoices.KUBE_PROXY;
 
     public KubeProxyAdopted() {
-        super("adopt/kube-proxy", "kube-proxy's pods stay as they are");
+        super(StepId.ADOPT_KUBE_PROXY, "kube-proxy's pods stay as they are");
     }
 
     /** Also what {@link NodeAdopted} needs, which as a host's step cannot announce reads of the API. */

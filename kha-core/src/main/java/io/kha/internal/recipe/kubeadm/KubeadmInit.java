@@ -15,6 +15,7 @@ import io.kha.internal.render.Patches;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -40,7 +41,7 @@ public final class KubeadmInit extends NamedStep {
     private static final Pattern SERVER = Pattern.compile("(?m)^\\s*server: \"?https://([^\\s\"]+)");
 
     public KubeadmInit() {
-        super("kubeadm/init", "a control plane exists");
+        super(StepId.KUBEADM_INIT, "a control plane exists");
     }
 
     @Override

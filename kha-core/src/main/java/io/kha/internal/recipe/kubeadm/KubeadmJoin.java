@@ -5,7 +5,6 @@ import io.kha.internal.nodes.RunningPods;
 import io.kha.internal.pki.Issuer;
 import io.kha.internal.pki.Leaf;
 import io.kha.internal.pki.LeafRequest;
-import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.binaries.SettingsKept;
@@ -16,6 +15,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Cells.Cell;
 import io.kha.step.Decision;
@@ -41,7 +41,7 @@ public final class KubeadmJoin extends NamedStep {
     private final boolean controlPlane;
     private final KubeadmRun run;
 
-    private KubeadmJoin(String id, String title, boolean controlPlane, KubeadmRun run) {
+    private KubeadmJoin(StepId id, String title, boolean controlPlane, KubeadmRun run) {
         super(id, title);
         this.controlPlane = controlPlane;
         this.run = run;
@@ -49,12 +49,13 @@ public final class KubeadmJoin extends NamedStep {
 
     /** The step that joins a master. */
     public static KubeadmJoin master() {
-        return new KubeadmJoin(Names.JOIN_MASTER_STEP, "the host has a control plane", true, KubeadmRun.JOIN);
+        return new KubeadmJoin(
+                StepId.KUBEADM_JOIN_CONTROL_PLANE, "the host has a control plane", true, KubeadmRun.JOIN);
     }
 
     /** The step that joins a worker. */
     public static KubeadmJoin worker() {
-        return new KubeadmJoin("kubeadm/join", "the host is a node", false, new KubeadmRun("join", Notes.WORKER));
+        return new KubeadmJoin(StepId.KUBEADM_JOIN, "the host is a node", false, new KubeadmRun("join", Notes.WORKER));
     }
 
     @Override

@@ -20,6 +20,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -37,10 +38,8 @@ import java.util.List;
  * last, so an interrupted adoption is found again.
  */
 public final class NodeAdopted extends NamedStep implements MaintenanceStep {
-    private static final String ID = "adopt/node";
-
     public NodeAdopted() {
-        super(ID, "kha keeps the node");
+        super(StepId.ADOPT_NODE, "kha keeps the node");
     }
 
     @Override
@@ -122,7 +121,7 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep {
     /** Tells the reader of a plan that adopts nodes what the definition lacks. Reads nothing itself. */
     public static List<Problem> warnings(Fleet fleet, List<PlannedStep> steps) {
         var hosts = steps.stream()
-                .filter(step -> step.id().equals(ID))
+                .filter(StepId.ADOPT_NODE::is)
                 .map(step -> fleet.cluster().host(step.host()))
                 .toList();
         try {

@@ -4,6 +4,7 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -17,7 +18,7 @@ public final class StackedJoin extends NamedStep implements MaintenanceStep {
     private final KubeadmJoin join = KubeadmJoin.master();
 
     public StackedJoin() {
-        super("kubeadm/join-stacked", "the host has a control plane and a member of etcd");
+        super(StepId.KUBEADM_JOIN_STACKED, "the host has a control plane and a member of etcd");
     }
 
     @Override

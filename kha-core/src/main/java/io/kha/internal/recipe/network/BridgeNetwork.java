@@ -13,6 +13,7 @@ import io.kha.internal.render.PodRoutes;
 import io.kha.internal.render.PodSubnets;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -48,7 +49,7 @@ public final class BridgeNetwork extends NamedStep {
     }
 
     public BridgeNetwork() {
-        super("network/bridge", "pods have a network");
+        super(StepId.NETWORK_BRIDGE, "pods have a network");
     }
 
     static boolean wanted(Cluster cluster) {

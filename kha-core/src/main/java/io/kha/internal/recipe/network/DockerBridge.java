@@ -11,6 +11,7 @@ import io.kha.internal.recipe.runtime.ImageMirrors;
 import io.kha.internal.render.DockerSettings;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -33,7 +34,7 @@ public final class DockerBridge extends NamedStep {
     private static final Pattern LEASE = Pattern.compile("(?m)^FLANNEL_SUBNET=([\\d./]+)\\s+FLANNEL_MTU=(\\d{1,5})$");
 
     public DockerBridge() {
-        super("binaries/docker-bridge", "Docker's bridge is in the host's subnet");
+        super(StepId.BINARIES_DOCKER_BRIDGE, "Docker's bridge is in the host's subnet");
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -18,7 +19,7 @@ public final class FlannelNetworkStored extends NamedStep {
     private static final String KEY = Flanneld.PREFIX + "/config";
 
     public FlannelNetworkStored() {
-        super("binaries/flannel-network", "etcd has flanneld's network");
+        super(StepId.BINARIES_FLANNEL_NETWORK, "etcd has flanneld's network");
     }
 
     private static Read.Command stored(Etcdctl etcdctl) {

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.network;
 
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -15,7 +16,7 @@ public final class RoutesRemoved extends NamedStep implements MaintenanceStep {
     private final BridgeNetwork network = new BridgeNetwork();
 
     public RoutesRemoved() {
-        super("leaving/routes", "no route leads to hosts that have left");
+        super(StepId.LEAVING_ROUTES, "no route leads to hosts that have left");
     }
 
     @Override

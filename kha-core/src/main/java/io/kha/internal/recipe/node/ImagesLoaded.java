@@ -5,6 +5,7 @@ import io.kha.internal.model.Shown;
 import io.kha.internal.recipe.host.ImageNames;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -21,9 +22,8 @@ import java.util.stream.Collectors;
 
 /** Loads images that the runtime does not have, from the controller's archives. */
 public final class ImagesLoaded extends NamedStep {
-
     public ImagesLoaded() {
-        super("images/loaded", "images are preloaded");
+        super(StepId.IMAGES_LOADED, "images are preloaded");
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -38,7 +39,7 @@ public final class KubeletDriver extends NamedStep {
             Pattern.compile("(?m)(?:--cgroup-driver=|^cgroupDriver:[ \\t]*[\"']?)(cgroupfs|systemd)\\b");
 
     public KubeletDriver() {
-        super("kubelet/driver", "the kubelet has the cgroup driver of the container runtime");
+        super(StepId.KUBELET_DRIVER, "the kubelet has the cgroup driver of the container runtime");
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.KubeletUnit;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -31,7 +32,7 @@ public final class KubeletFlags extends NamedStep {
     }
 
     public KubeletFlags() {
-        super("kubelet/flags", "the kubelet has its flags");
+        super(StepId.KUBELET_FLAGS, "the kubelet has its flags");
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -29,7 +30,7 @@ public final class KubeletRuns extends NamedStep {
             Duration.ofSeconds(1));
 
     public KubeletRuns() {
-        super("kubelet/runs", "the kubelet of a node runs");
+        super(StepId.KUBELET_RUNS, "the kubelet of a node runs");
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.kha.internal.render.HardenedFiles;
 import io.kha.internal.render.KubeletUnit;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -35,7 +36,7 @@ public final class KubernetesFiles extends NamedStep {
     private static final String UNIT = "/etc/systemd/system/kubelet.service";
 
     public KubernetesFiles() {
-        super("kubernetes/files", "Kubernetes' programs are installed");
+        super(StepId.KUBERNETES_FILES, "Kubernetes' programs are installed");
     }
 
     private static final Read.Command CRICTL = Read.command("crictl", "--version");

@@ -12,6 +12,7 @@ import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.base.YumRepository;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -39,7 +40,7 @@ public final class KubernetesPackages extends NamedStep {
     public static final List<String> ALL = Lists.with(HELD, "kubernetes-cni");
 
     public KubernetesPackages() {
-        super("kubernetes/packages", "Kubernetes' packages are installed and held");
+        super(StepId.KUBERNETES_PACKAGES, "Kubernetes' packages are installed and held");
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -28,7 +29,7 @@ public final class KubernetesPresent extends NamedStep {
     private static final Read.Unit UNIT = new Read.Unit(Names.KUBELET);
 
     public KubernetesPresent() {
-        super("kubernetes/present", "Kubernetes' programs are installed");
+        super(StepId.KUBERNETES_PRESENT, "Kubernetes' programs are installed");
     }
 
     @Override

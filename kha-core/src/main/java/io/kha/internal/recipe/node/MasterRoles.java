@@ -10,6 +10,7 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Safeguard;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
@@ -33,10 +34,8 @@ import java.util.stream.Stream;
  * taint stays so, because that is how users let masters run pods. Decides on the cluster as it is now, also in a plan.
  */
 public final class MasterRoles extends NamedStep implements Safeguard {
-    public static final String ID = "nodes/roles";
-
     public MasterRoles() {
-        super(ID, "the masters' nodes have their role");
+        super(StepId.NODES_ROLES, "the masters' nodes have their role");
     }
 
     @Override
@@ -75,7 +74,9 @@ public final class MasterRoles extends NamedStep implements Safeguard {
             }
             // The patch replaces all taints, and those of a new node change from moment to moment.
             var patch = new Cells.Cell<>(
-                    ID + "/" + master, "the node's other taints", making -> patch(node, tainting, master, cluster));
+                    StepId.NODES_ROLES.id() + "/" + master,
+                    "the node's other taints",
+                    making -> patch(node, tainting, master, cluster));
             ops.add(ApiLists.merge(
                     "give " + master + " the label " + (tainting ? "and the taint " : "") + "of a master",
                     ApiLists.node(master).path(),

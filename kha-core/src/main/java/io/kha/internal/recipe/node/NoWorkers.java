@@ -6,33 +6,23 @@ import io.kha.Problem;
 import io.kha.Taint;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.recipe.base.ApiLists;
-import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import java.util.List;
-import java.util.Set;
 
 /** Warns of a cluster in which no node takes ordinary pods. */
 public final class NoWorkers {
-    /** The steps that make, upgrade or remove nodes. */
-    private static final Set<String> OF_NODES = Set.of(
-            "kubeadm/init",
-            Names.JOIN_MASTER_STEP,
-            Names.NODE_UNITS_STEP,
-            "upgrade/kubelet",
-            "leaving/nodes",
-            NodesMarked.ID);
-
     private NoWorkers() {}
 
     /** For a plan that changes nodes. Uses what other steps have read, and reads nothing itself. */
     public static List<Problem> warnings(Fleet fleet, List<PlannedStep> steps) {
         var cluster = fleet.cluster();
         var bare = Where.takingPods(cluster).isEmpty();
-        return steps.stream().map(PlannedStep::id).noneMatch(OF_NODES::contains)
+        return !Trait.CHANGES_NODES.isAmong(steps)
                         || Where.takingPods(cluster).stream().map(cluster::node).anyMatch(node -> node.taints().stream()
                                 .noneMatch(Taint::isStrict))
                         || !isClosed(fleet)

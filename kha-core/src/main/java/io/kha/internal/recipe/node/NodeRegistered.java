@@ -9,6 +9,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Safeguard;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -24,10 +25,8 @@ import java.util.List;
  * when it starts.
  */
 public final class NodeRegistered extends NamedStep implements Safeguard {
-    public static final String ID = "kubelet/registered";
-
     public NodeRegistered() {
-        super(ID, "the API has the host's node");
+        super(StepId.KUBELET_REGISTERED, "the API has the host's node");
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -19,12 +20,12 @@ import java.util.List;
 /** Waits for the Nodes that are to get labels and taints. They need not be Ready: the network may come later, and may need the labels. */
 public final class NodesListed extends NamedStep implements MaintenanceStep {
     public NodesListed() {
-        super("nodes/listed", "the new nodes have registered");
+        super(StepId.NODES_LISTED, "the new nodes have registered");
     }
 
     @Override
     public String shownAs() {
-        return NodesMarked.ID;
+        return StepId.NODES_MARKS.id();
     }
 
     @Override

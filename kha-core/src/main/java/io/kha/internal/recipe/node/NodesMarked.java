@@ -11,6 +11,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.StepId;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -27,14 +28,13 @@ import java.util.Optional;
 
 /** Gives nodes the labels and taints of their pools, lets masters run pods or not, and removes what an earlier definition has set. */
 public final class NodesMarked extends NamedStep implements MaintenanceStep {
-    public static final String ID = "nodes/marks";
     private static final String UNKNOWN = "the labels and taints that the node has then";
 
     private final boolean restoring;
 
     /** @param restoring whether the plan replaces the cluster's objects, so that today's Nodes tell nothing */
     public NodesMarked(boolean restoring) {
-        super(ID, "the nodes have their labels and taints");
+        super(StepId.NODES_MARKS, "the nodes have their labels and taints");
         this.restoring = restoring;
     }
 
@@ -109,7 +109,8 @@ public final class NodesMarked extends NamedStep implements MaintenanceStep {
             words.add("take from " + host + " " + String.join(", ", marks.surplus()));
         }
         // The patch has all of the node's taints, and others change those between a plan and its apply.
-        var patch = new Cells.Cell<>(ID + "/" + host + marks.patch(), UNKNOWN, making -> Content.of(marks.patch()));
+        var patch = new Cells.Cell<>(
+                StepId.NODES_MARKS.id() + "/" + host + marks.patch(), UNKNOWN, making -> Content.of(marks.patch()));
         return op(
                 host,
                 words.isEmpty()
@@ -130,7 +131,7 @@ public final class NodesMarked extends NamedStep implements MaintenanceStep {
 
     /** Warns of new taints that drive running pods away. Reads nothing itself. */
     public static List<Problem> warnings(Fleet fleet, List<PlannedStep> steps) {
-        if (steps.stream().noneMatch(step -> step.id().equals(ID))) {
+        if (!StepId.NODES_MARKS.isAmong(steps)) {
             return List.of();
         }
         var nodes = known(fleet);

@@ -7,6 +7,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.render.PoolKubelet;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -19,7 +20,7 @@ import java.util.List;
 /** Writes the drop-in with the fields of a node's pool. The kubelet reads it once a join or a change of settings has given it the flag. */
 public final class PoolFieldsPlaced extends NamedStep {
     public PoolFieldsPlaced() {
-        super("kubelet/pool", "the kubelet's fields of the pool are on the host");
+        super(StepId.KUBELET_POOL, "the kubelet's fields of the pool are on the host");
     }
 
     /** The nodes whose pools have fields. */

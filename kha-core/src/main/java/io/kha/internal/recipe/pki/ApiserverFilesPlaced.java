@@ -5,6 +5,7 @@ import io.kha.internal.recipe.state.DefinedFiles;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -18,7 +19,7 @@ import java.util.List;
 /** Gives masters the files of the control plane and a first file of encryption keys, before a program is told to read them. */
 public final class ApiserverFilesPlaced extends NamedStep {
     public ApiserverFilesPlaced() {
-        super("settings/files", "the control plane has its files");
+        super(StepId.SETTINGS_FILES, "the control plane has its files");
     }
 
     @Override

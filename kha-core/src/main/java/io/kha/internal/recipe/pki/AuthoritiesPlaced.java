@@ -7,6 +7,7 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -24,9 +25,8 @@ import java.util.Optional;
  * a certificate never exists without its key. A CA is never overwritten by another.
  */
 public final class AuthoritiesPlaced extends NamedStep {
-
     public AuthoritiesPlaced() {
-        super("pki/authorities", "every master has the certificate authorities");
+        super(StepId.PKI_AUTHORITIES, "every master has the certificate authorities");
     }
 
     @Override

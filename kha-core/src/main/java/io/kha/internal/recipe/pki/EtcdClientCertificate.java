@@ -3,6 +3,7 @@ package io.kha.internal.recipe.pki;
 import io.kha.internal.pki.LeafRequest;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -18,7 +19,7 @@ public final class EtcdClientCertificate extends NamedStep {
             PkiFiles.ETCD_CLIENT, CaFiles.ETCD, LeafRequest.client("kube-apiserver-etcd-client", "system:masters"));
 
     public EtcdClientCertificate() {
-        super("pki/etcd-client", "the apiserver has its certificate for etcd");
+        super(StepId.PKI_ETCD_CLIENT, "the apiserver has its certificate for etcd");
     }
 
     @Override

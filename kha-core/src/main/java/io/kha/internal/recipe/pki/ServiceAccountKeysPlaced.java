@@ -7,6 +7,7 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Cells.Cell;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -23,7 +24,7 @@ public final class ServiceAccountKeysPlaced extends NamedStep {
     private static final String PUBLIC = PkiFiles.TOKEN_PUBLIC_KEY;
 
     public ServiceAccountKeysPlaced() {
-        super("pki/service-accounts", "every master has the service-account keys");
+        super(StepId.PKI_SERVICE_ACCOUNTS, "every master has the service-account keys");
     }
 
     @Override

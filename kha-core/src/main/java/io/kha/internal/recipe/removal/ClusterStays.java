@@ -8,6 +8,7 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -18,7 +19,7 @@ import java.util.List;
 /** Refuses to let the last master or etcd member leave: the hosts that stay would found a new, empty cluster. */
 public final class ClusterStays extends NamedStep implements MaintenanceStep {
     public ClusterStays() {
-        super("leaving/checked", "the cluster outlives the leaving hosts");
+        super(StepId.LEAVING_CHECKED, "the cluster outlives the leaving hosts");
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.kha.internal.recipe.identity.Leaving;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -15,7 +16,7 @@ import java.util.List;
 /** Deletes the nodes of masters that are being replaced before an upgrade, because kubeadm upgrades nothing while a master is not Ready. */
 public final class DeadMastersDeleted extends NamedStep implements MaintenanceStep {
     public DeadMastersDeleted() {
-        super("upgrade/dead-nodes", "the API has no nodes of dead masters");
+        super(StepId.UPGRADE_DEAD_NODES, "the API has no nodes of dead masters");
     }
 
     @Override

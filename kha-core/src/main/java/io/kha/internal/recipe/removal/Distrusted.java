@@ -6,6 +6,7 @@ import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.host.Firewall;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 /** Has firewalld no longer trust hosts that have left. */
 public final class Distrusted extends NamedStep implements MaintenanceStep {
     public Distrusted() {
-        super("leaving/firewall", "the firewall does not trust hosts that have left");
+        super(StepId.LEAVING_FIREWALL, "the firewall does not trust hosts that have left");
     }
 
     @Override

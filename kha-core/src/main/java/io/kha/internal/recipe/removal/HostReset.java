@@ -30,6 +30,8 @@ import io.kha.internal.render.HostsFile;
 import io.kha.internal.render.PodRoutes;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.StepId;
+import io.kha.internal.step.StepWithId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -47,7 +49,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Removes the cluster from a host. The host's claim goes last, so an interrupted reset is found again. */
-public record HostReset(String id, String title) implements MaintenanceStep, Destructive, Disruptive {
+public record HostReset(StepId stepId, String title) implements StepWithId, MaintenanceStep, Destructive, Disruptive {
     @Override
     public List<Read<?>> reads(Scope scope) {
         return Lists.concat(
@@ -71,13 +73,13 @@ public record HostReset(String id, String title) implements MaintenanceStep, Des
 
     @Override
     public List<Loss> losses(Seen seen, Fleet fleet) {
-        return ResetLosses.wiped(id, seen, fleet.cluster());
+        return ResetLosses.wiped(id(), seen, fleet.cluster());
     }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var ownership = new Ownership(fleet);
-        var unclear = ownership.mixedMasters().or(() -> ownership.reusedMasters(id.equals(Names.DESTROY_STEP)));
+        var unclear = ownership.mixedMasters().or(() -> ownership.reusedMasters(stepId == StepId.DESTROY_CLUSTER));
         if (unclear.isPresent()) {
             return unclear.get();
         }
@@ -136,7 +138,7 @@ public record HostReset(String id, String title) implements MaintenanceStep, Des
 
     @Override
     public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
-        return id.equals(Names.DESTROY_STEP) ? Set.of(Outage.RESET) : Set.of();
+        return stepId == StepId.DESTROY_CLUSTER ? Set.of(Outage.RESET) : Set.of();
     }
 
     /** The certificates that a host gets anew when it joins again, so that a saved plan does not reset it a second time. */

@@ -20,6 +20,8 @@ import io.kha.internal.recipe.workloads.DrainsPaced;
 import io.kha.internal.recipe.workloads.Workloads;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.StepId;
+import io.kha.internal.step.StepWithId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -34,7 +36,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** Drains a node for good and switches its kubelet off, which would otherwise register the node again. */
-public record NodeStopped(String id) implements MaintenanceStep, Destructive, Disruptive {
+public record NodeStopped(StepId stepId) implements StepWithId, MaintenanceStep, Destructive, Disruptive {
     @Override
     public String title() {
         return "the node is drained, and its kubelet is off";
@@ -90,7 +92,7 @@ public record NodeStopped(String id) implements MaintenanceStep, Destructive, Di
     }
 
     /** The gate between the drains of hosts that are taken out. */
-    public static Step gate(String id, Function<Cluster, List<Host>> hosts) {
+    public static Step gate(StepId id, Function<Cluster, List<Host>> hosts) {
         return DrainsPaced.ofRemoval(id, hosts, NodeStopped::evicts);
     }
 
@@ -106,6 +108,6 @@ public record NodeStopped(String id) implements MaintenanceStep, Destructive, Di
 
     @Override
     public List<Loss> losses(Seen seen, Fleet fleet) {
-        return evicts(seen.host(), fleet) ? new Workloads(fleet).evicted(id, seen.host()) : List.of();
+        return evicts(seen.host(), fleet) ? new Workloads(fleet).evicted(id(), seen.host()) : List.of();
     }
 }

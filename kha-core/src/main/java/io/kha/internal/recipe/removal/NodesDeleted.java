@@ -7,6 +7,8 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.workloads.Workloads;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.StepId;
+import io.kha.internal.step.StepWithId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -20,7 +22,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Deletes the nodes of hosts that are taken out, also of dead ones. */
-public record NodesDeleted(String id, Function<Cluster, List<Host>> hosts) implements MaintenanceStep, Destructive {
+public record NodesDeleted(StepId stepId, Function<Cluster, List<Host>> hosts)
+        implements StepWithId, MaintenanceStep, Destructive {
     @Override
     public String title() {
         return "the API has no nodes of these hosts";
@@ -50,8 +53,8 @@ public record NodesDeleted(String id, Function<Cluster, List<Host>> hosts) imple
         var going = hosts.apply(fleet.cluster());
         var pods = going.stream()
                 .filter(host -> !NodeStopped.evicts(host, fleet))
-                .flatMap(host -> workloads.evicted(id, host).stream());
-        return Stream.concat(pods, workloads.volumes(id, going).stream())
+                .flatMap(host -> workloads.evicted(id(), host).stream());
+        return Stream.concat(pods, workloads.volumes(id(), going).stream())
                 .distinct()
                 .toList();
     }

@@ -4,7 +4,6 @@ import io.kha.Cluster;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.recipe.base.ApiLists;
-import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.endpoint.KeepalivedRuns;
 import io.kha.internal.recipe.etcdmember.EtcdInstructions;
@@ -12,6 +11,7 @@ import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.host.HostNames;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.render.Keepalived;
+import io.kha.internal.step.Trait;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import java.util.ArrayList;
@@ -28,7 +28,6 @@ import java.util.stream.Stream;
  * keepalived. Uses what other steps have read, and reads nothing itself.
  */
 public final class RemovedHosts {
-
     private static final String WAY_OUT = "add them to the definition, or name them in .leaving(..)";
 
     private RemovedHosts() {}
@@ -39,7 +38,7 @@ public final class RemovedHosts {
         all.addAll(known(() -> nodes(fleet)));
         all.addAll(members(fleet));
         all.addAll(peers(fleet));
-        if (steps.stream().anyMatch(step -> step.id().equals(Names.RESTORE_DONE_STEP))) {
+        if (Trait.ENDS_RESTORE.isAmong(steps)) {
             all.replaceAll(
                     warning -> Problem.warning(
                             warning.where(),

@@ -6,14 +6,13 @@ import static io.kha.step.Placement.onApi;
 
 import io.kha.Host;
 import io.kha.Plan;
-import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.recipe.base.ApiLists;
-import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.recipe.upgrade.MaintenanceAllowed;
+import io.kha.internal.step.StepId;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;
 import java.util.List;
@@ -23,25 +22,25 @@ import java.util.stream.Stream;
 
 /** The recipes of resets. The ids of a plan's steps tell which made the plan, so saved resets need no format of their own. */
 public final class ResetRecipe {
-    private static final String HOST = "reset/host";
-
     private ResetRecipe() {}
 
     /** Resets all hosts at once. */
     public static Recipe ofCluster() {
         return Recipe.of(List.of(on(
-                Where::withLeaving, new HostReset(Names.DESTROY_STEP, "the cluster is destroyed, with all its data"))));
+                Where::withLeaving,
+                new HostReset(StepId.DESTROY_CLUSTER, "the cluster is destroyed, with all its data"))));
     }
 
     /** Resets some hosts of a cluster that goes on. */
     public static Recipe ofHosts(List<Host> hosts) {
         return Recipe.of(List.of(
                 onApi(new MaintenanceAllowed(List.of(), cluster -> hosts)),
-                oneAtATime(cluster -> hosts, new NodeStopped("reset/drained")).rolling("reset/paced"),
-                onApi(NodeStopped.gate("reset/paced", cluster -> hosts)),
-                onApi(new NodesDeleted("reset/nodes", cluster -> hosts)).after("reset/drained"),
-                on(cluster -> hosts, new HostReset(HOST, "nothing of the cluster is on the host"))
-                        .after("reset/nodes")));
+                oneAtATime(cluster -> hosts, new NodeStopped(StepId.RESET_DRAINED))
+                        .rolling(StepId.RESET_PACED.id()),
+                onApi(NodeStopped.gate(StepId.RESET_PACED, cluster -> hosts)),
+                onApi(new NodesDeleted(StepId.RESET_NODES, cluster -> hosts)).after(StepId.RESET_DRAINED.id()),
+                on(cluster -> hosts, new HostReset(StepId.RESET_HOST, "nothing of the cluster is on the host"))
+                        .after(StepId.RESET_NODES.id())));
     }
 
     /** Warns that hosts which are reset now cannot come back yet. */
@@ -57,13 +56,12 @@ public final class ResetRecipe {
 
     /** Whether {@link #ofCluster()} has made a plan. */
     public static boolean isOfCluster(Plan plan) {
-        return plan.steps().stream().anyMatch(step -> step.id().equals(Names.DESTROY_STEP));
+        return StepId.DESTROY_CLUSTER.isAmong(plan.steps());
     }
 
     /** The hosts for which {@link #ofHosts} has made a plan; empty if it is another plan. */
     public static Optional<List<Host>> hosts(Plan plan) {
-        var ids = plan.steps().stream().map(PlannedStep::id).collect(Collectors.toSet());
-        if (!ids.contains(HOST) && !ids.contains("reset/nodes")) {
+        if (!StepId.RESET_HOST.isAmong(plan.steps()) && !StepId.RESET_NODES.isAmong(plan.steps())) {
             return Optional.empty();
         }
         var places = plan.steps().stream()

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.restore;
 
 import io.kha.internal.recipe.backup.SnapshotName;
 import io.kha.internal.recipe.backup.SnapshotOccasion;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.transport.Read;
@@ -11,8 +12,13 @@ import java.util.Optional;
 /** The occasion of the snapshot before a restore, which is what mends an etcd that can give no snapshot. */
 record BeforeRestore(Restore restore) implements SnapshotOccasion {
     @Override
-    public String kind() {
-        return "restore";
+    public StepId step() {
+        return StepId.SNAPSHOT_RESTORE;
+    }
+
+    @Override
+    public StepId awaited() {
+        return StepId.SNAPSHOT_RESTORE_AWAITED;
     }
 
     @Override

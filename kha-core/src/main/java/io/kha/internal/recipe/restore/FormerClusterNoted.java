@@ -3,6 +3,7 @@ package io.kha.internal.recipe.restore;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -17,11 +18,9 @@ import java.util.List;
 
 /** Writes {@link FormerCluster} on the members, before a restore stops anything. */
 record FormerClusterNoted(Restore restore) implements Step {
-    static final String ID = "restore/noted";
-
     @Override
     public String id() {
-        return ID;
+        return StepId.RESTORE_NOTED.id();
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.render.EtcdArguments;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -67,14 +68,18 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
 
     /** The beginning of an id tells the kind, so notes and saved plans have it. */
     enum Kind {
-        RESTORE(""),
-        GIVE_UP("000000000000-"),
-        UNDO("000000000001-");
+        RESTORE("", StepId.RESTORE_SWAPPED),
+        GIVE_UP("000000000000-", StepId.RESTORE_GIVEN_UP),
+        UNDO("000000000001-", StepId.RESTORE_UNDONE);
 
         private final String prefix;
 
-        Kind(String prefix) {
+        /** The step that changes the members' data. */
+        final StepId swap;
+
+        Kind(String prefix, StepId swap) {
             this.prefix = prefix;
+            this.swap = swap;
         }
 
         static Kind of(String id) {
@@ -206,16 +211,13 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
      * @return empty if the plan needs another backup
      */
     public static Optional<Restore> in(Plan plan, Optional<Restore> last) {
-        var swaps = plan.steps().stream().anyMatch(step -> RestoreRecipe.SWAPS.contains(step.id()));
-        return plan.steps().stream()
-                .filter(step -> step.id().equals(Names.RESTORE_DONE_STEP))
+        var swaps = Stream.of(Kind.values()).anyMatch(kind -> kind.swap.isAmong(plan.steps()));
+        return plan.steps().stream().filter(StepId.RESTORE_DONE::is).findFirst().flatMap(step -> ids(step.reason())
                 .findFirst()
-                .flatMap(step -> ids(step.reason())
-                        .findFirst()
-                        .flatMap(id -> step.reason().contains(OF_BACKUP)
-                                ? last.filter(read -> read.id.regionMatches(0, id, 0, id.indexOf('-')))
-                                        .map(read -> new Restore(id, read.backup, swaps))
-                                : Optional.of(new Restore(id, Optional.empty(), swaps))));
+                .flatMap(id -> step.reason().contains(OF_BACKUP)
+                        ? last.filter(read -> read.id.regionMatches(0, id, 0, id.indexOf('-')))
+                                .map(read -> new Restore(id, read.backup, swaps))
+                        : Optional.of(new Restore(id, Optional.empty(), swaps))));
     }
 
     /** More revisions than a cluster can have used since the backup, earlier restores included. */

@@ -10,6 +10,7 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -30,7 +31,7 @@ record RestoreAllowed(ClusterIdentity backup) implements MaintenanceStep {
 
     @Override
     public String id() {
-        return "restore/allowed";
+        return StepId.RESTORE_ALLOWED.id();
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.kha.Plan;
 import io.kha.Problem;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Check;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -18,11 +19,10 @@ import java.util.Optional;
 
 /** Refuses other plans while a restore is under way: they would start members with data of two different times. Tells verify and backups too. */
 public final class RestoreFinished extends NamedStep implements MaintenanceStep, Check {
-
     private static final String COMMITTED = "a restore has put all of etcd's data in place, but has not ended";
 
     public RestoreFinished() {
-        super("etcd/whole", "no restore is under way");
+        super(StepId.ETCD_WHOLE, "no restore is under way");
     }
 
     @Override

@@ -9,22 +9,17 @@ import io.kha.Plan;
 import io.kha.internal.recipe.backup.SnapshotBefore;
 import io.kha.internal.recipe.backup.TimerSet;
 import io.kha.internal.recipe.backup.TimerTried;
-import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Order;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.endpoint.KeepalivedRuns;
 import io.kha.internal.recipe.etcd.EtcdDataChecked;
-import io.kha.internal.recipe.etcd.EtcdQuorum;
-import io.kha.internal.recipe.etcd.EtcdShrunk;
-import io.kha.internal.recipe.etcd.EtcdUndivided;
 import io.kha.internal.recipe.host.HostClaim;
 import io.kha.internal.recipe.identity.ClusterIdentity;
-import io.kha.internal.recipe.identity.FoundingAllowed;
 import io.kha.internal.recipe.identity.HostIdentity;
-import io.kha.internal.recipe.node.MasterRoles;
-import io.kha.internal.recipe.node.NodeRegistered;
 import io.kha.internal.recipe.node.NodesMarked;
 import io.kha.internal.recipe.restore.Restore.Stage;
+import io.kha.internal.step.StepId;
+import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
@@ -34,30 +29,24 @@ import java.util.List;
 
 /** A recipe with the steps of a restore. The recipe's own steps prepare bare hosts, and start what the restore has stopped. */
 public final class RestoreRecipe {
-    public static final String SWAPPED = "restore/swapped";
-    static final String UNDONE = "restore/undone";
-    private static final String GIVEN_UP = "restore/given-up";
-    static final List<String> SWAPS = List.of(SWAPPED, UNDONE, GIVEN_UP);
-    private static final String COMMITTED = "restore/committed";
-    private static final String KUBELET = "kubelet/runs";
 
     private RestoreRecipe() {}
 
     /** Whether a plan is that of a restore. */
     public static boolean made(Plan plan) {
-        return plan.steps().stream().anyMatch(step -> step.id().equals(Names.RESTORE_DONE_STEP));
+        return StepId.RESTORE_DONE.isAmong(plan.steps());
     }
 
     public static Recipe of(Recipe recipe, Restore restore) {
         var ids = recipe.placements().stream().map(p -> p.step().id()).toList();
         var needed = List.of(
-                "pki/service-accounts",
-                KUBELET,
-                "etcd/formed",
-                "kubeadm/init",
-                "kubeadm/join-stacked",
-                "kubeadm/join-control-plane",
-                "kubeadm/join");
+                StepId.PKI_SERVICE_ACCOUNTS.id(),
+                StepId.KUBELET_RUNS.id(),
+                StepId.ETCD_FORMED.id(),
+                StepId.KUBEADM_INIT.id(),
+                StepId.KUBEADM_JOIN_STACKED.id(),
+                StepId.KUBEADM_JOIN_CONTROL_PLANE.id(),
+                StepId.KUBEADM_JOIN.id());
         if (!ids.containsAll(needed)) {
             throw new KhaException("a restore needs a recipe with the standard steps " + String.join(", ", needed));
         }
@@ -66,28 +55,29 @@ public final class RestoreRecipe {
         var replaces = restore.backup().isPresent() || (restore.kind() == Restore.Kind.UNDO && restore.swaps());
         var all = new ArrayList<Placement>();
         for (var placement : recipe.placements()) {
+            var id = StepId.of(placement.step().id());
+            if (id.isEmpty()) {
+                all.add(placement);
+                continue;
+            }
             all.addAll(
-                    switch (placement.step().id()) {
-                        case "etcd/whole", NodeRegistered.ID, MasterRoles.ID, KUBELET -> List.of();
-                        case FoundingAllowed.ID, EtcdUndivided.ID, EtcdQuorum.ID, "snapshot/upgrade-awaited" ->
+                    switch (id.get()) {
+                        case ETCD_WHOLE, KUBELET_REGISTERED, NODES_ROLES, KUBELET_RUNS -> List.of();
+                        case CLUSTER_FOUNDING, ETCD_UNDIVIDED, ETCD_QUORUM, SNAPSHOT_UPGRADE_AWAITED ->
                             restore.swaps() ? List.of() : List.of(placement);
-                        case EtcdDataChecked.ID ->
+                        case ETCD_DATA ->
                             List.of(
                                     on(Where.when(cluster -> replaces, Cluster::hosts), new RestoreAllowed(origin)),
                                     with(placement, new EtcdDataChecked(restore.swaps())));
-                        // The sizes that the plan sees are not those of the restored data.
-                        case EtcdShrunk.ID -> List.of(on(cluster -> List.of(), placement.step()));
-                        // Nor are its releases. The next plan uninstalls those that the definition lacks.
-                        case "charts/spared", "charts/removed", "charts/helm-removed" ->
-                            List.of(on(cluster -> List.of(), placement.step()));
-                        case TimerSet.ID -> List.of(with(placement, new TimerSet(false)));
-                        case TimerTried.ID -> List.of(with(placement, new TimerTried(false)));
-                        case "host/claim" ->
+
+                        case TIMER_SET -> List.of(with(placement, new TimerSet(false)));
+                        case TIMER_TRIED -> List.of(with(placement, new TimerTried(false)));
+                        case HOST_CLAIM ->
                             List.of(with(
                                     placement, new HostClaim(restore.backup().isPresent())));
-                        case NodesMarked.ID -> List.of(with(placement, new NodesMarked(true)));
-                        case "host/identity" -> List.of(with(placement, new HostIdentity(origin)));
-                        case "snapshot/upgrade" ->
+                        case NODES_MARKS -> List.of(with(placement, new NodesMarked(true)));
+                        case HOST_IDENTITY -> List.of(with(placement, new HostIdentity(origin)));
+                        case SNAPSHOT_UPGRADE ->
                             !restore.swaps()
                                     ? List.of(placement)
                                     : restore.backup().isEmpty()
@@ -95,49 +85,62 @@ public final class RestoreRecipe {
                                             : SnapshotBefore.placements(
                                                     new BeforeRestore(restore),
                                                     placement.after().toArray(String[]::new));
-                        case "pki/service-accounts" ->
+                        case PKI_SERVICE_ACCOUNTS ->
                             List.of(
                                     on(Where.when(cluster -> replaces, Cluster::masters), new RestoredKeys(restore)),
-                                    placement.after("restore/keys"));
-                        case "etcd/formed" -> Lists.with(swapping(restore), placement.after(COMMITTED));
-                        case "etcd/joined" ->
+                                    placement.after(StepId.RESTORE_KEYS.id()));
+                        case ETCD_FORMED ->
+                            Lists.with(swapping(restore), placement.after(StepId.RESTORE_COMMITTED.id()));
+                        case ETCD_JOINED ->
                             List.of(
                                     on(placement.where(), new RestoredQuorumAwaited())
-                                            .after("etcd/formed"),
-                                    placement.after(RestoredQuorumAwaited.ID));
-                        case "endpoint/keepalived" ->
+                                            .after(StepId.ETCD_FORMED.id()),
+                                    placement.after(StepId.RESTORE_QUORUM.id()));
+                        case ENDPOINT_KEEPALIVED ->
                             List.of(
                                     placement.step() instanceof KeepalivedRuns
                                             ? with(placement, KeepalivedRuns.withoutFormerPeers())
                                             : placement);
-                        case "kubeadm/init" ->
+                        case KUBEADM_INIT ->
                             List.of(
                                     recipe.placements()
-                                            .get(ids.indexOf(KUBELET))
-                                            .after(COMMITTED, "etcd/healthy"),
+                                            .get(ids.indexOf(StepId.KUBELET_RUNS.id()))
+                                            .after(StepId.RESTORE_COMMITTED.id(), StepId.ETCD_HEALTHY.id()),
                                     on(Where.kubeadm(Cluster::masters), new RestoreStage(restore, Stage.SERVING))
-                                            .after(KUBELET), // a stacked etcd needs other kubelets for its quorum
+                                            .after(
+                                                    StepId.KUBELET_RUNS
+                                                            .id()), // a stacked etcd needs other kubelets for its
+                                    // quorum
                                     placement);
                         // A newly restored etcd has only members that live.
-                        case "stacked/dead-members" ->
+                        case STACKED_DEAD_MEMBERS ->
                             List.of(
                                     restore.swaps() && restore.kind() == Restore.Kind.RESTORE
                                             ? on(cluster -> List.of(), placement.step())
                                             : with(placement, new RestoredMembersRemoved(placement.step()))
-                                                    .after("restore/serving"));
-                        case "kubeadm/join-stacked" ->
+                                                    .after(StepId.RESTORE_SERVING.id()));
+                        case KUBEADM_JOIN_STACKED ->
                             List.of(
                                     on(
                                                     Where.when(
                                                             cluster -> restore.kind() == Restore.Kind.UNDO,
                                                             Cluster::masters),
                                                     new RestoreStage(restore, Stage.RESTARTED))
-                                            .after("kubeadm/init", Names.NODE_UNITS_STEP),
+                                            .after(StepId.KUBEADM_INIT.id(), StepId.BINARIES_NODE.id()),
                                     onApi(new RestoredNodesDeleted(restore))
-                                            .after("kubeadm/init", Names.NODE_UNITS_STEP, "restore/restarted"),
-                                    placement.after("restore/nodes"));
-                        case "kubeadm/join-control-plane", "kubeadm/join" -> List.of(placement.after("restore/nodes"));
-                        default -> List.of(placement);
+                                            .after(
+                                                    StepId.KUBEADM_INIT.id(),
+                                                    StepId.BINARIES_NODE.id(),
+                                                    StepId.RESTORE_RESTARTED.id()),
+                                    placement.after(StepId.RESTORE_NODES.id()));
+                        case KUBEADM_JOIN_CONTROL_PLANE, KUBEADM_JOIN ->
+                            List.of(placement.after(StepId.RESTORE_NODES.id()));
+                        default ->
+                            List.of(
+                                    Trait.NEEDS_PRESENT_DATA.isOf(
+                                                    placement.step().id())
+                                            ? on(cluster -> List.of(), placement.step())
+                                            : placement);
                     });
         }
         // Last of all: after any failure, the next restore has to go on instead of beginning anew.
@@ -148,15 +151,6 @@ public final class RestoreRecipe {
 
     private static Placement with(Placement placement, Step step) {
         return new Placement(step, placement.where(), placement.after(), placement.rolling(), placement.gate());
-    }
-
-    /** The id of the step that changes the members' data. */
-    static String swap(Restore restore) {
-        return switch (restore.kind()) {
-            case RESTORE -> SWAPPED;
-            case UNDO -> UNDONE;
-            case GIVE_UP -> GIVEN_UP;
-        };
     }
 
     /** The steps before etcd starts, each on all hosts before the next. */
@@ -171,6 +165,6 @@ public final class RestoreRecipe {
         }
         all.add(on(Cluster::etcdMembers, new RestoreStage(restore, Stage.SWAPPED)));
         all.add(on(Cluster::etcdMembers, new RestoreStage(restore, Stage.COMMITTED)));
-        return Order.inTurn(List.of("restore/keys"), all);
+        return Order.inTurn(List.of(StepId.RESTORE_KEYS.id()), all);
     }
 }

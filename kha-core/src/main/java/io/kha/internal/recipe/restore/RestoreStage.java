@@ -24,6 +24,8 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.Destructive;
+import io.kha.internal.step.StepId;
+import io.kha.internal.step.StepWithId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -33,21 +35,24 @@ import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /** One stage of a restore on a host. Each ends on all hosts before the next begins. */
-record RestoreStage(Restore restore, Restore.Stage stage) implements Destructive, Disruptive {
+record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId, Destructive, Disruptive {
     @Override
-    public String id() {
-        if (stage == Restore.Stage.SWAPPED) {
-            return RestoreRecipe.swap(restore);
-        }
-        return stage == Restore.Stage.PREPARED && restore.kind() != Restore.Kind.RESTORE
-                ? "restore/checked"
-                : "restore/" + stage.name().toLowerCase(Locale.ROOT);
+    public StepId stepId() {
+        return switch (stage) {
+            case BEGUN, PREPARED ->
+                restore.kind() == Restore.Kind.RESTORE ? StepId.RESTORE_PREPARED : StepId.RESTORE_CHECKED;
+            case STOPPED -> StepId.RESTORE_STOPPED;
+            case SWAPPED -> restore.kind().swap;
+            case COMMITTED -> StepId.RESTORE_COMMITTED;
+            case SERVING -> StepId.RESTORE_SERVING;
+            case RESTARTED -> StepId.RESTORE_RESTARTED;
+            case DONE -> StepId.RESTORE_DONE;
+        };
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -34,7 +35,7 @@ record RestoredKeys(Restore restore) implements Step {
 
     @Override
     public String id() {
-        return "restore/keys";
+        return StepId.RESTORE_KEYS.id();
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.removal.NodesDeleted;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 record RestoredNodesDeleted(Restore restore) implements Step {
     @Override
     public String id() {
-        return "restore/nodes";
+        return StepId.RESTORE_NODES.id();
     }
 
     @Override

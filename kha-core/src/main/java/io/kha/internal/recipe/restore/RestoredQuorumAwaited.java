@@ -4,6 +4,7 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -13,10 +14,8 @@ import java.util.List;
 
 /** Waits for the members that a restore had stopped before a new one joins them. {@code EtcdJoined} would take them for lost. */
 final class RestoredQuorumAwaited extends NamedStep implements MaintenanceStep {
-    static final String ID = "restore/quorum";
-
     RestoredQuorumAwaited() {
-        super(ID, "the members that have data have a quorum");
+        super(StepId.RESTORE_QUORUM, "the members that have data have a quorum");
     }
 
     @Override

@@ -3,8 +3,8 @@ package io.kha.internal.recipe.rotation;
 import io.kha.Rotation;
 import io.kha.internal.model.ObjectConditions;
 import io.kha.internal.recipe.base.ApiLists;
-import io.kha.internal.recipe.components.Components.NewKeys;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -36,7 +36,7 @@ record AuthoritiesPublished(Rotation stage, String title) implements Step {
 
     @Override
     public String id() {
-        return NewKeys.word(stage) + "/objects";
+        return StepId.STAGE_OBJECTS.in(stage);
     }
 
     @Override

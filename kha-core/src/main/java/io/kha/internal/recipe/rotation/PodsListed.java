@@ -6,6 +6,7 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.components.Components.NewKeys;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
@@ -34,7 +35,7 @@ record PodsListed(Rotation stage) implements Step {
 
     @Override
     public String id() {
-        return NewKeys.word(stage) + "/pods-listed";
+        return StepId.STAGE_PODS_LISTED.in(stage);
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.kha.internal.recipe.components.Components.NewKeys;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.step.StepId;
 import io.kha.step.Cells;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -26,6 +27,16 @@ record RotatedKey(Rotation.Key key) {
 
     Optional<CaFiles> authority() {
         return CaFiles.of(key);
+    }
+
+    /** The step that puts the new key aside. */
+    StepId step() {
+        return switch (key) {
+            case CLUSTER_CA -> StepId.STAGE_CLUSTER_CA;
+            case FRONT_PROXY_CA -> StepId.STAGE_FRONT_PROXY_CA;
+            case ETCD_CA -> StepId.STAGE_ETCD_CA;
+            case SERVICE_ACCOUNTS -> StepId.STAGE_SERVICE_ACCOUNTS;
+        };
     }
 
     String trusted() {

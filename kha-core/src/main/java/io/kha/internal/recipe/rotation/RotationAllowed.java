@@ -10,7 +10,6 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.certificates.KubeadmRenewed;
-import io.kha.internal.recipe.components.Components.NewKeys;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.pki.CaFiles;
@@ -19,6 +18,7 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -45,7 +45,7 @@ record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements Mainte
 
     @Override
     public String id() {
-        return NewKeys.word(stage) + "/allowed";
+        return StepId.STAGE_ALLOWED.in(stage);
     }
 
     @Override

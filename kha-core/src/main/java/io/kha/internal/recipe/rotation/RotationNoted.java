@@ -1,8 +1,8 @@
 package io.kha.internal.recipe.rotation;
 
 import io.kha.Rotation;
-import io.kha.internal.recipe.components.Components.NewKeys;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -20,7 +20,7 @@ import java.util.Set;
 record RotationNoted(Rotation stage, boolean done, Set<Rotation.Key> keys) implements Step {
     @Override
     public String id() {
-        return NewKeys.word(stage) + (done ? "/done" : "/begun");
+        return (done ? StepId.STAGE_DONE : StepId.STAGE_BEGUN).in(stage);
     }
 
     @Override

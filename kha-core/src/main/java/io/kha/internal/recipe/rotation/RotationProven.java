@@ -3,8 +3,8 @@ package io.kha.internal.recipe.rotation;
 import io.kha.Rotation;
 import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.recipe.certificates.CertificatesCheck;
-import io.kha.internal.recipe.components.Components.NewKeys;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 record RotationProven(Rotation stage) implements Step {
     @Override
     public String id() {
-        return NewKeys.word(stage) + "/proven";
+        return StepId.STAGE_PROVEN.in(stage);
     }
 
     @Override

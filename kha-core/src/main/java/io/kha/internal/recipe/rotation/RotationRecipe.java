@@ -16,13 +16,12 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Order;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.certificates.KubectlUsers;
-import io.kha.internal.recipe.components.Components.NewKeys;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -50,9 +49,9 @@ public final class RotationRecipe {
         all.addAll(work(stage));
         all.add(on(Cluster::masters, new RotationNoted(stage, true, keys)));
         if (stage == Rotation.DISTRUST_OLD) {
-            var files = new RotationCleared(NewKeys.word(stage) + "/cleared", "the rotation's files are gone", files());
+            var files = new RotationCleared(StepId.STAGE_CLEARED.in(stage), "the rotation's files are gone", files());
             var note = new RotationCleared(
-                    NewKeys.word(stage) + "/over", "the rotation's note is gone", List.of(Notes.ROTATION));
+                    StepId.STAGE_OVER.in(stage), "the rotation's note is gone", List.of(Notes.ROTATION));
             all.addAll(List.of(on(Cluster::hosts, files), on(Cluster::masters, note)));
         }
         return Recipe.of(Order.inTurn(List.of(), all));
@@ -65,7 +64,7 @@ public final class RotationRecipe {
         Stream.of(Rotation.values())
                 .flatMap(stage -> work(stage).stream().map(Placement::step))
                 .filter(RotationStep.class::isInstance)
-                .forEach(step -> files.add(RotationStep.MARKERS + ((RotationStep) step).name()));
+                .forEach(step -> files.add(((RotationStep) step).marker()));
         files.addAll(List.of(RotationStep.MARKERS + "objects", PodsListed.LIST.path()));
         Stream.of(Rotation.values())
                 .forEach(stage -> files.add(PodsListed.earlierList(stage).path()));
@@ -78,25 +77,26 @@ public final class RotationRecipe {
         if (stage == Rotation.TRUST_BOTH) {
             ALL.forEach(key -> all.add(on(
                     Cluster::masters,
-                    new RotationStep(
-                            stage, key.toString(), "the master has the new key aside", work -> work.make(key)))));
+                    new RotationStep(stage, key.step(), "the master has the new key aside", work -> work.make(key)))));
         }
         if (stage == Rotation.ISSUE_NEW) {
             all.add(on(
                     Cluster::masters,
-                    new RotationStep(stage, "signing", "the master signs with the new keys", RotationWork::signing)));
+                    new RotationStep(
+                            stage, StepId.STAGE_SIGNING, "the master signs with the new keys", RotationWork::signing)));
             all.add(on(
                     Where::nodes,
                     new RotationStep(
                             stage,
-                            "certificates",
+                            StepId.STAGE_CERTIFICATES,
                             "the node has new certificates of kha's",
                             RotationWork::certificates)));
         }
         if (stage == Rotation.DISTRUST_OLD) {
             all.add(on(
                     oneMaster,
-                    new RotationStep(stage, "tokens", "Secrets have tokens of the new key", RotationWork::tokens)));
+                    new RotationStep(
+                            stage, StepId.STAGE_TOKENS, "Secrets have tokens of the new key", RotationWork::tokens)));
         }
         var state =
                 switch (stage) {
@@ -108,14 +108,19 @@ public final class RotationRecipe {
         all.addAll(List.of(
                 oneAtATime(
                         Cluster::etcdMembers,
-                        new RotationStep(stage, "etcd", "etcd's members" + verb + state, RotationWork::etcd)),
+                        new RotationStep(
+                                stage, StepId.STAGE_ETCD, "etcd's members" + verb + state, RotationWork::etcd)),
                 oneAtATime(
                         Cluster::masters,
                         new RotationStep(
-                                stage, "control-plane", "the masters" + verb + state, RotationWork::controlPlane)),
+                                stage,
+                                StepId.STAGE_CONTROL_PLANE,
+                                "the masters" + verb + state,
+                                RotationWork::controlPlane)),
                 on(Cluster::masters, new KubectlUsers()),
                 oneAtATime(
-                        Where::nodes, new RotationStep(stage, "nodes", "the nodes" + verb + state, RotationWork::node)),
+                        Where::nodes,
+                        new RotationStep(stage, StepId.STAGE_NODES, "the nodes" + verb + state, RotationWork::node)),
                 on(Cluster::hosts, new RotationProven(stage))));
         if (stage != Rotation.ISSUE_NEW) {
             all.add(onApi(new AuthoritiesPublished(stage, "the API publishes" + state)));
@@ -127,28 +132,21 @@ public final class RotationRecipe {
                     Cluster::etcdMembers,
                     new RotationStep(
                             stage,
-                            "timer",
+                            StepId.STAGE_TIMER,
                             "the timer's snapshots tell that the keys have changed",
                             work -> TimerFiles.rotated(work.seen()))));
         }
         return all;
     }
 
-    /** The stage whose recipe or plan has such steps. */
-    public static Optional<Rotation> stage(Collection<String> ids) {
-        return Stream.of(Rotation.values())
-                .filter(stage -> ids.stream().anyMatch(id -> id.startsWith(NewKeys.word(stage) + "/")))
-                .findFirst();
-    }
-
     /** The recipe that made a plan; empty if the plan is no stage of a rotation. */
     public static Optional<Recipe> of(Plan plan) {
         var ids = plan.steps().stream().map(PlannedStep::id).collect(Collectors.toSet());
-        return stage(ids)
+        return StepId.stage(plan.steps())
                 .map(stage -> of(
                         stage,
                         ALL.stream()
-                                .filter(key -> ids.contains(NewKeys.word(stage) + "/" + key))
+                                .filter(key -> ids.contains(key.step().in(stage)))
                                 .map(RotatedKey::key)
                                 .toArray(Rotation.Key[]::new)));
     }

@@ -10,10 +10,10 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.binaries.UnitCertificates;
 import io.kha.internal.recipe.components.Components;
-import io.kha.internal.recipe.components.Components.NewKeys;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -27,21 +27,25 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Work of a stage that is done once on a host. A marker file tells the last stage for which it was done. */
-record RotationStep(Rotation stage, String name, String title, Function<RotationWork, List<Op>> work)
+record RotationStep(Rotation stage, StepId step, String title, Function<RotationWork, List<Op>> work)
         implements BatchedStep, Disruptive {
     static final String MARKERS = RotationNote.READ.path() + "-";
 
     @Override
     public String id() {
-        return NewKeys.word(stage) + "/" + name;
+        return step.in(stage);
+    }
+
+    String marker() {
+        return MARKERS + step.withoutGroup();
     }
 
     @Override
     public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
-        return switch (name) {
-            case "signing" -> Set.of(Outage.NEW_SIGNER);
-            case "etcd" -> stage == Rotation.ISSUE_NEW ? Set.of() : Set.of(Outage.ETCD_RESTART);
-            case "control-plane" ->
+        return switch (step) {
+            case STAGE_SIGNING -> Set.of(Outage.NEW_SIGNER);
+            case STAGE_ETCD -> stage == Rotation.ISSUE_NEW ? Set.of() : Set.of(Outage.ETCD_RESTART);
+            case STAGE_CONTROL_PLANE ->
                 stage == Rotation.DISTRUST_OLD
                         ? Set.of(Outage.APISERVER_RESTART, Outage.OLD_KEYS_DISTRUSTED)
                         : Set.of(Outage.APISERVER_RESTART);
@@ -52,13 +56,13 @@ record RotationStep(Rotation stage, String name, String title, Function<Rotation
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<>(new RotationProven(stage).reads(scope));
-        reads.addAll(List.of(Read.text(MARKERS + name), RotationWork.UNFINISHED.read()));
-        if (name.equals("etcd")) {
+        reads.addAll(List.of(Read.text(marker()), RotationWork.UNFINISHED.read()));
+        if (step == StepId.STAGE_ETCD) {
             reads.addAll(List.of(
                     EtcdMember.of(scope).membersRead(), EtcdMember.of(scope).healthRead()));
             reads.addAll(EtcdMember.of(scope).reads());
         }
-        if (name.equals("timer")) {
+        if (step == StepId.STAGE_TIMER) {
             reads.addAll(List.of(TimerFiles.FOLDERS, TimerFiles.ROTATIONS));
         }
         reads.addAll(Components.of(scope.cluster()).reads(scope));
@@ -70,7 +74,7 @@ record RotationStep(Rotation stage, String name, String title, Function<Rotation
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var note = RotationNote.of(fleet).filter(now -> now.stage() == stage && !now.isOver());
-        var marker = NeededOps.text(seen, MARKERS + name, stage + "\n");
+        var marker = NeededOps.text(seen, marker(), stage + "\n");
         var ops = note.isEmpty() || marker.isEmpty()
                 ? List.<Op>of()
                 : work.apply(new RotationWork(stage, note.get().keys(), seen, fleet));

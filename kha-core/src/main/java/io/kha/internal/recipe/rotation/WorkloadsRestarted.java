@@ -9,8 +9,8 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.BatchedStep;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.Outage;
-import io.kha.internal.recipe.components.Components.NewKeys;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -60,7 +60,7 @@ record WorkloadsRestarted(Rotation stage, String title) implements Step, Disrupt
 
     @Override
     public String id() {
-        return NewKeys.word(stage) + "/pods";
+        return StepId.STAGE_PODS.in(stage);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.kha.Finding;
 import io.kha.Host;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
 /** Reports nodes whose containerd or runc from kha is incomplete, older than the definition's, or not in use. */
 public final class ContainerdCheck extends NamedCheck {
     public ContainerdCheck() {
-        super("runtime/programs");
+        super(StepId.RUNTIME_PROGRAMS.id());
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.DigestDropIn;
 import io.kha.internal.render.Templates;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -40,7 +41,7 @@ public final class ContainerdPlaced extends NamedStep {
     public static final String POLICY = "container-selinux";
 
     public ContainerdPlaced() {
-        super("runtime/programs", "containerd and runc are installed");
+        super(StepId.RUNTIME_PROGRAMS, "containerd and runc are installed");
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.render.DockerSettings;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -33,7 +34,7 @@ public final class DockerIpc extends NamedStep {
     }
 
     public DockerIpc() {
-        super("runtime/ipc", "containers of a pod share their IPC");
+        super(StepId.RUNTIME_IPC, "containers of a pod share their IPC");
     }
 
     @Override

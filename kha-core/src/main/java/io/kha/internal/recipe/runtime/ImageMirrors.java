@@ -11,6 +11,7 @@ import io.kha.internal.render.ContainerdRegistries;
 import io.kha.internal.render.DockerSettings;
 import io.kha.internal.render.RegistryHosts;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -27,11 +28,10 @@ import java.util.Optional;
  * new host starts with its mirrors. {@link MirrorsUsed} tells a runtime that runs already.
  */
 public final class ImageMirrors extends NamedStep {
-
     private static final String CONFIGURATION = ContainerdConfig.PATH;
 
     public ImageMirrors() {
-        super("images/mirrors", "the container runtime knows the mirrors of registries");
+        super(StepId.IMAGES_MIRRORS, "the container runtime knows the mirrors of registries");
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.DockerSettings;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -31,7 +32,7 @@ public final class MirrorsUsed extends NamedStep {
             Read.command("docker", "info", "--format", "{{.ServerVersion}} {{json .RegistryConfig.Mirrors}}");
 
     public MirrorsUsed() {
-        super("images/mirrors-used", "the container runtime uses the mirrors of registries");
+        super(StepId.IMAGES_MIRRORS_USED, "the container runtime uses the mirrors of registries");
     }
 
     @Override

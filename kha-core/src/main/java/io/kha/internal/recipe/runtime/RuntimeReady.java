@@ -13,6 +13,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -47,7 +48,7 @@ public final class RuntimeReady extends NamedStep {
     private static final Pattern DRIVER = Pattern.compile("(?m)^\\s*SystemdCgroup\\s*=\\s*(true|false)\\b");
 
     public RuntimeReady() {
-        super("runtime/ready", "the container runtime runs");
+        super(StepId.RUNTIME_READY, "the container runtime runs");
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.kha.internal.render.Patches;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -27,14 +28,17 @@ import java.util.Optional;
 
 /** Gives kube-proxy and the cluster's DNS their settings. The first master does the work, and all masters note it. */
 public final class AddonsSet extends SettingsStep {
-    private static final String ID = "settings/addons";
     private static final Decision KUBE_PROXY_RUNS = Decision.refused(
             "serviceProxy",
             "the cluster runs kube-proxy, and kha does not take it from a running cluster, which breaks connections",
             "remove serviceProxy; or let the network take over as its manual says, run `kubectl -n kube-system delete daemonset kube-proxy`, then plan again");
 
     public AddonsSet() {
-        super(ID, "kube-proxy and the DNS have their settings", SettingGroup.KUBE_PROXY, SettingGroup.DNS);
+        super(
+                StepId.SETTINGS_ADDONS,
+                "kube-proxy and the DNS have their settings",
+                SettingGroup.KUBE_PROXY,
+                SettingGroup.DNS);
     }
 
     @Override
@@ -116,8 +120,8 @@ public final class AddonsSet extends SettingsStep {
         if (Release.of(cluster).printsAddons()
                 || !cluster.serviceProxy().isKubeProxy()
                 || steps.stream()
-                        .noneMatch(step ->
-                                step.id().equals(ID) && step.reason().contains(SettingGroup.KUBE_PROXY + " ("))) {
+                        .noneMatch(step -> step.id().equals(StepId.SETTINGS_ADDONS.id())
+                                && step.reason().contains(SettingGroup.KUBE_PROXY + " ("))) {
             return List.of();
         }
         var rewrites = "kubeadm " + cluster.kubernetes()

@@ -24,6 +24,7 @@ import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.Patches;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -45,7 +46,7 @@ import java.util.stream.Stream;
 public final class ControlPlaneSet extends SettingsStep implements Disruptive {
     public ControlPlaneSet() {
         super(
-                "settings/control-plane",
+                StepId.SETTINGS_CONTROL_PLANE,
                 "the control plane has its settings",
                 SettingGroup.APISERVER,
                 SettingGroup.CONTROLLER_MANAGER,

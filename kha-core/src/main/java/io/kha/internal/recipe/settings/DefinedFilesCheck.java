@@ -12,6 +12,7 @@ import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.Patches;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -24,7 +25,7 @@ import java.util.List;
 /** {@code settings/files}: hosts have the definition's files, and the control plane is started with them and with the patches. */
 public final class DefinedFilesCheck extends NamedCheck {
     public DefinedFilesCheck() {
-        super("settings/files");
+        super(StepId.SETTINGS_FILES.id());
     }
 
     @Override

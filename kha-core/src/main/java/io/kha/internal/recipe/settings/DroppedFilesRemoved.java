@@ -3,6 +3,7 @@ package io.kha.internal.recipe.settings;
 import io.kha.internal.recipe.state.DefinedFiles;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -13,7 +14,7 @@ import java.util.List;
 /** Removes the files of earlier definitions, after the programs that read them have restarted. */
 public final class DroppedFilesRemoved extends NamedStep implements MaintenanceStep {
     public DroppedFilesRemoved() {
-        super("settings/dropped-files", "the host has no files of earlier definitions");
+        super(StepId.SETTINGS_DROPPED_FILES, "the host has no files of earlier definitions");
     }
 
     @Override

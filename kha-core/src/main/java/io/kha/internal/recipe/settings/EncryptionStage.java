@@ -16,6 +16,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -31,17 +32,17 @@ import java.util.Set;
 
 /** Changes the keys for Secrets. Each stage ends on all masters before the next begins, so every apiserver can read every Secret at each moment. */
 public enum EncryptionStage implements MaintenanceStep, Disruptive {
-    KEYS("encryption/keys", "the apiserver has the definition's keys and no other"),
-    FIRST("encryption/first", "the apiserver encrypts with the first key"),
-    REWRITTEN("encryption/rewritten", "all Secrets are encrypted with the first key");
+    KEYS(StepId.ENCRYPTION_KEYS, "the apiserver has the definition's keys and no other"),
+    FIRST(StepId.ENCRYPTION_FIRST, "the apiserver encrypts with the first key"),
+    REWRITTEN(StepId.ENCRYPTION_REWRITTEN, "all Secrets are encrypted with the first key");
 
     public static final Unfinished REWRITE = new Unfinished("secrets");
 
     private final String id;
     private final String title;
 
-    EncryptionStage(String id, String title) {
-        this.id = id;
+    EncryptionStage(StepId id, String title) {
+        this.id = id.id();
         this.title = title;
     }
 

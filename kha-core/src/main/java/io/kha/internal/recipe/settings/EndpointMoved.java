@@ -19,6 +19,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.Keepalived;
 import io.kha.internal.render.NginxConfig;
 import io.kha.internal.render.SettingGroup;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -32,7 +33,7 @@ import java.util.stream.Stream;
 /** Points a node's kubeconfigs at another endpoint, while the former endpoint still answers. */
 public final class EndpointMoved extends SettingsStep implements BatchedStep, Disruptive {
     public EndpointMoved() {
-        super("settings/endpoint", "the node uses the endpoint", SettingGroup.ENDPOINT);
+        super(StepId.SETTINGS_ENDPOINT, "the node uses the endpoint", SettingGroup.ENDPOINT);
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -37,7 +38,7 @@ public final class EtcdServersListed extends NamedStep implements MaintenanceSte
     private static final Unfinished UNFINISHED = new Unfinished("etcd-servers");
 
     public EtcdServersListed() {
-        super("kubeadm/etcd-servers", "the apiserver knows etcd's members");
+        super(StepId.KUBEADM_ETCD_SERVERS, "the apiserver knows etcd's members");
     }
 
     @Override

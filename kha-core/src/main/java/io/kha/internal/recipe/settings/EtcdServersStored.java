@@ -11,6 +11,7 @@ import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -36,7 +37,7 @@ public final class EtcdServersStored extends NamedStep implements MaintenanceSte
     private static final ObjectMapper JSON = new ObjectMapper();
 
     public EtcdServersStored() {
-        super("kubeadm/etcd-servers-stored", "kubeadm-config has etcd's members");
+        super(StepId.KUBEADM_ETCD_SERVERS_STORED, "kubeadm-config has etcd's members");
     }
 
     @Override

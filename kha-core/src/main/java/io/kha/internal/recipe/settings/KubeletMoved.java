@@ -11,6 +11,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Safeguard;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -29,7 +30,7 @@ public final class KubeletMoved extends NamedStep implements Safeguard {
     private static final Unfinished UNFINISHED = new Unfinished("address");
 
     public KubeletMoved() {
-        super("settings/address", "the kubelet has the host's address");
+        super(StepId.SETTINGS_ADDRESS, "the kubelet has the host's address");
     }
 
     /** The nodes whose kubelets have their address from kha, in kubeadm's file. Other kubelets follow it with their other flags. */

@@ -6,6 +6,7 @@ import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.components.ServingCertificate;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -21,8 +22,6 @@ import java.util.Optional;
  * the apiservers check from their restart on. When the setting is dropped, the usual order is the right one.
  */
 public final class KubeletServes extends NamedStep implements BatchedStep {
-    public static final String ID = "settings/kubelet-certificate";
-
     static final String FIELDS = String.join(", ", KubeletServing.fields().keySet());
 
     /** Keeps the rest of an interrupted change with this step. */
@@ -31,7 +30,7 @@ public final class KubeletServes extends NamedStep implements BatchedStep {
     private final KubeletSet settings = new KubeletSet();
 
     public KubeletServes() {
-        super(ID, "the kubelet serves with a certificate of the cluster's authority");
+        super(StepId.SETTINGS_KUBELET_CERTIFICATE, "the kubelet serves with a certificate of the cluster's authority");
     }
 
     @Override

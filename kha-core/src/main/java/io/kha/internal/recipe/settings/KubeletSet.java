@@ -15,6 +15,7 @@ import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.PoolKubelet;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -35,7 +36,11 @@ import java.util.stream.Stream;
 /** Restarts kubelets with other fields or flags. Masters come first, and write the ConfigMap from which all nodes take the fields. */
 public final class KubeletSet extends SettingsStep implements BatchedStep {
     public KubeletSet() {
-        super("settings/kubelet", "the kubelet has its settings", SettingGroup.KUBELET, SettingGroup.KUBELET_FLAGS);
+        super(
+                StepId.SETTINGS_KUBELET,
+                "the kubelet has its settings",
+                SettingGroup.KUBELET,
+                SettingGroup.KUBELET_FLAGS);
     }
 
     @Override

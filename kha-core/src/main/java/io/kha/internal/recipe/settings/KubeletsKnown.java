@@ -15,6 +15,7 @@ import io.kha.internal.render.SettingGroup;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -34,7 +35,7 @@ public final class KubeletsKnown extends NamedStep implements MaintenanceStep {
     private static final String FIRST = " in an apply of its own, and turn the certificates on afterwards";
 
     public KubeletsKnown() {
-        super("settings/kubelets-known", "every kubelet can get a serving certificate");
+        super(StepId.SETTINGS_KUBELETS_KNOWN, "every kubelet can get a serving certificate");
     }
 
     @Override

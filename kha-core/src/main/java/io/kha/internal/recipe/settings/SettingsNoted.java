@@ -6,6 +6,7 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -16,7 +17,7 @@ import java.util.List;
 /** Gives a host that is about to join the masters' notes: the founder's document no longer tells those groups. */
 public final class SettingsNoted extends NamedStep implements MaintenanceStep {
     public SettingsNoted() {
-        super("settings/noted", "a joining host has noted its settings");
+        super(StepId.SETTINGS_NOTED, "a joining host has noted its settings");
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -36,7 +37,7 @@ public final class SettingsRecovered extends NamedStep implements MaintenanceSte
             "imageRepository=k8s.gcr.io");
 
     public SettingsRecovered() {
-        super("settings/recovered", "the node has noted the settings in force");
+        super(StepId.SETTINGS_RECOVERED, "the node has noted the settings in force");
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.kha.internal.render.SettingLines;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -39,7 +40,7 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
             "--(service-cluster-ip-range|cluster-cidr|cluster-domain|hostname-override|advertise-address|etcd-prefix)\\b|\\bclusterDomain\\b");
     private final List<SettingGroup> groups;
 
-    SettingsStep(String id, String title, SettingGroup... groups) {
+    SettingsStep(StepId id, String title, SettingGroup... groups) {
         super(id, title);
         this.groups = List.of(groups);
     }

@@ -20,6 +20,7 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.render.Patches;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -40,7 +41,7 @@ public final class StackedFlagsSet extends NamedStep implements MaintenanceStep,
     private static final Unfinished PATCHES = new Unfinished("etcd-patches");
 
     public StackedFlagsSet() {
-        super("stacked/flags", "the member of etcd has its flags");
+        super(StepId.STACKED_FLAGS, "the member of etcd has its flags");
     }
 
     @Override

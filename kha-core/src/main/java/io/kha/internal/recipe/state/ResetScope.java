@@ -6,9 +6,9 @@ import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.model.Shown;
 import io.kha.internal.recipe.base.CommandOutput;
-import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.render.ScriptText;
+import io.kha.internal.step.Trait;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -16,7 +16,6 @@ import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -29,8 +28,6 @@ public record ResetScope(Host host, List<String> lines) {
     public static final String FUNCTIONS = ResetFiles.arrays() + ScriptText.of("reset-scope");
 
     private static final String SURVEY = "set -euo pipefail; export LC_ALL=C\n" + FUNCTIONS + "survey \"$1\"";
-
-    private static final Set<String> STEPS = Set.of(Names.DESTROY_STEP, "reset/host", "leaving/reset");
 
     public static Read.Command read(Cluster cluster) {
         return Read.command("bash", "-c", SURVEY, "reset-scope", cluster.etcd().dataDir());
@@ -87,7 +84,7 @@ public record ResetScope(Host host, List<String> lines) {
     /** Warns of what the planned resets leave on their hosts. */
     public static List<Problem> warnings(Fleet fleet, List<PlannedStep> steps) {
         var names = steps.stream()
-                .filter(step -> STEPS.contains(step.id()))
+                .filter(step -> Trait.RESETS_HOST.isOf(step.id()))
                 .map(PlannedStep::host)
                 .collect(Collectors.toSet());
         var warnings = new ArrayList<Problem>();

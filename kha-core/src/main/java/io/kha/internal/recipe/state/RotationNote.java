@@ -5,10 +5,10 @@ import io.kha.Kubeadm;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.Rotation;
-import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.step.Trait;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,10 +30,6 @@ import java.util.stream.Stream;
  */
 public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done) {
     public static final Read.File READ = Read.text(Notes.ROTATION);
-
-    /** Steps that would write files with one authority only. */
-    private static final Pattern POSTPONED = Pattern.compile(
-            "binaries/settings|pki/(authorities|service-accounts)|kubeadm/(init|join.*|renewed)|upgrade/(control-plane|kubelet)|settings/control-plane|restore/.*");
 
     public static final String FOLDER = PkiFiles.FOLDER + "rotation/";
 
@@ -95,7 +90,8 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
     /** A further remedy for work that cannot wait: the replacement of a dead master, without which no stage runs. A restore names its own, after it has checked the backup. */
     private static String otherWay(List<String> postponed, Cluster cluster) {
 
-        if (!postponed.contains(Names.JOIN_MASTER_STEP) || cluster.leaving().isEmpty()) {
+        if (postponed.stream().noneMatch(Trait.ADDS_MASTER::isOf)
+                || cluster.leaving().isEmpty()) {
             return "";
         }
         return cluster.etcd().isStacked()
@@ -107,7 +103,7 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
     public static List<Problem> problems(Fleet fleet, List<PlannedStep> steps) {
         var postponed = steps.stream()
                 .map(PlannedStep::id)
-                .filter(POSTPONED.asMatchPredicate())
+                .filter(Trait.NEEDS_ONE_AUTHORITY::isOf)
                 .distinct()
                 .toList();
         try {

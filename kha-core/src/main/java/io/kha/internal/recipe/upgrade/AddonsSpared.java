@@ -11,6 +11,7 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -36,7 +37,7 @@ public final class AddonsSpared extends NamedStep implements MaintenanceStep {
     }
 
     public AddonsSpared() {
-        super("upgrade/addons-spared", "the upgrade installs no add-on that was removed");
+        super(StepId.UPGRADE_ADDONS_SPARED, "the upgrade installs no add-on that was removed");
     }
 
     /** Whether kubeadm writes the add-ons in an upgrade of this cluster. */

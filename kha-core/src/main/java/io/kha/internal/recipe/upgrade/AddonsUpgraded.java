@@ -10,6 +10,7 @@ import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.Patches;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -27,7 +28,7 @@ public final class AddonsUpgraded extends NamedStep implements MaintenanceStep {
     static final Unfinished DUE = new Unfinished("addons");
 
     public AddonsUpgraded() {
-        super("upgrade/addons", "kube-proxy and the DNS run with their new images");
+        super(StepId.UPGRADE_ADDONS, "kube-proxy and the DNS run with their new images");
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.runtime.ContainerdPlaced;
 import io.kha.internal.recipe.runtime.RuntimeCheck;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -17,7 +18,7 @@ import java.util.Optional;
  */
 public final class ContainerdReplaced extends DrainingStep {
     public ContainerdReplaced() {
-        super("upgrade/containerd", "containerd and runc have the definition's versions", "containerd");
+        super(StepId.UPGRADE_CONTAINERD, "containerd and runc have the definition's versions", "containerd");
     }
 
     @Override

@@ -24,6 +24,7 @@ import io.kha.internal.render.EtcdUser;
 import io.kha.internal.render.FeatureGates;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -52,7 +53,7 @@ public final class ControlPlaneUpgraded extends NamedStep implements Maintenance
             Kubeadm.Component.SCHEDULER)));
 
     public ControlPlaneUpgraded() {
-        super("upgrade/control-plane", "the control plane has the definition's version");
+        super(StepId.UPGRADE_CONTROL_PLANE, "the control plane has the definition's version");
     }
 
     @Override

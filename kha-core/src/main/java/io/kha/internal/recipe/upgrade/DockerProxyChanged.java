@@ -6,6 +6,7 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.runtime.RuntimeAccess;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -18,7 +19,7 @@ import java.util.Optional;
 /** Gives the Docker of a drained node another proxy. Unlike containerd, Docker stops its containers when it restarts. */
 public final class DockerProxyChanged extends DrainingStep {
     public DockerProxyChanged() {
-        super("runtime/docker-proxy", "Docker runs with the definition's proxy", "docker-proxy");
+        super(StepId.RUNTIME_DOCKER_PROXY, "Docker runs with the definition's proxy", "docker-proxy");
     }
 
     /** Whether this step restarts a host's runtime, and not {@link RuntimeAccessSet}. */

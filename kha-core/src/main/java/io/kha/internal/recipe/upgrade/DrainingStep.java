@@ -21,6 +21,7 @@ import io.kha.internal.recipe.workloads.Workloads;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -39,7 +40,7 @@ import java.util.Set;
 public abstract class DrainingStep extends NamedStep implements BatchedStep, Destructive, Disruptive {
     private final Unfinished unfinished;
 
-    DrainingStep(String id, String title, String work) {
+    DrainingStep(StepId id, String title, String work) {
         super(id, title);
         unfinished = new Unfinished(work);
     }

@@ -14,6 +14,7 @@ import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -36,7 +37,7 @@ import java.util.TreeSet;
  */
 public final class KubeletAsked extends NamedStep implements MaintenanceStep {
     public KubeletAsked() {
-        super("upgrade/kubelet-flags", "the new kubelet has the node's flags");
+        super(StepId.UPGRADE_KUBELET_FLAGS, "the new kubelet has the node's flags");
     }
 
     @Override

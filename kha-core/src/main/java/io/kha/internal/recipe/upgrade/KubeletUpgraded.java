@@ -2,6 +2,7 @@ package io.kha.internal.recipe.upgrade;
 
 import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.runtime.ContainerdPlaced;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -12,7 +13,7 @@ import java.util.Optional;
 /** Gives drained nodes the kubelet of the definition's version, and in the same drain a newer containerd of kha's. All other programs are there already. */
 public final class KubeletUpgraded extends DrainingStep {
     public KubeletUpgraded() {
-        super("upgrade/kubelet", "the kubelet has the definition's version", "kubelet");
+        super(StepId.UPGRADE_KUBELET, "the kubelet has the definition's version", "kubelet");
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.kha.internal.recipe.workloads.Budgets;
 import io.kha.internal.recipe.workloads.Webhooks;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -29,7 +30,7 @@ public final class MaintenanceAllowed extends NamedStep implements MaintenanceSt
     private final Function<Cluster, List<Host>> leaving;
 
     public MaintenanceAllowed(List<DrainingStep> steps, Function<Cluster, List<Host>> leaving) {
-        super("maintenance/allowed", "the cluster allows the maintenance");
+        super(StepId.MAINTENANCE_ALLOWED, "the cluster allows the maintenance");
         this.steps = steps;
         this.leaving = leaving;
     }

@@ -10,6 +10,7 @@ import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.ProxyFiles;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -23,9 +24,8 @@ import java.util.Optional;
 
 /** Moves drained nodes from Docker to containerd, with the cgroup driver that they have. Docker stays installed. */
 public final class MovedToContainerd extends DrainingStep {
-
     public MovedToContainerd() {
-        super("upgrade/runtime", "the node runs its pods with containerd", "runtime");
+        super(StepId.UPGRADE_RUNTIME, "the node runs its pods with containerd", "runtime");
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.host.NewHostUpdated;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.step.Reboot;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -17,9 +18,8 @@ import java.util.Optional;
 
 /** Updates the packages of drained hosts, and reboots those that need it. Kubernetes' own packages are held. */
 public final class RollingHostUpdate extends DrainingStep {
-
     public RollingHostUpdate() {
-        super("upgrade/host", "the host has had the definition's update", "update");
+        super(StepId.UPGRADE_HOST, "the host has had the definition's update", "update");
     }
 
     @Override

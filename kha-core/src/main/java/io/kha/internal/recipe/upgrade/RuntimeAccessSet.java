@@ -6,6 +6,7 @@ import io.kha.internal.recipe.runtime.RuntimeAccess;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -23,7 +24,7 @@ import java.util.List;
 public record RuntimeAccessSet(boolean inUse) implements MaintenanceStep {
     @Override
     public String id() {
-        return inUse ? "runtime/access-changed" : "runtime/access";
+        return inUse ? StepId.RUNTIME_ACCESS_CHANGED.id() : StepId.RUNTIME_ACCESS.id();
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Safeguard;
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -26,7 +27,7 @@ public final class DrainsEnded extends NamedStep implements Safeguard {
 
     /** @param due the nodes that are still to be drained and come back */
     public DrainsEnded(Function<Fleet, List<Host>> due) {
-        super("drains/ended", "all evicted workloads are as ready as before");
+        super(StepId.DRAINS_ENDED, "all evicted workloads are as ready as before");
         this.due = due;
     }
 

@@ -9,6 +9,7 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Safeguard;
+import io.kha.internal.step.StepId;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -41,20 +42,20 @@ public final class DrainsPaced extends NamedStep implements Safeguard {
     private final Function<Fleet, List<Host>> due;
     private final Function<Cluster, List<Host>> going;
 
-    private DrainsPaced(String id, Function<Fleet, List<Host>> due, Function<Cluster, List<Host>> going) {
+    private DrainsPaced(StepId id, Function<Fleet, List<Host>> due, Function<Cluster, List<Host>> going) {
         super(id, "after each drain, the evicted workloads are as ready as before");
         this.due = due;
         this.going = going;
     }
 
     /** For nodes that come back. {@link DrainsEnded} waits after the last one. */
-    public static DrainsPaced ofMaintenance(String id, Function<Fleet, List<Host>> due) {
+    public static DrainsPaced ofMaintenance(StepId id, Function<Fleet, List<Host>> due) {
         return new DrainsPaced(id, due, cluster -> List.of());
     }
 
     /** For nodes that go. Also waits after the last one, because the notes are deleted with the nodes. */
     public static DrainsPaced ofRemoval(
-            String id, Function<Cluster, List<Host>> going, BiPredicate<Host, Fleet> drained) {
+            StepId id, Function<Cluster, List<Host>> going, BiPredicate<Host, Fleet> drained) {
         return new DrainsPaced(
                 id,
                 fleet -> going.apply(fleet.cluster()).stream()

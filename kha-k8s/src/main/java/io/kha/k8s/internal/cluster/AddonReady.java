@@ -1,5 +1,6 @@
 package io.kha.k8s.internal.cluster;
 
+import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.Wait;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.json.Pods;
@@ -25,7 +26,7 @@ final class AddonReady extends ApiStep {
     private final String pods;
     private final boolean everywhere;
 
-    private AddonReady(String id, String name, Optional<String> workload, String pods, boolean everywhere) {
+    private AddonReady(StepId id, String name, Optional<String> workload, String pods, boolean everywhere) {
         super(id, name + " Ready");
         this.name = name;
         this.workload = workload;
@@ -36,7 +37,7 @@ final class AddonReady extends ApiStep {
     /** {@code kube-proxy/ready}: one pod on every node of the definition. */
     static AddonReady kubeProxy() {
         return new AddonReady(
-                "kube-proxy/ready",
+                StepId.KUBE_PROXY_READY,
                 "kube-proxy",
                 Optional.of(KubeProxyEndpoint.DAEMON_SET),
                 Pods.PATH + "?labelSelector=k8s-app%3Dkube-proxy",
@@ -49,7 +50,7 @@ final class AddonReady extends ApiStep {
      */
     static AddonReady flannel() {
         return new AddonReady(
-                "flannel/ready",
+                StepId.FLANNEL_READY,
                 "flannel",
                 Optional.empty(),
                 FlannelHealthy.PODS + "?labelSelector=app%3Dflannel",
@@ -59,7 +60,7 @@ final class AddonReady extends ApiStep {
     /** {@code dns/ready}: one pod or more. */
     static AddonReady dns() {
         return new AddonReady(
-                "dns/ready", "the cluster's DNS", Optional.of(DnsSpread.DEPLOYMENT), DnsSpread.PODS, false);
+                StepId.DNS_READY, "the cluster's DNS", Optional.of(DnsSpread.DEPLOYMENT), DnsSpread.PODS, false);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Host;
 import io.kha.Manifests;
+import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.client.OlderApi;
 import io.kha.step.Check;
@@ -28,34 +29,38 @@ public final class ApiRecipe {
         Function<Cluster, List<Host>> api = cluster -> List.of(Fleet.API);
         var today = List.of(
                 on(kubeadm(ClusterInfoEndpoint::where), new ClusterInfoEndpoint())
-                        .after("kubeadm/join-control-plane"),
+                        .after(StepId.KUBEADM_JOIN_CONTROL_PLANE.id()),
                 on(kubeadm(KubeProxySettings::where), new KubeProxySettings()),
                 on(kubeadm(ApiRecipe::withKubeProxy), new KubeProxyEndpoint()),
                 on(kubeadm(ApiRecipe::withoutKubeProxy), new KubeProxyAbsent()),
                 on(
                         ApiRecipe::withCloudController,
-                        new Manifest("cloud/controller", "the cloud's controller", ClusterApi::cloudManifest)),
-                on(ApiRecipe::withFlannel, new Manifest("network/flannel", "flannel", ClusterApi::networkManifest)),
+                        new Manifest(StepId.CLOUD_CONTROLLER, "the cloud's controller", ClusterApi::cloudManifest)),
+                on(
+                        ApiRecipe::withFlannel,
+                        new Manifest(StepId.NETWORK_FLANNEL, "flannel", ClusterApi::networkManifest)),
                 on(
                         ApiRecipe::withManifest,
-                        new Manifest("network/manifest", "the pods' network", ClusterApi::networkManifest)),
+                        new Manifest(StepId.NETWORK_MANIFEST, "the pods' network", ClusterApi::networkManifest)),
                 on(ApiRecipe::withAddonManifests, new ManifestsNoted(manifests)),
                 on(ApiRecipe::withServerSideApply, new ManifestsRemoved(manifests)),
-                on(ApiRecipe::withNetwork, new NodesReady()).after("kubeadm/join-control-plane", "kubeadm/join"),
+                on(ApiRecipe::withNetwork, new NodesReady())
+                        .after(StepId.KUBEADM_JOIN_CONTROL_PLANE.id(), StepId.KUBEADM_JOIN.id()),
                 on(ApiRecipe::fromBinaries, new MastersLabelled()),
                 on(ApiRecipe::withCloudAndNetwork, new CloudInitialized()),
                 on(
                         ApiRecipe::fromBinaries,
-                        new Manifest("binaries/addons", "rights on kubelets, and the cluster's DNS", Addons::manifest)),
+                        new Manifest(
+                                StepId.BINARIES_ADDONS, "rights on kubelets, and the cluster's DNS", Addons::manifest)),
                 on(kubeadm(ApiRecipe::withKubeProxy), AddonReady.kubeProxy())
-                        .after("kubeadm/join-control-plane", "kubeadm/join"),
+                        .after(StepId.KUBEADM_JOIN_CONTROL_PLANE.id(), StepId.KUBEADM_JOIN.id()),
                 on(ApiRecipe::withFlannel, AddonReady.flannel()),
                 on(ApiRecipe::withCoreDns, new DnsSet()),
                 on(ApiRecipe::withDns, AddonReady.dns()),
                 on(kubeadm(ApiRecipe::withOneDnsPod), new DnsReplicas()),
                 on(ApiRecipe::withSeveralNodes, new DnsSpread()),
                 // Last, because these pods work for up to ten seconds before a probe tells.
-                on(kubeadm(api), new ControlPlaneReady()).after("kubeadm/join-control-plane"));
+                on(kubeadm(api), new ControlPlaneReady()).after(StepId.KUBEADM_JOIN_CONTROL_PLANE.id()));
         return today.stream().map(OlderApi::of).toList();
     }
 

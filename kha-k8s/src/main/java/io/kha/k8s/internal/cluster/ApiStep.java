@@ -1,6 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.json.UnexpectedAnswer;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -11,8 +12,12 @@ abstract class ApiStep extends NamedStep {
     /** The reason of what a plan has as the most that may be done. */
     static final String OPEN = "decided during the apply";
 
-    ApiStep(String id, String title) {
+    ApiStep(StepId id, String title) {
         super(id, title);
+    }
+
+    ApiStep(StepId id, String addon, String title) {
+        super(id, addon, title);
     }
 
     /** The decision, called when every answer is an object or its absence. */

@@ -1,5 +1,6 @@
 package io.kha.k8s.internal.cluster;
 
+import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.Wait;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.step.Decision;
@@ -15,7 +16,7 @@ import java.util.List;
 abstract class AwaitReady extends ApiStep {
     private final String path;
 
-    AwaitReady(String id, String title, String path) {
+    AwaitReady(StepId id, String title, String path) {
         super(id, title);
         this.path = path;
     }

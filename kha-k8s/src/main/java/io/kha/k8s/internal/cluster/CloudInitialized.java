@@ -1,6 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.Host;
+import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.step.ClusterApi;
 import io.kha.step.Decision;
@@ -18,7 +19,7 @@ final class CloudInitialized extends ApiStep {
     static final String TAINT = "node.cloudprovider.kubernetes.io/uninitialized";
 
     CloudInitialized() {
-        super("cloud/initialized", "the cloud's controller has initialized the nodes");
+        super(StepId.CLOUD_INITIALIZED, "the cloud's controller has initialized the nodes");
     }
 
     static boolean isAwaitedBy(Doc node) {

@@ -3,6 +3,7 @@ package io.kha.k8s.internal.cluster;
 import com.google.gson.Gson;
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.ObjectOps;
@@ -32,7 +33,7 @@ final class ClusterInfoEndpoint extends ApiStep {
     }
 
     ClusterInfoEndpoint() {
-        super("cluster-info/endpoint", "joining hosts at the endpoint");
+        super(StepId.CLUSTER_INFO_ENDPOINT, "joining hosts at the endpoint");
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.internal.nodes.RunningPods;
+import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.Wait;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.json.Pods;
@@ -18,7 +19,7 @@ final class ControlPlaneReady extends AwaitReady {
     private static final List<String> PROGRAMS = List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler");
 
     ControlPlaneReady() {
-        super("control-plane/ready", "control planes Ready", Pods.PATH);
+        super(StepId.CONTROL_PLANE_READY, "control planes Ready", Pods.PATH);
     }
 
     @Override

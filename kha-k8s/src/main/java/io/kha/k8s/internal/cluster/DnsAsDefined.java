@@ -2,6 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.Dns;
+import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -11,7 +12,7 @@ import java.util.List;
 final class DnsAsDefined extends ApiCheck {
     @Override
     public String id() {
-        return DnsSet.ID;
+        return StepId.DNS_SETTINGS.id();
     }
 
     @Override

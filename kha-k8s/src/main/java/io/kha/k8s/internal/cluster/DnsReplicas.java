@@ -1,5 +1,6 @@
 package io.kha.k8s.internal.cluster;
 
+import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.Wait;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.ObjectOps;
@@ -21,7 +22,7 @@ final class DnsReplicas extends ApiStep {
     private static final int WANTED = 2;
 
     DnsReplicas() {
-        super("dns/replicas", "two DNS pods");
+        super(StepId.DNS_REPLICAS, "two DNS pods");
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Dns;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.Wait;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.ObjectOps;
@@ -28,12 +29,11 @@ import java.util.stream.Stream;
  * recorded before it is made, and forgotten after it is undone, so an apply may end at any point.
  */
 final class DnsSet extends ApiStep implements MaintenanceStep {
-    static final String ID = "dns/settings";
     private static final String RECORD = "dns";
     private static final String NOTE = "note which settings of the DNS the definition has";
 
     DnsSet() {
-        super(ID, "the DNS has its settings");
+        super(StepId.DNS_SETTINGS, "the DNS has its settings");
     }
 
     @Override

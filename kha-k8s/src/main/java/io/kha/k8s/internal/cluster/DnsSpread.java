@@ -1,6 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
 import com.google.gson.Gson;
+import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.Wait;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.json.Pods;
@@ -44,7 +45,7 @@ final class DnsSpread extends ApiStep {
     private static final Duration ROLLOUT = Duration.ofMinutes(1); // one makes its first two pods at the same moment
 
     DnsSpread() {
-        super("dns/spread", "DNS pods on more than one node");
+        super(StepId.DNS_SPREAD, "DNS pods on more than one node");
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.kha.k8s.internal.cluster;
 
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.ObjectOps;
@@ -21,7 +22,7 @@ final class KubeProxyAbsent extends ApiStep {
     private static final String DAEMON_SETS = "/apis/apps/v1/namespaces/kube-system/daemonsets";
 
     KubeProxyAbsent() {
-        super("kube-proxy/absent", "the cluster has no kube-proxy");
+        super(StepId.KUBE_PROXY_ABSENT, "the cluster has no kube-proxy");
     }
 
     @Override

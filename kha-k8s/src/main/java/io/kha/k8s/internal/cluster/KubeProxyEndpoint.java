@@ -2,6 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import com.google.gson.Gson;
 import io.kha.Cluster;
+import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
@@ -30,7 +31,7 @@ final class KubeProxyEndpoint extends ApiStep {
     }
 
     KubeProxyEndpoint() {
-        super("kube-proxy/endpoint", "kube-proxy at the endpoint");
+        super(StepId.KUBE_PROXY_ENDPOINT, "kube-proxy at the endpoint");
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.kha.k8s.internal.cluster;
 import com.google.gson.Gson;
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.ObjectOps;
@@ -25,7 +26,6 @@ import java.util.TreeMap;
  * flags. A configuration file would do, but there 0 means the default.
  */
 final class KubeProxySettings extends ApiStep {
-
     /** Where the step is needed. */
     static List<Host> where(Cluster cluster) {
         return ApiRelease.of(cluster).kubeadmConfiguresKubeProxy()
@@ -35,7 +35,7 @@ final class KubeProxySettings extends ApiStep {
     }
 
     KubeProxySettings() {
-        super("kube-proxy/settings", "kube-proxy has its settings");
+        super(StepId.KUBE_PROXY_SETTINGS, "kube-proxy has its settings");
     }
 
     @Override

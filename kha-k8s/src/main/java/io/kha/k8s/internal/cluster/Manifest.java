@@ -2,6 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.CloudProvider;
 import io.kha.Cluster;
+import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.Desired;
@@ -32,13 +33,15 @@ final class Manifest extends ApiStep {
     static final String OTHER = " was made from another manifest";
     private static final int MANY = 10;
 
+    private final StepId step;
     private final Function<Cluster, String> manifest;
     private volatile @Nullable ReadText read; // a manifest of several MB is asked for many times in a run
 
     private record ReadText(String text, List<Desired> objects) {}
 
-    Manifest(String id, String title, Function<Cluster, String> manifest) {
+    Manifest(StepId id, String title, Function<Cluster, String> manifest) {
         super(id, title);
+        this.step = id;
         this.manifest = manifest;
     }
 
@@ -70,7 +73,7 @@ final class Manifest extends ApiStep {
     /** Users tune kha's own CoreDNS by hand, having no manifest to do it in. So the plan names the fields that it overwrites. */
     private String overwritten(Seen seen, Cluster cluster) {
         var fields = desired(cluster).stream()
-                .filter(desired -> id().startsWith("binaries/"))
+                .filter(desired -> step == StepId.BINARIES_ADDONS)
                 .flatMap(desired -> Doc.object(seen, desired.path()).filter(there -> !desired.is(there)).stream()
                         .flatMap(desired::overwrites))
                 .distinct()
@@ -136,11 +139,13 @@ final class Manifest extends ApiStep {
 
     /** Where a given manifest came from, and its digest; empty for kha's own. */
     private String origin(Cluster cluster) {
-        var cloud = cluster.cloudProvider().filter(provider -> id().startsWith("cloud/"));
+        var cloud = cluster.cloudProvider().filter(provider -> step == StepId.CLOUD_CONTROLLER);
         var source = cloud.map(CloudProvider::controllerSource)
                 .orElse(cluster.network().manifestSource());
         return cloud.flatMap(CloudProvider::controller)
-                .or(() -> cluster.network().manifest().filter(given -> id().startsWith("network/")))
+                .or(() -> cluster.network()
+                        .manifest()
+                        .filter(given -> step == StepId.NETWORK_MANIFEST || step == StepId.NETWORK_FLANNEL))
                 .map(given -> (source.isEmpty() ? "the given manifest" : source) + " (sha256 "
                         + Digests.sha256(given.getBytes(StandardCharsets.UTF_8)) + "): ")
                 .orElse("");

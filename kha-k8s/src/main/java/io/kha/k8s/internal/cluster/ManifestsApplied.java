@@ -5,6 +5,7 @@ import io.kha.Cni;
 import io.kha.Manifests;
 import io.kha.Secret;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.cluster.AddonObjects.Item;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.ChangedFields;
@@ -31,7 +32,7 @@ final class ManifestsApplied extends ApiStep {
     private final AddonObjects.Cache cache;
 
     ManifestsApplied(Manifests addon, AddonObjects.Cache cache) {
-        super("manifests/" + addon.name(), "the objects of " + addon.name());
+        super(StepId.MANIFESTS, addon.name(), "the objects of " + addon.name());
         this.addon = addon;
         this.cache = cache;
     }

@@ -1,5 +1,6 @@
 package io.kha.k8s.internal.cluster;
 
+import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -16,7 +17,7 @@ final class ManifestsNoted extends ApiStep {
     private final AddonObjects.Cache cache;
 
     ManifestsNoted(AddonObjects.Cache cache) {
-        super("addons/noted", "the objects of manifests are noted");
+        super(StepId.ADDONS_NOTED, "the objects of manifests are noted");
         this.cache = cache;
     }
 

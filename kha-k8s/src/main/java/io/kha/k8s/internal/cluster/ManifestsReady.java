@@ -1,6 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.Manifests;
+import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.Wait;
 import io.kha.k8s.internal.cluster.AddonObjects.Item;
 import io.kha.k8s.internal.json.Doc;
@@ -26,7 +27,7 @@ final class ManifestsReady extends ApiStep {
     private final AddonObjects.Cache cache;
 
     ManifestsReady(Manifests addon, AddonObjects.Cache cache) {
-        super("manifests-ready/" + addon.name(), addon.name() + " serves");
+        super(StepId.MANIFESTS_READY, addon.name(), addon.name() + " serves");
         this.addon = addon;
         this.cache = cache;
     }

@@ -8,6 +8,7 @@ import io.kha.Loss;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.Wait;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.json.Pods;
@@ -54,7 +55,7 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
     private record Removal(Map<Installed, Doc> deleted, Optional<List<String>> left, List<String> staying) {}
 
     ManifestsRemoved(AddonObjects.Cache cache) {
-        super("addons/objects-removed", "the objects that manifests have dropped are deleted");
+        super(StepId.ADDONS_OBJECTS_REMOVED, "the objects that manifests have dropped are deleted");
         this.cache = cache;
     }
 

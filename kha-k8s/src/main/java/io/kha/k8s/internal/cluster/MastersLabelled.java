@@ -2,6 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Host;
 import io.kha.internal.nodes.NodeRoles;
+import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
@@ -19,7 +20,7 @@ import java.util.function.Predicate;
 /** {@code binaries/labels}: the nodes of masters have their role as a label, which a kubelet may not give itself. */
 final class MastersLabelled extends ApiStep {
     MastersLabelled() {
-        super("binaries/labels", "the masters' nodes have their role");
+        super(StepId.BINARIES_LABELS, "the masters' nodes have their role");
     }
 
     @Override

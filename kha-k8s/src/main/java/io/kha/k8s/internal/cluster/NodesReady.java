@@ -2,6 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.step.Decision;
@@ -43,7 +44,7 @@ public final class NodesReady extends AwaitReady {
     }
 
     NodesReady() {
-        super("nodes/ready", "nodes Ready", NODES);
+        super(StepId.NODES_READY, "nodes Ready", NODES);
     }
 
     /** The hosts that are nodes. */

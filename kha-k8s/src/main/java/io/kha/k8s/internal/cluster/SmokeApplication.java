@@ -2,6 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.client.Wait;
 import io.kha.k8s.internal.json.Doc;
@@ -59,7 +60,7 @@ public final class SmokeApplication extends ApiStep {
     private final int nodePort;
 
     public SmokeApplication(String image, int port, int nodePort) {
-        super("smoke/application", "a smoke application is reached from outside");
+        super(StepId.SMOKE_APPLICATION, "a smoke application is reached from outside");
         this.image = image;
         this.port = port;
         this.nodePort = nodePort;

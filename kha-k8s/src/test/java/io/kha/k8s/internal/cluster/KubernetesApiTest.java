@@ -15,6 +15,7 @@ import io.kha.KhaException;
 import io.kha.Manifests;
 import io.kha.Secret;
 import io.kha.internal.render.Flannel;
+import io.kha.internal.step.StepId;
 import io.kha.k8s.ApiServer;
 import io.kha.k8s.ApplicationTest;
 import io.kha.k8s.ClusterClient;
@@ -223,7 +224,8 @@ class KubernetesApiTest {
     @Test
     void beforeServerSideApplyItIsCreatedAndMerged() throws Exception {
         var old = Examples.ha("1.15.12");
-        var step = new Manifest("test/old", "test", c -> Flannel.manifest(c).replace("flannel", "old"));
+        var step = new Manifest(
+                StepId.NETWORK_FLANNEL, "test", c -> Flannel.manifest(c).replace("flannel", "old"));
         carryOut(new Given(old).read(api, step).decide(step));
         assertInstanceOf(
                 Decision.Satisfied.class, new Given(old).read(api, step).decide(step));

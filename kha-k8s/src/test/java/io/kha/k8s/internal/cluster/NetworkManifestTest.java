@@ -9,6 +9,7 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Kha;
 import io.kha.Programs;
+import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.objects.Desired;
 import io.kha.step.ClusterApi;
 import io.kha.step.Decision;
@@ -43,7 +44,7 @@ class NetworkManifestTest {
             metadata: {name: default}
             spec: {calicoNetwork: {ipPools: [{cidr: 192.168.0.0/16}]}}
             """;
-    private final Manifest step = new Manifest("network/manifest", "the network", ClusterApi::networkManifest);
+    private final Manifest step = new Manifest(StepId.NETWORK_MANIFEST, "the network", ClusterApi::networkManifest);
 
     private static Cluster cluster(String manifest) {
         return Cluster.of("prod", c -> c.kubernetes("1.36.2")

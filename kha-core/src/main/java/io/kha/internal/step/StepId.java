@@ -1,0 +1,191 @@
+package io.kha.internal.step;
+
+import static io.kha.internal.step.Trait.ADDS_MASTER;
+import static io.kha.internal.step.Trait.AWAITS_NODES;
+import static io.kha.internal.step.Trait.CHANGES_NODES;
+import static io.kha.internal.step.Trait.DELETES_NODES;
+import static io.kha.internal.step.Trait.DESTROYS_CLUSTER;
+import static io.kha.internal.step.Trait.DROPS_WAITS;
+import static io.kha.internal.step.Trait.ENDS_RESTORE;
+import static io.kha.internal.step.Trait.INSTALLS_PROGRAMS;
+import static io.kha.internal.step.Trait.JOINS;
+import static io.kha.internal.step.Trait.NEEDS_ONE_AUTHORITY;
+import static io.kha.internal.step.Trait.NEEDS_PRESENT_DATA;
+import static io.kha.internal.step.Trait.RESETS_HOST;
+import static io.kha.internal.step.Trait.RUNS_KUBEADM;
+import static io.kha.internal.step.Trait.SETS_KUBELET;
+
+import io.kha.PlannedStep;
+import io.kha.Rotation;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * kha's own steps, each with the {@link Trait}s that others ask for. A constant spells its id: {@code HOST_NETWORK_MANAGER} is {@code
+ * host/network-manager}. Saved plans and users' recipes have these ids, so none is ever renamed.
+ */
+public enum StepId {
+    // spotless:off
+    ADDONS_BEFORE_NODES, ADDONS_INSTALLED, ADDONS_NOTED, ADDONS_OBJECTS_REMOVED,
+    ADOPT_KUBE_PROXY, ADOPT_NODE,
+    BACKUP_SNAPSHOT,
+    BINARIES_ADDONS(DROPS_WAITS), BINARIES_CERTIFICATES(DROPS_WAITS), BINARIES_CONTROL_PLANE(DROPS_WAITS),
+    BINARIES_CONTROL_PLANE_SET(DROPS_WAITS), BINARIES_DOCKER_BRIDGE(DROPS_WAITS), BINARIES_EXPIRED(DROPS_WAITS),
+    BINARIES_FLAGS_APISERVER(DROPS_WAITS), BINARIES_FLAGS_CONTROLLER_MANAGER(DROPS_WAITS),
+    BINARIES_FLAGS_FLANNELD(DROPS_WAITS), BINARIES_FLAGS_KUBELET(DROPS_WAITS), BINARIES_FLAGS_PROXY(DROPS_WAITS),
+    BINARIES_FLAGS_SCHEDULER(DROPS_WAITS), BINARIES_FLANNEL_NETWORK(DROPS_WAITS), BINARIES_FLANNELD(DROPS_WAITS),
+    BINARIES_FLANNELD_SET(DROPS_WAITS), BINARIES_KUBECONFIGS(DROPS_WAITS), BINARIES_LABELS(DROPS_WAITS),
+    BINARIES_NODE(CHANGES_NODES, DROPS_WAITS), BINARIES_NODE_SET(DROPS_WAITS), BINARIES_PROGRAMS(DROPS_WAITS),
+    BINARIES_SETTINGS(NEEDS_ONE_AUTHORITY, DROPS_WAITS), BINARIES_SIGNED(DROPS_WAITS), BINARIES_TRUST(DROPS_WAITS),
+    BINARIES_REQUESTS,
+    CHARTS_HELM, CHARTS_HELM_REMOVED(NEEDS_PRESENT_DATA), CHARTS_REMOVED(NEEDS_PRESENT_DATA),
+    CHARTS_SPARED(NEEDS_PRESENT_DATA),
+    CLOUD_CONTROLLER, CLOUD_INITIALIZED,
+    CLUSTER_FOUNDING,
+    CLUSTER_INFO_ENDPOINT("cluster-info/endpoint"),
+    CONTROL_PLANE_READY("control-plane/ready"),
+    DESTROY_CLUSTER(RESETS_HOST, DESTROYS_CLUSTER),
+    DNS_READY, DNS_REPLICAS, DNS_SETTINGS, DNS_SPREAD,
+    DRAINS_ENDED, DRAINS_PACED,
+    ENCRYPTION_FIRST, ENCRYPTION_KEYS, ENCRYPTION_REWRITTEN,
+    ENDPOINT_ABSENT_PROXIES, ENDPOINT_APISERVERS, ENDPOINT_KEEPALIVED, ENDPOINT_NGINX, ENDPOINT_PROXY,
+    ENDPOINT_PROXY_APISERVERS,
+    ETCD_CONFIGURED, ETCD_DATA, ETCD_DEFRAGMENTED, ETCD_FLAGS, ETCD_FORMED, ETCD_GUARDED, ETCD_HEALTHY, ETCD_IDENTITY,
+    ETCD_JOINED, ETCD_NEXT_PROGRAM, ETCD_PROGRAM, ETCD_QUORUM, ETCD_RENEWED, ETCD_TELLS, ETCD_UNDIVIDED, ETCD_UNIT,
+    ETCD_WHOLE, ETCD_WRITABLE, ETCD_SHRUNK(NEEDS_PRESENT_DATA),
+    EXISTING_ETCD_DATA("existing-etcd/data"), EXISTING_ETCD_FILES("existing-etcd/files"),
+    FLANNEL_READY,
+    HARDENING_HOST, HARDENING_MODES_RELEASED, HARDENING_STACKED, HARDENING_UNDONE,
+    HOST_ADDRESS, HOST_CLAIM, HOST_FACTS, HOST_FILES, HOST_FIREWALL, HOST_HOSTS, HOST_IDENTITY, HOST_MODULES,
+    HOST_NETWORK_MANAGER, HOST_PACKAGES, HOST_PROXY, HOST_REPOSITORIES, HOST_SELINUX, HOST_SWAP, HOST_SYSCTL, HOST_TIME,
+    HOST_UPDATED,
+    IMAGES_LOADED, IMAGES_MIRRORS, IMAGES_MIRRORS_USED,
+    JOIN_TOKEN,
+    KUBE_PROXY_ABSENT("kube-proxy/absent"), KUBE_PROXY_ENDPOINT("kube-proxy/endpoint"),
+    KUBE_PROXY_READY("kube-proxy/ready"), KUBE_PROXY_SETTINGS("kube-proxy/settings"),
+    KUBEADM_ETCD_SERVERS, KUBEADM_ETCD_SERVERS_STORED, KUBEADM_EXPIRED, KUBEADM_KUBECTL_USERS,
+    KUBEADM_INIT(RUNS_KUBEADM, CHANGES_NODES, SETS_KUBELET, NEEDS_ONE_AUTHORITY),
+    KUBEADM_JOIN(RUNS_KUBEADM, JOINS, SETS_KUBELET, NEEDS_ONE_AUTHORITY),
+    KUBEADM_JOIN_CONTROL_PLANE(RUNS_KUBEADM, JOINS, ADDS_MASTER, CHANGES_NODES, SETS_KUBELET, NEEDS_ONE_AUTHORITY),
+    KUBEADM_JOIN_STACKED(RUNS_KUBEADM, JOINS, SETS_KUBELET, NEEDS_ONE_AUTHORITY), KUBEADM_RENEWED(NEEDS_ONE_AUTHORITY),
+    KUBELET_CERTIFICATE, KUBELET_CERTIFICATE_READ, KUBELET_DRIVER, KUBELET_EXPIRED, KUBELET_FLAGS, KUBELET_REGISTERED,
+    KUBELET_REPORTS, KUBELET_RUNS, KUBELET_POOL(SETS_KUBELET),
+    KUBERNETES_PRESENT, KUBERNETES_FILES(INSTALLS_PROGRAMS), KUBERNETES_PACKAGES(INSTALLS_PROGRAMS),
+    LEAVING_CHECKED, LEAVING_DRAINED, LEAVING_ETCD, LEAVING_FIREWALL, LEAVING_PACED, LEAVING_ROUTES, LEAVING_VIP,
+    LEAVING_NODES(CHANGES_NODES, DELETES_NODES), LEAVING_RESET(RESETS_HOST),
+    MAINTENANCE_ALLOWED,
+    NETWORK_BRIDGE, NETWORK_FLANNEL, NETWORK_MANIFEST,
+    NODES_LISTED, NODES_ROLES, NODES_MARKS(CHANGES_NODES), NODES_READY(AWAITS_NODES),
+    PKI_ETCD_CLIENT, PKI_ETCD_MEMBERS, PKI_LINKED, PKI_AUTHORITIES(NEEDS_ONE_AUTHORITY),
+    PKI_SERVICE_ACCOUNTS(NEEDS_ONE_AUTHORITY),
+    RESET_DRAINED, RESET_PACED, RESET_HOST(RESETS_HOST), RESET_NODES(DELETES_NODES),
+    RESTORE_ALLOWED(NEEDS_ONE_AUTHORITY), RESTORE_CHECKED(NEEDS_ONE_AUTHORITY), RESTORE_COMMITTED(NEEDS_ONE_AUTHORITY),
+    RESTORE_DONE(NEEDS_ONE_AUTHORITY, ENDS_RESTORE), RESTORE_GIVEN_UP(NEEDS_ONE_AUTHORITY),
+    RESTORE_KEYS(NEEDS_ONE_AUTHORITY), RESTORE_NODES(NEEDS_ONE_AUTHORITY), RESTORE_NOTED(NEEDS_ONE_AUTHORITY),
+    RESTORE_PREPARED(NEEDS_ONE_AUTHORITY), RESTORE_QUORUM(NEEDS_ONE_AUTHORITY), RESTORE_RESTARTED(NEEDS_ONE_AUTHORITY),
+    RESTORE_SERVING(NEEDS_ONE_AUTHORITY), RESTORE_STOPPED(NEEDS_ONE_AUTHORITY), RESTORE_SWAPPED(NEEDS_ONE_AUTHORITY),
+    RESTORE_UNDONE(NEEDS_ONE_AUTHORITY),
+    RUNTIME_ACCESS, RUNTIME_ACCESS_CHANGED, RUNTIME_DOCKER_PROXY, RUNTIME_IPC, RUNTIME_PROGRAMS, RUNTIME_READY,
+    SETTINGS_ADDONS, SETTINGS_DROPPED_FILES, SETTINGS_ENDPOINT, SETTINGS_FILES, SETTINGS_FORMER_VIP,
+    SETTINGS_KUBELET_CERTIFICATE, SETTINGS_KUBELETS_KNOWN, SETTINGS_NOTED, SETTINGS_RECOVERED,
+    SETTINGS_ADDRESS(SETS_KUBELET), SETTINGS_CONTROL_PLANE(NEEDS_ONE_AUTHORITY), SETTINGS_KUBELET(SETS_KUBELET),
+    SMOKE_APPLICATION,
+    SNAPSHOT_RESTORE, SNAPSHOT_RESTORE_AWAITED, SNAPSHOT_ROTATION, SNAPSHOT_ROTATION_AWAITED, SNAPSHOT_UPGRADE,
+    SNAPSHOT_UPGRADE_AWAITED,
+    STACKED_DEAD_MEMBERS, STACKED_FLAGS, STACKED_FLAGS_STORED, STACKED_HEALTHY, STACKED_IDENTITY, STACKED_KIND,
+    STACKED_NEXT_ETCD,
+    TIMER_SET, TIMER_TRIED,
+    UPGRADE_ADDONS, UPGRADE_ADDONS_SPARED, UPGRADE_CONTAINERD, UPGRADE_HOST, UPGRADE_KUBELET_FLAGS, UPGRADE_RUNTIME,
+    UPGRADE_CONTROL_PLANE(NEEDS_ONE_AUTHORITY), UPGRADE_DEAD_NODES(DELETES_NODES),
+    UPGRADE_KUBELET(CHANGES_NODES, INSTALLS_PROGRAMS, NEEDS_ONE_AUTHORITY),
+
+    // Each add-on has steps of its own: see ofAddon.
+    CHART("chart"), CHART_READY("chart-ready"), MANIFESTS("manifests"), MANIFESTS_READY("manifests-ready"),
+
+    // Each stage of a rotation has steps of its own: see in.
+    STAGE_ALLOWED, STAGE_BEGUN, STAGE_CLUSTER_CA, STAGE_FRONT_PROXY_CA, STAGE_ETCD_CA, STAGE_SERVICE_ACCOUNTS,
+    STAGE_SIGNING, STAGE_CERTIFICATES, STAGE_TOKENS, STAGE_ETCD, STAGE_CONTROL_PLANE, STAGE_NODES, STAGE_PROVEN,
+    STAGE_OBJECTS, STAGE_PODS_LISTED, STAGE_PODS, STAGE_TIMER, STAGE_DONE, STAGE_CLEARED, STAGE_OVER;
+    // spotless:on
+
+    private static final Map<String, StepId> BY_ID = Stream.of(values())
+            .takeWhile(step -> step != CHART)
+            .collect(Collectors.toUnmodifiableMap(StepId::id, step -> step));
+
+    private final String id;
+
+    @SuppressWarnings("ImmutableEnumChecker") // Set.of
+    private final Set<Trait> traits;
+
+    StepId(Trait... traits) {
+        this.id = word(name().replaceFirst("_", "/"));
+        this.traits = Set.of(traits);
+    }
+
+    /** For an id whose group has several words. */
+    StepId(String id, Trait... traits) {
+        this.id = id;
+        this.traits = Set.of(traits);
+    }
+
+    private static String word(String name) {
+        return name.toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Empty for the id of a user's step, of an add-on's, and of a stage's. */
+    public static Optional<StepId> of(String id) {
+        return Optional.ofNullable(BY_ID.get(id));
+    }
+
+    /** The ids as {@link io.kha.step.Placement#after} takes them. */
+    public static String[] ids(StepId... steps) {
+        return Stream.of(steps).map(StepId::id).toArray(String[]::new);
+    }
+
+    /** The id as users, recipes and plans have it. */
+    public String id() {
+        return id;
+    }
+
+    /** The id of this step for one add-on, such as {@code chart/NAME}. */
+    public String ofAddon(String name) {
+        return id + "/" + name;
+    }
+
+    /** The id of this step in one stage of a rotation, such as {@code trust-both/etcd}. */
+    public String in(Rotation stage) {
+        return word(stage.name()) + "/" + withoutGroup();
+    }
+
+    public String withoutGroup() {
+        return id.substring(id.indexOf('/') + 1);
+    }
+
+    /** The stage of a rotation that has made a plan. */
+    public static Optional<Rotation> stage(Collection<PlannedStep> planned) {
+        var ids = planned.stream().map(PlannedStep::id).collect(Collectors.toSet());
+        return Stream.of(Rotation.values())
+                .filter(stage -> EnumSet.range(STAGE_ALLOWED, STAGE_OVER).stream()
+                        .anyMatch(step -> ids.contains(step.in(stage))))
+                .findFirst();
+    }
+
+    public boolean is(PlannedStep planned) {
+        return planned.id().equals(id);
+    }
+
+    public boolean isAmong(List<PlannedStep> planned) {
+        return planned.stream().anyMatch(this::is);
+    }
+
+    boolean has(Trait trait) {
+        return traits.contains(trait);
+    }
+}

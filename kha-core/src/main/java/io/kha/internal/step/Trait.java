@@ -1,0 +1,39 @@
+package io.kha.internal.step;
+
+import io.kha.PlannedStep;
+import java.util.List;
+
+/** What a step is, for code that has only a plan's ids and must not know the steps of later chapters. {@link StepId} declares them. */
+public enum Trait {
+    /** Makes the host a node by kubeadm's init or join. */
+    RUNS_KUBEADM,
+    /** Needs the endpoint of a cluster that exists. */
+    JOINS,
+    ADDS_MASTER,
+    /** Can change which nodes take ordinary pods. */
+    CHANGES_NODES,
+    DELETES_NODES,
+    /** Its end tells that all nodes are Ready. */
+    AWAITS_NODES,
+    /** Puts Kubernetes' programs into /usr/bin. */
+    INSTALLS_PROGRAMS,
+    /** Gives the kubelet settings through kubeadm's files. */
+    SETS_KUBELET,
+    /** Would write files with one authority only, so it has to wait for the end of a rotation. */
+    NEEDS_ONE_AUTHORITY,
+    /** Plans by what etcd holds now, so a restore leaves it to the next plan. */
+    NEEDS_PRESENT_DATA,
+    /** Stops waiting for a step that a user leaves out, as a {@link MaintenanceStep} does. */
+    DROPS_WAITS,
+    RESETS_HOST,
+    DESTROYS_CLUSTER,
+    ENDS_RESTORE;
+
+    public boolean isOf(String id) {
+        return StepId.of(id).filter(step -> step.has(this)).isPresent();
+    }
+
+    public boolean isAmong(List<PlannedStep> planned) {
+        return planned.stream().anyMatch(step -> isOf(step.id()));
+    }
+}
