@@ -1,5 +1,7 @@
 package io.kha.internal.download;
 
+import java.net.ProtocolException;
+import io.kha.internal.util.HttpAnswer;
 import io.kha.HttpProxy;
 import io.kha.Secret;
 import io.kha.internal.model.Shown;
@@ -47,7 +49,7 @@ final class Get implements AutoCloseable {
     }
 
     /** Returns an answer with the status 200 or, if there are headers that ask for a range, 206 or 416. */
-    Answer send(List<String> range) throws Failed {
+    HttpAnswer send(List<String> range) throws Failed {
         for (int redirects = 0; redirects <= REDIRECTS; redirects++) {
             var answer = ask(range);
             var status = answer.status();
@@ -64,11 +66,11 @@ final class Get implements AutoCloseable {
     }
 
     /** Reads from the body. */
-    int read(Answer answer, byte[] into) throws Failed {
+    int read(HttpAnswer answer, byte[] into) throws Failed {
         try {
             return answer.read(into, 0, into.length);
-        } catch (Failed e) {
-            throw e;
+        } catch (ProtocolException e) {
+            throw notHttp(e);
         } catch (IOException e) {
             throw because(
                     Failed.passing("the download from " + server() + " broke off (" + reason(e)
@@ -98,7 +100,7 @@ final class Get implements AutoCloseable {
         return Failed.lasting(server() + " redirects, but not to a valid http or https address: check the server");
     }
 
-    private Answer ask(List<String> range) throws Failed {
+    private HttpAnswer ask(List<String> range) throws Failed {
         var proxy = network.proxyFor(address);
         var next = proxy.map(Network::address).orElse(address);
         var peer = proxy.isPresent() ? "the proxy " + Addresses.hostAndPort(next) : server();
@@ -116,9 +118,11 @@ final class Get implements AutoCloseable {
                 open = Sockets.secure(open, address, network.authorities());
             }
             write(open, request(proxy.filter(p -> !Addresses.isTls(address)), range));
-            return new Answer(new BufferedInputStream(open.getInputStream(), 64 << 10));
+            return new HttpAnswer(new BufferedInputStream(open.getInputStream(), 64 << 10));
         } catch (Failed e) {
             throw e;
+        } catch (ProtocolException e) {
+            throw notHttp(e);
         } catch (IOException e) {
             throw because(unreached(peer, e), e);
         }
@@ -149,7 +153,7 @@ final class Get implements AutoCloseable {
         var lines = new ArrayList<>(List.of("CONNECT " + to + " HTTP/1.1", "Host: " + to, "User-Agent: kha"));
         lines.addAll(login(proxy));
         write(open, lines);
-        var answer = new Answer(open.getInputStream());
+        var answer = new HttpAnswer(open.getInputStream());
         if (answer.status() == 407) {
             throw refusal(answer, name);
         }
@@ -188,7 +192,7 @@ final class Get implements AutoCloseable {
         return Addresses.hostAndPort(address) + (isElsewhere() ? ", to which it is redirected," : "");
     }
 
-    private Failed refusal(Answer answer, String who) {
+    private Failed refusal(HttpAnswer answer, String who) {
         var status = answer.status();
         var after = answer.header("retry-after");
         var wait = Duration.ofSeconds(after.matches("\\d{1,9}") ? Long.parseLong(after) : 0);
@@ -239,6 +243,10 @@ final class Get implements AutoCloseable {
                 + (network.proxy().isPresent()
                         ? " and the settings of the proxy"
                         : ", or set a proxy or a mirror in the definition's downloads; kha does not read HTTPS_PROXY"));
+    }
+
+    private static Failed notHttp(ProtocolException e) {
+        return Failed.lasting(reason(e) + ": check the address and its port");
     }
 
     private static String reason(Throwable e) {

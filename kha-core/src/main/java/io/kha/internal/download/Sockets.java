@@ -1,5 +1,6 @@
 package io.kha.internal.download;
 
+import io.kha.internal.util.BulkStream;
 import io.kha.KhaException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.kha.internal.download;
 
+import io.kha.internal.util.HttpAnswer;
 import io.kha.DownloadFailedException;
 import io.kha.KhaException;
 import java.io.ByteArrayOutputStream;
@@ -101,7 +102,7 @@ public final class Transfers {
     }
 
     /** Makes the file end where the answer begins, and returns the size of the whole; -1 if it is not known. */
-    private static long prepare(Answer answer, FileChannel file, Path validator) throws IOException {
+    private static long prepare(HttpAnswer answer, FileChannel file, Path validator) throws IOException {
         if (answer.status() == 200) {
             file.truncate(0);
             var tag = answer.header("etag"); // a weak one is not allowed in If-Range
@@ -120,7 +121,7 @@ public final class Transfers {
         return range.group(2).equals("*") ? -1 : Long.parseLong(range.group(2));
     }
 
-    private void copy(Get get, Answer answer, FileChannel file, String name, long total) throws IOException {
+    private void copy(Get get, HttpAnswer answer, FileChannel file, String name, long total) throws IOException {
         var done = file.size();
         file.position(done);
         watcher.progress(name, done, total);

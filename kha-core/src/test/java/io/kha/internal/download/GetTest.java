@@ -172,7 +172,7 @@ class GetTest {
             }
         })) {
             refused(() -> read(QUICK, site.at("/limit")), "limits the rate", "try again in 3600 s");
-            refused(() -> read(QUICK, site.at("/ssh")), "is not HTTP");
+            refused(() -> read(QUICK, site.at("/ssh")), "does not speak HTTP");
             refused(() -> read(QUICK, site.at("/a")), "whether it needs a login");
             refused(() -> read(QUICK.login(site.at(""), LOGIN), site.at("/a")), "check the user and the password");
             site.requests.removeIf(request -> request.number() < 4);

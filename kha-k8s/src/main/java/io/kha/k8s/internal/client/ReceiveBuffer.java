@@ -1,5 +1,6 @@
 package io.kha.k8s.internal.client;
 
+import io.kha.internal.util.BulkStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.SocketException;
@@ -12,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Received bytes between the thread that reads a tunnel and the threads that use them. Reads have a timeout, which a tunnel's own stream lacks. */
-final class ReceiveBuffer extends BulkInput {
+final class ReceiveBuffer extends BulkStream {
     private static final int ROOM = 1 << 18;
 
     private final Deque<ByteBuffer> parts = new ArrayDeque<>();

@@ -1,5 +1,6 @@
 package io.kha.k8s.internal.client;
 
+import io.kha.internal.util.BulkStream;
 import io.kha.transport.Tunnel;
 import java.io.IOException;
 import java.io.InputStream;
@@ -112,7 +113,7 @@ class TunnelSocket extends Socket {
         return -1;
     }
 
-    private final class In extends BulkInput {
+    private final class In extends BulkStream {
         @Override
         public int read(byte[] to, int offset, int length) throws IOException {
             int n = open().in().read(to, offset, length);

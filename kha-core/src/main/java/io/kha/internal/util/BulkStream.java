@@ -1,10 +1,10 @@
-package io.kha.internal.download;
+package io.kha.internal.util;
 
 import java.io.IOException;
 import java.io.InputStream;
 
 /** A stream that is defined by how it reads many bytes. */
-abstract class BulkStream extends InputStream {
+public abstract class BulkStream extends InputStream {
     @Override
     public abstract int read(byte[] into, int from, int most) throws IOException;
 

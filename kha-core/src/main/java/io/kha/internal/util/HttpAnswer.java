@@ -1,6 +1,7 @@
-package io.kha.internal.download;
+package io.kha.internal.util;
 
-import io.kha.internal.model.Shown;
+import java.util.regex.Matcher;
+import java.net.ProtocolException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,52 +10,49 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** The answer to a GET in HTTP/1.1 (RFC 9112). As a stream it is the body, and fails if that is cut off. */
-final class Answer extends BulkStream {
+/**
+ * An answer in HTTP/1.1 (RFC 9112) to any request but HEAD. As a stream it is the body. What is cut off fails with an {@link EOFException},
+ * and what is not HTTP with a {@link ProtocolException}.
+ */
+public final class HttpAnswer extends BulkStream {
     private static final int LONGEST_LINE = 64 << 10;
     private static final int MOST_LINES = 256;
-    private static final Pattern STATUS = Pattern.compile("HTTP/1\\.\\d ([1-9]\\d\\d)(?: .*)?", Pattern.DOTALL);
+    private static final int LONGEST_SHOWN = 80;
+    private static final Pattern STATUS = Pattern.compile("HTTP/1\\.(\\d) ([1-9]\\d\\d)(?: .*)?", Pattern.DOTALL);
     private static final Pattern CHUNK = Pattern.compile("(\\p{XDigit}{1,15})[ \t]*(?:;.*)?", Pattern.DOTALL);
 
     private final InputStream in;
     private final Map<String, String> headers = new HashMap<>();
     private final int status;
+    private final boolean oldVersion;
     private final boolean chunked;
     private final long length;
 
     /** Of the body or the chunk; -1 if the body ends with the connection. */
     private long left;
 
+    private int lines;
     private boolean afterChunk;
     private boolean ended;
 
     /** Reads the head, and no byte more. */
-    Answer(InputStream in) throws IOException {
+    public HttpAnswer(InputStream in) throws IOException {
         this.in = in;
-        var code = 0;
-        for (int lines = 0; code < 200; ) { // 1xx comes before the answer
+        Matcher match;
+        do {
             var first = line();
-            var match = STATUS.matcher(first);
+            match = STATUS.matcher(first);
             if (!match.matches()) {
                 throw notHttp(first);
             }
-            code = Integer.parseInt(match.group(1));
             headers.clear();
-            for (var line = line(); ++lines <= MOST_LINES && !line.isEmpty(); line = line()) {
-                var colon = line.indexOf(':');
-                if (colon > 0) {
-                    headers.put(
-                            line.substring(0, colon).toLowerCase(Locale.ROOT),
-                            line.substring(colon + 1).strip());
-                }
-            }
-            if (lines > MOST_LINES) {
-                throw notHttp("more than " + MOST_LINES + " headers");
-            }
-        }
-        status = code;
-        chunked = header("transfer-encoding").equalsIgnoreCase("chunked");
-        var size = chunked ? "" : header("content-length");
+            readFields(headers);
+        } while (match.group(2).startsWith("1")); // says only that more will follow
+        status = Integer.parseInt(match.group(2));
+        oldVersion = match.group(1).equals("0");
+        boolean empty = status == 204 || status == 304;
+        chunked = !empty && header("transfer-encoding").equalsIgnoreCase("chunked");
+        var size = empty ? "0" : chunked ? "" : header("content-length");
         if (!size.matches("\\d{0,18}")) {
             throw notHttp("Content-Length: " + size);
         }
@@ -62,18 +60,31 @@ final class Answer extends BulkStream {
         left = chunked ? 0 : length;
     }
 
-    int status() {
+    public int status() {
         return status;
     }
 
     /** By its name in lower case; empty if there is none. */
-    String header(String name) {
+    public String header(String name) {
         return headers.getOrDefault(name, "");
     }
 
     /** Of the body; -1 if the server does not say. */
-    long length() {
+    public long length() {
         return length;
+    }
+
+    /** Whether another request may follow on the connection, after {@link #skipRest}. */
+    public boolean keepsConnection() {
+        return !oldVersion && (chunked || length >= 0) && !header("connection").equalsIgnoreCase("close");
+    }
+
+    /** Reads up to where the next answer begins. */
+    public void skipRest() throws IOException {
+        skip(Long.MAX_VALUE);
+        if (chunked) {
+            readFields(new HashMap<>());
+        }
     }
 
     @Override
@@ -95,6 +106,22 @@ final class Answer extends BulkStream {
             left -= count;
         }
         return count;
+    }
+
+    private void readFields(Map<String, String> into) throws IOException {
+        while (++lines <= MOST_LINES) {
+            var line = line();
+            if (line.isEmpty()) {
+                return;
+            }
+            int colon = line.indexOf(':');
+            if (colon > 0) {
+                into.put(line.substring(0, colon).toLowerCase(Locale.ROOT), line.substring(colon + 1).strip());
+            } else if (!Character.isWhitespace(line.charAt(0))) { // old servers fold long fields
+                throw notHttp(line);
+            }
+        }
+        throw notHttp("more than " + MOST_LINES + " headers");
     }
 
     private void nextChunk() throws IOException {
@@ -125,11 +152,12 @@ final class Answer extends BulkStream {
         return line.toString().stripTrailing();
     }
 
-    private static EOFException cutOff() {
-        return new EOFException("the answer was cut off");
+    private EOFException cutOff() {
+        return new EOFException(lines == 0 ? "the server ended the connection without an answer" : "the answer was cut off");
     }
 
-    private static Failed notHttp(String what) {
-        return Failed.lasting("the answer is not HTTP (" + Shown.quoted(what) + "): check the address and its port");
+    private static ProtocolException notHttp(String what) {
+        var shown = what.substring(0, Math.min(what.length(), LONGEST_SHOWN)).replaceAll("[^ -~]", "?");
+        return new ProtocolException("the server does not speak HTTP (\"" + shown + "\")");
     }
 }
