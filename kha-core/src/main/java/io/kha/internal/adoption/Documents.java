@@ -1,8 +1,8 @@
 package io.kha.internal.adoption;
 
+import io.kha.internal.util.YamlTrees;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -19,18 +19,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the documents that kubeadm keeps in a cluster and on its hosts. */
 public final class Documents {
-    private static final YAMLMapper YAML = new YAMLMapper();
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private Documents() {}
 
     /** The documents of a text; none if the text is not YAML. */
     public static List<JsonNode> all(String text) {
-        try (var documents = YAML.readerFor(JsonNode.class).<JsonNode>readValues(text)) {
-            return documents.readAll();
-        } catch (IOException e) {
-            return List.of();
-        }
+        return YamlTrees.ifReadable(text);
     }
 
     /** The fields of a text's first document. */

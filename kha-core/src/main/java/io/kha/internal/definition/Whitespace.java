@@ -1,7 +1,7 @@
 package io.kha.internal.definition;
 
 import io.kha.internal.model.GivenText;
-import io.kha.internal.model.Tabs;
+import io.kha.internal.util.Tabs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;

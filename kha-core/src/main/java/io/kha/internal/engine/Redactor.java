@@ -3,11 +3,8 @@ package io.kha.internal.engine;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonProcessingException;
+import io.kha.internal.util.YamlTrees;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.kha.Cluster;
 import io.kha.Downloads;
 import io.kha.ExistingEtcd;
@@ -24,8 +21,6 @@ import io.kha.internal.model.Shown;
 import io.kha.internal.render.Templates;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
@@ -190,24 +185,13 @@ public final class Redactor {
     }
 
     private void object(String text) {
-        // JSON is YAML too. No buffer with a secret stays with the thread.
-        var yaml = new YAMLMapper(YAMLFactory.builder()
-                .disable(JsonFactory.Feature.USE_THREAD_LOCAL_FOR_BUFFER_RECYCLING)
-                .build());
-        try (var documents = yaml.readerFor(JsonNode.class).<JsonNode>readValues(text)) {
-            while (documents.hasNextValue()) {
-                var document = documents.nextValue();
-                document.properties().stream()
-                        .filter(field -> !PUBLIC.contains(field.getKey()))
-                        .forEach(field -> values(field.getValue()));
-                if (document.isArray()) { // a patch that is a list of changes
-                    document.forEach(change -> values(change.path("value")));
-                }
+        for (var document : YamlTrees.ifReadable(text)) {
+            document.properties().stream()
+                    .filter(field -> !PUBLIC.contains(field.getKey()))
+                    .forEach(field -> values(field.getValue()));
+            if (document.isArray()) { // a patch that is a list of changes
+                document.forEach(change -> values(change.path("value")));
             }
-        } catch (JsonProcessingException e) {
-            return; // not an object: its lines are known
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 

@@ -1,5 +1,10 @@
 package io.kha.internal.model;
 
+import io.kha.KhaException;
+import io.kha.internal.util.ManifestObjects;
+import io.kha.internal.util.Tabs;
+import io.kha.internal.util.UnreadableYaml;
+import io.kha.internal.util.YamlDocuments;
 import io.kha.Cluster;
 import io.kha.Manifests;
 import java.io.IOException;
@@ -20,7 +25,8 @@ import org.yaml.snakeyaml.error.YAMLException;
  * @param trouble why it could not be had or is no manifest; else empty
  */
 public record GivenManifest(String source, String text, String trouble) {
-    public static final int LIMIT = ManifestShape.LONGEST;
+    public static final int LIMIT = YamlDocuments.LONGEST;
+    private static final String EMPTY = "the manifest is empty";
     private static final int CONNECT = 10_000;
     private static final int READ = 30_000;
 
@@ -45,21 +51,23 @@ public record GivenManifest(String source, String text, String trouble) {
         var source = path.toAbsolutePath().toString();
         var text = new StringBuilder();
         try (var files = Files.list(path)) {
-            for (var file : files.sorted().toList()) {
-                if (file.getFileName().toString().matches("[^.].*\\.(ya?ml|json)") && !Files.isDirectory(file)) {
-                    if (file.getFileName().toString().startsWith("kustomization.")) {
-                        return new GivenManifest(
-                                source,
-                                "",
-                                "the folder has " + file.getFileName()
-                                        + ", but kha takes only the output of kustomize");
-                    }
-                    var one = read(file);
-                    if (!one.trouble().isEmpty()) {
-                        return new GivenManifest(source, "", file.getFileName() + ": " + one.trouble());
-                    }
-                    text.append("---\n").append(one.text()).append('\n');
+            var manifests = files.filter(
+                            file -> file.getFileName().toString().matches("[^.].*\\.(ya?ml|json)") && !Files.isDirectory(file))
+                    .sorted()
+                    .toList();
+            for (var file : manifests) { // first, because its patches are no whole objects
+                if (file.getFileName().toString().startsWith("kustomization.")) {
+                    var trouble = "the folder has " + file.getFileName() + ", but kha takes only the output of kustomize";
+                    return new GivenManifest(source, "", trouble);
                 }
+            }
+            for (var file : manifests) {
+                var one = read(file);
+                var trouble = one.troubleInFolder();
+                if (!trouble.isEmpty()) {
+                    return new GivenManifest(source, "", file.getFileName() + ": " + trouble);
+                }
+                text.append("---\n").append(one.text()).append(one.text().endsWith("\n") ? "" : "\n");
             }
         } catch (IOException e) {
             return new GivenManifest(source, "", "the folder cannot be read: " + path + " (" + e + ")");
@@ -67,6 +75,19 @@ public record GivenManifest(String source, String text, String trouble) {
         return text.isEmpty()
                 ? new GivenManifest(source, "", "the folder has no file that ends in .yaml, .yml or .json: " + path)
                 : checked(source, text.toString());
+    }
+
+    /** A file may be empty there. Its objects are checked now, because a plan no longer knows which file has them. */
+    private String troubleInFolder() {
+        if (!trouble.isEmpty()) {
+            return trouble.equals(EMPTY) ? "" : trouble;
+        }
+        try {
+            ManifestObjects.of(text);
+            return "";
+        } catch (KhaException e) {
+            return String.valueOf(e.getMessage());
+        }
     }
 
     /** The texts of all manifests that a definition gives: for its network, its cloud's controller and its add-ons. */
@@ -128,17 +149,17 @@ public record GivenManifest(String source, String text, String trouble) {
         return checked(source, GivenText.of(bytes));
     }
 
-    /** kubectl takes tabs between tokens. A text that can be read as it is keeps its digest. */
     private static GivenManifest checked(String source, String text) {
-        var given = new GivenManifest(source, text, ManifestShape.trouble(text));
-        if (given.trouble().isEmpty() || text.indexOf('\t') < 0) {
-            return given;
+        if (GivenText.isWebPage(text)) {
+            return new GivenManifest(source, text, "the manifest is a web page, not YAML");
         }
         try {
-            var blanked = Tabs.blanked(text, scalar -> true);
-            return new GivenManifest(source, blanked, ManifestShape.trouble(blanked));
+            var trouble = YamlDocuments.read(text).isEmpty() ? EMPTY : "";
+            return new GivenManifest(source, Tabs.readable(text), trouble);
+        } catch (UnreadableYaml e) {
+            return new GivenManifest(source, text, e.about("the manifest"));
         } catch (YAMLException e) {
-            return given; // it has its own trouble to tell
+            return new GivenManifest(source, text, ""); // its tabs are those of JSON
         }
     }
 }

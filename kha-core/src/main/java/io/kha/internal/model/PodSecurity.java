@@ -1,5 +1,6 @@
 package io.kha.internal.model;
 
+import io.kha.internal.util.YamlTrees;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -26,8 +27,7 @@ final class PodSecurity {
 
     /** The definition's AdmissionConfiguration, or an empty one. {@link ConfigurationCheck} tells of a text that is none. */
     static ObjectNode given(Draft draft) {
-        return GivenDocuments.all("", "", draft.kubeadm().admissionConfig(), new Findings(false)).stream()
-                .flatMap(List::stream)
+        return YamlTrees.ifReadable(draft.kubeadm().admissionConfig()).stream()
                 .filter(JsonNode::isObject)
                 .map(ObjectNode.class::cast)
                 .findFirst()

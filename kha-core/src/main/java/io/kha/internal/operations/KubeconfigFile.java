@@ -1,5 +1,7 @@
 package io.kha.internal.operations;
 
+import io.kha.internal.util.UnreadableYaml;
+import io.kha.internal.util.YamlDocuments;
 import io.kha.KhaException;
 import io.kha.Secret;
 import io.kha.internal.definition.Environment;
@@ -22,10 +24,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.yaml.snakeyaml.DumperOptions;
-import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
-import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.representer.Representer;
@@ -77,8 +76,6 @@ public final class KubeconfigFile {
         var options = new DumperOptions();
         options.setDefaultFlowStyle(DumperOptions.FlowStyle.BLOCK);
         options.setSplitLines(false);
-        var limits = new LoaderOptions();
-        limits.setCodePointLimit(LARGEST);
         var representer = new Representer(options) {
             @Override
             protected Node representScalar(Tag tag, String value, DumperOptions.ScalarStyle style) {
@@ -87,7 +84,7 @@ public final class KubeconfigFile {
                 return super.representScalar(tag, value, quoted ? DumperOptions.ScalarStyle.DOUBLE_QUOTED : style);
             }
         };
-        return new Yaml(new SafeConstructor(limits), representer, options);
+        return new Yaml(representer, options);
     }
 
     private static Map<Object, Object> read(Path file) {
@@ -101,13 +98,14 @@ public final class KubeconfigFile {
     private static Map<Object, Object> parse(String text, String name) {
         var refusal = new KhaException(
                 name + " is not a kubeconfig, and nothing was written: correct it, or name another file");
-        Object read;
+        List<Object> documents;
         try {
-            read = Objects.requireNonNullElse(yaml().load(text), Map.of());
-        } catch (YAMLException e) {
-            throw refusal; // without the cause, which repeats lines of the file
+            documents = YamlDocuments.read(text);
+        } catch (UnreadableYaml e) {
+            throw refusal;
         }
-        if (!(read instanceof Map<?, ?> fields)
+        var read = documents.isEmpty() ? Map.of() : documents.get(0);
+        if (documents.size() > 1 || !(read instanceof Map<?, ?> fields)
                 || !(fields.isEmpty()
                         || "Config".equals(fields.get("kind"))
                         || LISTS.stream().anyMatch(fields::containsKey))

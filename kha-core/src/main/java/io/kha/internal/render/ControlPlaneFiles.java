@@ -1,5 +1,6 @@
 package io.kha.internal.render;
 
+import io.kha.internal.util.YamlTrees;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Cluster;
@@ -7,7 +8,6 @@ import io.kha.ConfigFile;
 import io.kha.Kubeadm;
 import io.kha.Kubeadm.Component;
 import io.kha.Secret;
-import io.kha.internal.model.GivenDocuments;
 import io.kha.transport.Content;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -75,7 +75,7 @@ public final class ControlPlaneFiles {
     }
 
     private static ObjectNode document(String text) {
-        return (ObjectNode) GivenDocuments.read(text).stream()
+        return (ObjectNode) YamlTrees.read(text).stream()
                 .filter(JsonNode::isObject)
                 .findFirst()
                 .orElseThrow();

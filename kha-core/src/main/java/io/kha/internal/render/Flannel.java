@@ -1,5 +1,6 @@
 package io.kha.internal.render;
 
+import io.kha.internal.util.YamlTrees;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -36,7 +37,7 @@ public final class Flannel {
 
     /** The objects, in the order in which they are created. */
     static List<Map<String, Object>> objects(Cluster cluster) {
-        var objects = Yaml.nodes(Templates.text("flannel.yaml"));
+        var objects = YamlTrees.read(Templates.text("flannel.yaml"));
         var network = Yaml.json(network(cluster));
         var cni = Yaml.json(cni());
         objects.forEach(object -> {

@@ -1,5 +1,6 @@
 package io.kha.internal.render;
 
+import io.kha.internal.util.YamlTrees;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -87,14 +88,10 @@ public final class KubeadmSettings {
     /** The documents of a text; none if the text is not YAML. */
     static Map<String, JsonNode> byKind(String text) {
         var documents = new LinkedHashMap<String, JsonNode>();
-        try {
-            Yaml.nodes(text).stream()
-                    .filter(d -> d.has("kind"))
-                    .forEach(d -> documents.put(d.path("kind").asText(), d));
-            return documents;
-        } catch (IllegalArgumentException e) {
-            return Map.of();
-        }
+        YamlTrees.ifReadable(text).stream()
+                .filter(d -> d.has("kind"))
+                .forEach(d -> documents.put(d.path("kind").asText(), d));
+        return documents;
     }
 
     /** Old releases cannot change any group. A name that is no longer in the definition does no harm. */

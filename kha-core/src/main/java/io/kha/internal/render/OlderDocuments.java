@@ -1,5 +1,6 @@
 package io.kha.internal.render;
 
+import io.kha.internal.util.YamlTrees;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Cluster;
@@ -30,7 +31,7 @@ public final class OlderDocuments {
     }
 
     static String of(Release release, String newer) {
-        var documents = Yaml.nodes(newer).stream().map(ObjectNode.class::cast).toList();
+        var documents = YamlTrees.read(newer).stream().map(ObjectNode.class::cast).toList();
         documents.forEach(OlderDocuments::rename);
         if (!release.joins()) {
             return Yaml.write(Yaml.tree(master(release, documents)));

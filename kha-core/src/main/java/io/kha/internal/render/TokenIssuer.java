@@ -1,9 +1,9 @@
 package io.kha.internal.render;
 
+import io.kha.internal.util.YamlTrees;
 import io.kha.Cluster;
 import io.kha.Kubeadm;
 import io.kha.Oidc;
-import io.kha.internal.model.GivenDocuments;
 import io.kha.internal.util.Lists;
 import io.kha.transport.Content;
 import java.util.List;
@@ -28,7 +28,7 @@ public record TokenIssuer(String url, String discovery, String ca) {
             return cluster.kubeadm().oidc().map(oidc -> of(oidc.issuer(), "", oidc.ca())).stream()
                     .toList();
         }
-        return GivenDocuments.read(configuration).stream()
+        return YamlTrees.read(configuration).stream()
                 .flatMap(document -> Lists.stream(document.path("jwt")))
                 .map(jwt -> of(
                         jwt.at("/issuer/url").asText(""),

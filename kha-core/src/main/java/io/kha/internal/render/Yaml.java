@@ -11,13 +11,11 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import com.fasterxml.jackson.dataformat.yaml.util.StringQuotingChecker;
-import java.io.IOException;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 
 /**
- * Reads and writes YAML and JSON. String values are always quoted, so that no reader takes {@code yes} or {@code 012} for a boolean or
+ * Writes YAML and JSON. String values are always quoted, so that no reader takes {@code yes} or {@code 012} for a boolean or
  * a number. Buffers are not reused, because they would keep the keys of kubeconfigs in memory.
  */
 final class Yaml {
@@ -69,15 +67,6 @@ final class Yaml {
             return JSON.writer(printer).writeValueAsString(document.fields()) + "\n";
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("the document has values other than maps, lists and scalars", e);
-        }
-    }
-
-    /** Reads all documents of a text. */
-    static List<JsonNode> nodes(String text) {
-        try (var documents = YAML.readerFor(JsonNode.class).<JsonNode>readValues(text)) {
-            return documents.readAll();
-        } catch (IOException e) {
-            throw new IllegalArgumentException("the text is not YAML", e);
         }
     }
 

@@ -45,6 +45,14 @@ class DefinitionSecretsTest {
     }
 
     @Test
+    void aSecretBehindAMergeKey() {
+        var secret = "{kind: Secret, stringData: {<<: {password: swordfish-and-chips}}, net: '{podSubnet}'}";
+        var cluster = cluster("example-password").with(c -> c.network(Cni.manifest("10.244.0.0/16", secret)));
+
+        assertFalse(Redactor.of(cluster).clean("refused: swordfish-and-chips").contains("swordfish"));
+    }
+
+    @Test
     void everyKindOfSecret() {
         var redactor = Redactor.of(cluster("example-password"));
 

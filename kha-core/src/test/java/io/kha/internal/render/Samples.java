@@ -1,5 +1,6 @@
 package io.kha.internal.render;
 
+import io.kha.internal.util.YamlTrees;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
@@ -28,6 +29,6 @@ final class Samples {
 
     /** All documents of a text as maps, lists and scalars. */
     static List<Map<String, Object>> read(String yaml) {
-        return Yaml.nodes(yaml).stream().map(Yaml::tree).toList();
+        return YamlTrees.read(yaml).stream().map(Yaml::tree).toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.node;
 
+import io.kha.internal.model.ManifestImages;
 import io.kha.Cluster;
 import io.kha.Nginx;
 import io.kha.Problem;
@@ -13,7 +14,6 @@ import io.kha.step.UnknownRead;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,9 +23,6 @@ import java.util.stream.Stream;
  */
 public final class PulledImages {
     private static final Set<String> PUBLIC = Set.of("registry.k8s.io", "k8s.gcr.io");
-
-    /** An image in a manifest. */
-    private static final Pattern IMAGE = Pattern.compile("(?m)^[ \\t-]*image:[ \\t]*[\"']?([^\\s\"']+)");
 
     private PulledImages() {}
 
@@ -74,9 +71,8 @@ public final class PulledImages {
                 all.add("pause");
             });
         }
-        GivenManifest.textsOf(cluster).forEach(manifest -> IMAGE.matcher(manifest)
-                .results()
-                .map(found -> found.group(1).replaceFirst("^docker\\.io/", ""))
+        GivenManifest.textsOf(cluster).forEach(manifest -> ManifestImages.in(manifest).keySet().stream()
+                .map(image -> image.replaceFirst("^docker\\.io/", ""))
                 .distinct()
                 .forEach(all::add));
         if (Flannel.inPods(cluster)) {

@@ -75,7 +75,7 @@ public final class IssuersCheck extends NamedCheck {
                                             answer.err().lines().findFirst().orElse("")),
                             "check that the issuer runs, that masters reach it without a proxy, and that the definition has its authority"));
         }
-        var named = Documents.all(answer.out().replace('\t', ' ').replace("\\/", "/")).stream()
+        var named = Documents.all(answer.out()).stream()
                 .map(document -> document.path("issuer").asText())
                 .findFirst()
                 .orElse("");

@@ -1,14 +1,17 @@
 package io.kha.k8s.internal.json;
 
-import com.google.gson.Gson;
+import com.google.gson.JsonPrimitive;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonArray;
+import java.math.BigInteger;
+import java.math.BigDecimal;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import io.kha.internal.util.YamlDocuments;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.ToNumberPolicy;
-import com.google.gson.stream.JsonReader;
-import com.google.gson.stream.JsonToken;
-import java.io.IOException;
-import java.io.StringReader;
 import java.util.List;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.DumperOptions.FlowStyle;
@@ -39,27 +42,39 @@ public final class Yamls {
      * @throws YAMLException if the text cannot be read
      */
     public static List<Doc> readAll(String text) {
-        return YamlDocuments.of(asYaml(text)).stream().map(Doc::new).toList();
+        return YamlDocuments.ofManifest(text).stream().map(Yamls::doc).toList();
     }
 
-    /** JSON is YAML too, except for tabs, an escaped slash, and objects one after the other, as {@code jq} prints them. */
-    @SuppressWarnings("deprecation") // setStrictness is missing before Gson 2.11
-    private static String asYaml(String text) {
-        if (!text.stripLeading().startsWith("{")) {
-            return text;
+    /** A document of {@link YamlDocuments} as the JSON that kubectl sends. */
+    public static Doc doc(Object document) {
+        return new Doc(json(document));
+    }
+
+    private static JsonElement json(@Nullable Object value) {
+        if (value instanceof Map<?, ?> map) {
+            var object = new JsonObject();
+            map.forEach((key, each) -> object.add((String) key, json(each)));
+            return object;
         }
-        var yaml = new StringBuilder();
-        var elements = new Gson().getAdapter(JsonElement.class);
-        try (var json = new JsonReader(new StringReader(text))) {
-            while (json.peek() == JsonToken.BEGIN_OBJECT) {
-                json.setLenient(false);
-                yaml.append("--- ").append(elements.read(json)).append('\n');
-                json.setLenient(true); // for the next object to be allowed
-            }
-            return json.peek() == JsonToken.END_DOCUMENT ? yaml.toString() : text;
-        } catch (IOException e) {
-            return text; // YAML in braces
+        if (value instanceof List<?> list) {
+            var array = new JsonArray();
+            list.forEach(each -> array.add(json(each)));
+            return array;
         }
+        if (value instanceof Double || value instanceof BigInteger) {
+            double decimal = ((Number) value).doubleValue();
+            // kubectl sends 2.0 as 2, which the API takes for a field of whole numbers
+            return decimal == Math.rint(decimal) && Math.abs(decimal) < 1e21
+                    ? new JsonPrimitive(BigDecimal.valueOf(decimal).toBigInteger())
+                    : new JsonPrimitive(decimal);
+        }
+        if (value instanceof Number number) {
+            return new JsonPrimitive(number);
+        }
+        if (value instanceof Boolean truth) {
+            return new JsonPrimitive(truth);
+        }
+        return value == null ? JsonNull.INSTANCE : new JsonPrimitive((String) value);
     }
 
     /** A document in block style. */

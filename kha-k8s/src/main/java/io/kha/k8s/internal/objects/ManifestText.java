@@ -1,5 +1,6 @@
 package io.kha.k8s.internal.objects;
 
+import io.kha.internal.util.ManifestObjects;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -11,8 +12,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
-import org.yaml.snakeyaml.error.YAMLException;
 
 /** The objects of a manifest: one or more documents in YAML or JSON, and lists of objects. */
 public final class ManifestText {
@@ -31,26 +30,9 @@ public final class ManifestText {
      * @throws KhaException if the text is no manifest
      */
     public static List<Doc> objects(String text) {
-        List<Doc> documents;
-        try {
-            documents = Yamls.readAll(text);
-        } catch (YAMLException e) {
-            throw new KhaException("the manifest is not YAML: " + e.getMessage(), e);
-        }
-        if (!documents.stream().allMatch(document -> document.json().isJsonObject())) {
-            throw new KhaException(
-                    "the manifest has a text or a list in place of an object: check that it is the right file");
-        }
-        var objects = new ArrayList<Doc>();
-        documents.forEach(document -> flat(document).forEach(objects::add));
+        var objects = new ArrayList<>(ManifestObjects.of(text).stream().map(Yamls::doc).toList());
         if (objects.isEmpty()) {
             throw new KhaException("the manifest has no objects");
-        }
-        for (int i = 0; i < objects.size(); i++) {
-            for (var key : List.of("apiVersion", "kind")) {
-                require(objects.get(i).text(key), key, i);
-            }
-            require(objects.get(i).name(), "metadata.name", i);
         }
         for (var object : objects) {
             protocols(object.json());
@@ -60,19 +42,6 @@ public final class ManifestText {
         }
         objects.sort(Comparator.comparingInt(ManifestText::turn)); // stable: else the manifest's own order
         return List.copyOf(objects);
-    }
-
-    private static void require(String value, String key, int index) {
-        if (value.isEmpty()) {
-            throw new KhaException("object " + (index + 1) + " of the manifest has no " + key);
-        }
-    }
-
-    private static Stream<Doc> flat(Doc document) {
-        return document.text("kind").endsWith("List")
-                        && document.at("items").json().isJsonArray()
-                ? document.at("items").items().stream().flatMap(ManifestText::flat)
-                : Stream.of(document);
     }
 
     private static int turn(Doc object) {

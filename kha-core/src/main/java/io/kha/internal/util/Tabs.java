@@ -1,6 +1,6 @@
-package io.kha.internal.model;
+package io.kha.internal.util;
 
-import io.kha.internal.util.YamlText;
+import org.yaml.snakeyaml.error.YAMLException;
 import java.util.function.Predicate;
 import org.yaml.snakeyaml.scanner.ScannerImpl;
 import org.yaml.snakeyaml.tokens.ScalarToken;
@@ -11,10 +11,30 @@ public final class Tabs {
     private Tabs() {}
 
     /**
+     * The text itself if SnakeYAML takes its tabs; else with blanks for those that belong to no value.
+     *
+     * @throws YAMLException if the text is not YAML
+     */
+    public static String readable(String text) {
+        if (text.indexOf('\t') < 0) {
+            return text;
+        }
+        try {
+            var tokens = new ScannerImpl(new YamlText(text), YamlText.unlimited());
+            while (!tokens.checkToken(Token.ID.StreamEnd)) {
+                tokens.getToken();
+            }
+            return text;
+        } catch (YAMLException e) {
+            return blanked(text, scalar -> true);
+        }
+    }
+
+    /**
      * Replaces tabs by blanks, except where they indent a line.
      *
      * @param keeps chooses the values whose tabs stay
-     * @throws org.yaml.snakeyaml.error.YAMLException if the text is not YAML
+     * @throws YAMLException if the text is not YAML
      */
     public static String blanked(String text, Predicate<ScalarToken> keeps) {
         var result = new StringBuilder(text);
