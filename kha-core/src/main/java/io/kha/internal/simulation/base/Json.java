@@ -1,5 +1,8 @@
 package io.kha.internal.simulation.base;
 
+import java.util.stream.Collectors;
+import io.kha.internal.util.UnreadableYaml;
+import io.kha.internal.util.YamlTrees;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -52,17 +55,9 @@ public final class Json {
 
     /** The documents of a text that hold something. */
     public static List<ObjectNode> readAll(String text) {
-        try (var parser = YAML.createParser(text)) {
-            var all = new ArrayList<ObjectNode>();
-            YAML.readerFor(JsonNode.class)
-                    .readValues(parser)
-                    .forEachRemaining(d -> {
-                        if (d instanceof ObjectNode o) {
-                            all.add(o);
-                        }
-                    });
-            return all;
-        } catch (java.io.IOException e) {
+        try {
+            return YamlTrees.read(text).stream().filter(JsonNode::isObject).map(ObjectNode.class::cast).collect(Collectors.toCollection(ArrayList::new));
+        } catch (UnreadableYaml e) {
             throw new IllegalArgumentException("not YAML: " + e.getMessage(), e);
         }
     }

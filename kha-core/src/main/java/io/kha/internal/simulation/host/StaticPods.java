@@ -1,15 +1,12 @@
 package io.kha.internal.simulation.host;
 
+import io.kha.internal.util.YamlTrees;
 import io.kha.testing.Daemon;
 import io.kha.testing.Launch;
 import io.kha.testing.SimulatedHost;
 import io.kha.transport.Digests;
 import java.nio.charset.StandardCharsets;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.kha.internal.nodes.RunningPods;
 import io.kha.internal.render.EtcdUser;
 import java.util.ArrayList;
@@ -25,9 +22,6 @@ public final class StaticPods {
     /** The static pods that kubeadm makes on masters. */
     public static final List<String> CONTROL_PLANE = List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler");
 
-    private static final YAMLMapper YAML = new YAMLMapper(YAMLFactory.builder()
-            .disable(JsonFactory.Feature.USE_THREAD_LOCAL_FOR_BUFFER_RECYCLING)
-            .build());
     private final Map<String, List<Launch>> read = new HashMap<>();
 
     /** The containers of all manifests; none unless the kubelet runs. */
@@ -60,29 +54,29 @@ public final class StaticPods {
     }
 
     private static List<Launch> parse(String manifest) {
-        try {
-            var pod = YAML.readTree(manifest);
-            var folders = new HashMap<String, String>();
-            pod.at("/spec/volumes")
-                    .forEach(v -> folders.put(
-                            v.path("name").asText(), v.at("/hostPath/path").asText()));
-            var user = pod.at("/spec/securityContext").has("runAsUser")
-                    ? Map.of(Accounts.USER, EtcdUser.NAME)
-                    : Map.<String, String>of();
-            var launches = new ArrayList<Launch>();
-            for (var container : pod.at("/spec/containers")) {
-                var argv = new ArrayList<String>();
-                container.path("command").forEach(a -> argv.add(a.asText()));
-                container.path("args").forEach(a -> argv.add(a.asText()));
-                if (!argv.isEmpty()) {
-                    launches.add(new Launch(
-                            pod.at("/metadata/name").asText(), argv, user, mounts(container, folders), true));
-                }
-            }
-            return launches;
-        } catch (JsonProcessingException e) {
+        var documents = YamlTrees.ifReadable(manifest);
+        if (documents.isEmpty()) {
             return List.of(); // the kubelet leaves out what it cannot read
         }
+        var pod = documents.get(0);
+        var folders = new HashMap<String, String>();
+        pod.at("/spec/volumes")
+                .forEach(v -> folders.put(
+                        v.path("name").asText(), v.at("/hostPath/path").asText()));
+        var user = pod.at("/spec/securityContext").has("runAsUser")
+                ? Map.of(Accounts.USER, EtcdUser.NAME)
+                : Map.<String, String>of();
+        var launches = new ArrayList<Launch>();
+        for (var container : pod.at("/spec/containers")) {
+            var argv = new ArrayList<String>();
+            container.path("command").forEach(a -> argv.add(a.asText()));
+            container.path("args").forEach(a -> argv.add(a.asText()));
+            if (!argv.isEmpty()) {
+                launches.add(new Launch(
+                        pod.at("/metadata/name").asText(), argv, user, mounts(container, folders), true));
+            }
+        }
+        return launches;
     }
 
     private static Map<String, String> mounts(JsonNode container, Map<String, String> folders) {
