@@ -61,8 +61,6 @@ public record Deployed(List<Workload> workloads, List<String> notes, List<Doc> o
 
     /** The request that makes an object as it should be. */
     public static Op op(Api api, Version version, Desired desired) {
-        return new ApiRelease(version).hasServerSideApply()
-                ? desired.apply()
-                : desired.before116(api.object(desired.path()).isPresent());
+        return desired.op(new ApiRelease(version), () -> api.object(desired.path()).isPresent());
     }
 }

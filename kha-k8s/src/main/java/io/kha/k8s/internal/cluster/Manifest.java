@@ -152,7 +152,7 @@ final class Manifest extends ApiStep {
     }
 
     static Op op(Cluster cluster, Desired desired, boolean exists) {
-        return ApiRelease.of(cluster).hasServerSideApply() ? desired.apply() : desired.before116(exists);
+        return desired.op(ApiRelease.of(cluster), () -> exists);
     }
 
     private List<Desired> desired(Cluster cluster) {

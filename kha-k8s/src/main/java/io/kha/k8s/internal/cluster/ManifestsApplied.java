@@ -61,7 +61,7 @@ final class ManifestsApplied extends ApiStep {
             }
             var all = items.stream().map(item -> item.in(seen)).toList();
             Doc.ask(seen, all.stream().map(Desired::path).toList());
-            return Manifest.changes(all, seen, ManifestsApplied::difference, (desired, exists) -> apply(desired))
+            return Manifest.changes(all, seen, ManifestsApplied::difference, (desired, exists) -> apply(fleet.cluster(), desired))
                             instanceof Decision.Change change
                     ? after(unknown.stream(), change.reason(), change.ops())
                     : Decision.satisfied();
@@ -80,10 +80,10 @@ final class ManifestsApplied extends ApiStep {
         return fields.isEmpty() ? Manifest.OTHER : " changes " + fields;
     }
 
-    private static Op apply(Desired desired) {
+    private static Op apply(Cluster cluster, Desired desired) {
         return desired.name().startsWith("Secret ")
                 ? ObjectOps.apply("apply " + desired.name(), desired.path(), Content.of(Secret.of(desired.body())))
-                : desired.apply();
+                : Manifest.op(cluster, desired, false);
     }
 
     /** The change, after a wait for the kinds that are still to come. */
@@ -113,6 +113,6 @@ final class ManifestsApplied extends ApiStep {
                 ? "; so far, " + change.reason()
                 : "";
         return objects.refusal(addon.name())
-                .orElseGet(() -> Decision.change(OPEN + known, Kinds.inOrder(all, ManifestsApplied::apply)));
+                .orElseGet(() -> Decision.change(OPEN + known, Kinds.inOrder(all, desired -> apply(fleet.cluster(), desired))));
     }
 }

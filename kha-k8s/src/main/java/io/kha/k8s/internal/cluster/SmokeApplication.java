@@ -43,7 +43,7 @@ public final class SmokeApplication extends ApiStep {
                   containers:
                     - name: web
                       image: %s
-                      ports: [{containerPort: %d}]
+                      ports: [{containerPort: %d, protocol: TCP}]
                       readinessProbe: {tcpSocket: {port: %3$d}, periodSeconds: 2}
             ---
             apiVersion: v1
@@ -52,7 +52,7 @@ public final class SmokeApplication extends ApiStep {
             spec:
               type: NodePort
               selector: {app: kha-smoke}
-              ports: [{port: %3$d, nodePort: %d}]
+              ports: [{port: %3$d, nodePort: %d, protocol: TCP}]
             """;
 
     private final String image;

@@ -1,5 +1,7 @@
 package io.kha.k8s.internal.objects;
 
+import java.util.function.BooleanSupplier;
+import io.kha.k8s.internal.client.ApiRelease;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
@@ -49,11 +51,15 @@ public record Desired(String name, String list, String path, String digest, Stri
         return of(object, resource, digest, Doc.parse(body));
     }
 
-    /** An object without the nulls that mean nothing, such as {@code creationTimestamp: null}. They are no reason to apply it again. */
+    /**
+     * An object without the nulls that mean nothing, such as {@code creationTimestamp: null}, and with the protocols that go without saying.
+     * Neither is a reason to apply it again, and the digests in running clusters were made so.
+     */
     private static JsonObject compared(Doc object, Kinds kinds) {
         var custom =
                 kinds.defined(object.text("apiVersion"), object.text("kind")).isPresent();
         var copy = object.json().getAsJsonObject().deepCopy();
+        PortProtocols.name(copy);
         copy.asMap().values().removeIf(JsonElement::isJsonNull);
         copy.asMap().forEach((key, value) -> {
             if (custom ? key.equals("metadata") : !key.equals("data") && !key.equals("stringData")) {
@@ -133,15 +139,20 @@ public record Desired(String name, String list, String path, String digest, Stri
         return own.equals(there) || !own.has() ? Stream.empty() : Stream.of(name);
     }
 
-    /** Makes it so by server-side apply. */
-    public Op apply() {
-        return ObjectOps.apply("apply " + name, path, Content.of(body));
+    /** Makes it so: by server-side apply if the API has that, else by a merge or by creating it. */
+    public Op op(ApiRelease release, BooleanSupplier exists) {
+        var sent = Content.of(release.applyDefaultsProtocols() ? body : withProtocols());
+        if (release.hasServerSideApply()) {
+            return ObjectOps.apply("apply " + name, path, sent);
+        }
+        return exists.getAsBoolean()
+                ? ObjectOps.merge("apply " + name, path, sent)
+                : ObjectOps.create("apply " + name, list, path, sent);
     }
 
-    /** Makes it so where the API has no server-side apply. */
-    public Op before116(boolean exists) {
-        return exists
-                ? ObjectOps.merge("apply " + name, path, Content.of(body))
-                : ObjectOps.create("apply " + name, list, path, Content.of(body));
+    private String withProtocols() {
+        var object = Doc.parse(body).json().getAsJsonObject();
+        PortProtocols.name(object);
+        return object.toString();
     }
 }

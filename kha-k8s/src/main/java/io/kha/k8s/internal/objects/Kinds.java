@@ -173,6 +173,10 @@ public final class Kinds {
         return GROUPS.contains(Objects.requireNonNullElse(parts(path).group("group"), ""));
     }
 
+    static boolean isOwn(Doc object) {
+        return GROUPS.contains(group(object.text("apiVersion")));
+    }
+
     /** The name that a CustomResourceDefinition for the object of a path has. */
     public static String definition(String path) {
         return parts(path).group("plural") + "." + parts(path).group("group");

@@ -1,10 +1,6 @@
 package io.kha.k8s.internal.objects;
 
 import io.kha.internal.util.ManifestObjects;
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
 import io.kha.KhaException;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.json.Yamls;
@@ -34,12 +30,6 @@ public final class ManifestText {
         if (objects.isEmpty()) {
             throw new KhaException("the manifest has no objects");
         }
-        for (var object : objects) {
-            protocols(object.json());
-            if (object.text("kind").equals("Service")) {
-                object.at("spec", "ports").items().forEach(port -> protocol(port.json()));
-            }
-        }
         objects.sort(Comparator.comparingInt(ManifestText::turn)); // stable: else the manifest's own order
         return List.copyOf(objects);
     }
@@ -52,24 +42,5 @@ public final class ManifestText {
             case "Job" -> 3; // mostly makes something that the others need
             default -> ASK.contains(kind) ? 5 : RUN.contains(kind) ? 4 : 2;
         };
-    }
-
-    /** Names the protocol of containers' ports that have none: server-side apply needs it before Kubernetes 1.20. */
-    private static void protocols(JsonElement element) {
-        if (element instanceof JsonArray array) {
-            array.forEach(ManifestText::protocols);
-        } else if (element instanceof JsonObject object) {
-            if (object.get("containerPort") instanceof JsonPrimitive) {
-                protocol(object);
-            }
-            object.asMap().values().forEach(ManifestText::protocols);
-        }
-    }
-
-    private static void protocol(JsonElement port) {
-        if (port instanceof JsonObject object && !new Doc(object).has("protocol")) {
-            object.remove("protocol"); // a null, whose place would change the object's digest
-            object.addProperty("protocol", "TCP");
-        }
     }
 }

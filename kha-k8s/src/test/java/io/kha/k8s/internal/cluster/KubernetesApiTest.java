@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.Access;
 import io.kha.Cluster;
 import io.kha.Cni;
@@ -242,7 +243,7 @@ class KubernetesApiTest {
     void theDnsGetsItsSettingsAndItsDefaultsAgain() throws Exception {
         var plain = Examples.ha().with(c -> c.network(Cni.none("10.244.0.0/16"))); // no pod runs here
         var coredns = Desired.of(Addons.manifest(plain));
-        coredns.forEach(object -> assertTrue(done(object.apply()).ok(), object::name));
+        coredns.forEach(object -> assertTrue(done(object.op(ApiRelease.of(plain), () -> false)).ok(), object::name));
         var before = Doc.parse(read(DnsSpread.DEPLOYMENT).body()).at("spec");
         var corefile = Doc.parse(read(DnsChanges.CONFIG).body()).at("data");
         var set = plain.with(c -> c.dns(d -> d.replicas(3)

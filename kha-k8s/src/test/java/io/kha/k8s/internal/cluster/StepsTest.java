@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.k8s.internal.client.ApiRelease;
+import io.kha.Version;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.KhaException;
@@ -491,7 +493,7 @@ class StepsTest {
     void theBodyOfAnAppliedObjectCarriesItsDigest() {
         var desired = Desired.of("{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {a: '1'}}")
                 .get(0);
-        var op = assertInstanceOf(Op.Api.class, desired.apply());
+        var op = assertInstanceOf(Op.Api.class, desired.op(new ApiRelease(Version.parse("1.36.2")), () -> false));
         assertEquals("/api/v1/namespaces/default/configmaps/x?fieldManager=kha&force=true", op.path());
         assertEquals(
                 desired.digest(),

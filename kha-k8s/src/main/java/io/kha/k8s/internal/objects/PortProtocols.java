@@ -1,0 +1,38 @@
+package io.kha.k8s.internal.objects;
+
+import com.google.gson.JsonObject;
+import io.kha.k8s.internal.json.Doc;
+import java.util.stream.Stream;
+
+/** The protocol of a port that names none is TCP. Before Kubernetes 1.20, server-side apply refuses such a port. */
+final class PortProtocols {
+    private PortProtocols() {}
+
+    /** Writes the protocol into the ports of a Service or of containers, if the object is of one of Kubernetes' own kinds. */
+    static void name(JsonObject object) {
+        for (var port : ports(new Doc(object)).toList()) {
+            if (port.json() instanceof JsonObject fields && !port.has("protocol")) {
+                fields.remove("protocol"); // a null, whose place would change the object's digest
+                fields.addProperty("protocol", "TCP");
+            }
+        }
+    }
+
+    private static Stream<Doc> ports(Doc object) {
+        if (!Kinds.isOwn(object)) {
+            return Stream.empty();
+        }
+        if (object.text("kind").equals("Service")) {
+            return object.at("spec", "ports").items().stream();
+        }
+        var pod = switch (object.text("kind")) {
+            case "Pod" -> object;
+            case "PodTemplate" -> object.at("template");
+            case "CronJob" -> object.at("spec", "jobTemplate", "spec", "template");
+            default -> object.at("spec", "template");
+        };
+        return Stream.of("initContainers", "containers")
+                .flatMap(list -> pod.at("spec", list).items().stream())
+                .flatMap(container -> container.at("ports").items().stream());
+    }
+}
