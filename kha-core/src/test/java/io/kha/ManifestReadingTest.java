@@ -46,7 +46,8 @@ class ManifestReadingTest {
 
     @Test
     void valuesThatHelmRefusesOrLosesAreRefused() {
-        assertEquals("the values are not a mapping", CHART.values("a: 1\n---\n[]").trouble());
+        assertEquals(
+                "the values are not a mapping", CHART.values("a: 1\n---\n[]").trouble());
         assertTrue(CHART.values("a: 1\nb: !vault c").trouble().contains("line 2: the tag !vault is unknown"));
     }
 
@@ -65,7 +66,8 @@ class ManifestReadingTest {
                 .network(Cni.bridge("10.244.0.0/16"))
                 .addons(Addons.of(Manifests.of("db", secret))));
 
-        var message = assertThrows(KhaException.class, () -> Definition.toYaml(cluster)).getMessage();
+        var message = assertThrows(KhaException.class, () -> Definition.toYaml(cluster))
+                .getMessage();
         assertTrue(message.contains("the Secret \"db\"") && !message.contains("swordfish"), message);
     }
 

@@ -1,9 +1,9 @@
 package io.kha.internal.adoption;
 
-import io.kha.internal.util.YamlTrees;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.YamlTrees;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;

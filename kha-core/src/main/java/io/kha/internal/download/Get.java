@@ -1,12 +1,12 @@
 package io.kha.internal.download;
 
-import java.net.ProtocolException;
-import io.kha.internal.util.HttpAnswer;
 import io.kha.HttpProxy;
 import io.kha.Secret;
 import io.kha.internal.model.Shown;
+import io.kha.internal.util.HttpAnswer;
 import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.net.ProtocolException;
 import java.net.Socket;
 import java.net.URI;
 import java.net.URISyntaxException;

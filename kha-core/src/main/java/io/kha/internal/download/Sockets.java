@@ -1,7 +1,7 @@
 package io.kha.internal.download;
 
-import io.kha.internal.util.BulkStream;
 import io.kha.KhaException;
+import io.kha.internal.util.BulkStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

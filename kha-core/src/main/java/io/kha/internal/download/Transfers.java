@@ -1,8 +1,8 @@
 package io.kha.internal.download;
 
-import io.kha.internal.util.HttpAnswer;
 import io.kha.DownloadFailedException;
 import io.kha.KhaException;
+import io.kha.internal.util.HttpAnswer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;

@@ -3,7 +3,6 @@ package io.kha.internal.engine;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.kha.internal.util.YamlTrees;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
 import io.kha.Downloads;
@@ -19,6 +18,7 @@ import io.kha.internal.model.Logins;
 import io.kha.internal.model.ManifestSecrets;
 import io.kha.internal.model.Shown;
 import io.kha.internal.render.Templates;
+import io.kha.internal.util.YamlTrees;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import java.util.Arrays;

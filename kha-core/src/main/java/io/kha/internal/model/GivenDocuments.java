@@ -1,8 +1,8 @@
 package io.kha.internal.model;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.internal.util.UnreadableYaml;
 import io.kha.internal.util.YamlTrees;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
 

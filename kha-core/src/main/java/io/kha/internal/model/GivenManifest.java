@@ -1,12 +1,12 @@
 package io.kha.internal.model;
 
+import io.kha.Cluster;
 import io.kha.KhaException;
+import io.kha.Manifests;
 import io.kha.internal.util.ManifestObjects;
 import io.kha.internal.util.Tabs;
 import io.kha.internal.util.UnreadableYaml;
 import io.kha.internal.util.YamlDocuments;
-import io.kha.Cluster;
-import io.kha.Manifests;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -51,13 +51,14 @@ public record GivenManifest(String source, String text, String trouble) {
         var source = path.toAbsolutePath().toString();
         var text = new StringBuilder();
         try (var files = Files.list(path)) {
-            var manifests = files.filter(
-                            file -> file.getFileName().toString().matches("[^.].*\\.(ya?ml|json)") && !Files.isDirectory(file))
+            var manifests = files.filter(file ->
+                            file.getFileName().toString().matches("[^.].*\\.(ya?ml|json)") && !Files.isDirectory(file))
                     .sorted()
                     .toList();
             for (var file : manifests) { // first, because its patches are no whole objects
                 if (file.getFileName().toString().startsWith("kustomization.")) {
-                    var trouble = "the folder has " + file.getFileName() + ", but kha takes only the output of kustomize";
+                    var trouble =
+                            "the folder has " + file.getFileName() + ", but kha takes only the output of kustomize";
                     return new GivenManifest(source, "", trouble);
                 }
             }

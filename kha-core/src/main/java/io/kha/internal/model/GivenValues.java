@@ -1,12 +1,12 @@
 package io.kha.internal.model;
 
-import java.util.HashMap;
 import io.kha.internal.util.UnreadableYaml;
 import io.kha.internal.util.YamlDocuments;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;

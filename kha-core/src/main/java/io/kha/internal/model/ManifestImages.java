@@ -1,7 +1,7 @@
 package io.kha.internal.model;
 
-import io.kha.internal.util.YamlTrees;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.internal.util.YamlTrees;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -29,7 +29,10 @@ public final class ManifestImages {
         if (node.isArray()) {
             node.forEach(item -> visit(item, container));
         } else if (node.path("image").isTextual()) {
-            add(node.path("image").asText().strip(), container, node.path("imagePullPolicy").asText(""));
+            add(
+                    node.path("image").asText().strip(),
+                    container,
+                    node.path("imagePullPolicy").asText(""));
         }
         node.properties().forEach(field -> visit(field.getValue(), CONTAINERS.contains(field.getKey())));
     }

@@ -1,7 +1,7 @@
 package io.kha.internal.model;
 
-import io.kha.internal.util.YamlTrees;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.internal.util.YamlTrees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,6 +1,5 @@
 package io.kha.internal.model;
 
-import io.kha.internal.util.YamlTrees;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -9,6 +8,7 @@ import io.kha.Chart;
 import io.kha.CloudProvider;
 import io.kha.Cni;
 import io.kha.Hardening;
+import io.kha.internal.util.YamlTrees;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;

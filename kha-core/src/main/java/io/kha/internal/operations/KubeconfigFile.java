@@ -1,13 +1,13 @@
 package io.kha.internal.operations;
 
-import io.kha.internal.util.UnreadableYaml;
-import io.kha.internal.util.YamlDocuments;
 import io.kha.KhaException;
 import io.kha.Secret;
 import io.kha.internal.definition.Environment;
 import io.kha.internal.model.GivenFile;
 import io.kha.internal.model.GivenText;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.UnreadableYaml;
+import io.kha.internal.util.YamlDocuments;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -105,7 +105,8 @@ public final class KubeconfigFile {
             throw refusal;
         }
         var read = documents.isEmpty() ? Map.of() : documents.get(0);
-        if (documents.size() > 1 || !(read instanceof Map<?, ?> fields)
+        if (documents.size() > 1
+                || !(read instanceof Map<?, ?> fields)
                 || !(fields.isEmpty()
                         || "Config".equals(fields.get("kind"))
                         || LISTS.stream().anyMatch(fields::containsKey))

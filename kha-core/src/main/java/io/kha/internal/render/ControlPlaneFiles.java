@@ -1,6 +1,5 @@
 package io.kha.internal.render;
 
-import io.kha.internal.util.YamlTrees;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Cluster;
@@ -8,6 +7,7 @@ import io.kha.ConfigFile;
 import io.kha.Kubeadm;
 import io.kha.Kubeadm.Component;
 import io.kha.Secret;
+import io.kha.internal.util.YamlTrees;
 import io.kha.transport.Content;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.kha.internal.render;
 
-import io.kha.internal.util.YamlTrees;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.internal.model.IpFamily;
+import io.kha.internal.util.YamlTrees;
 import io.kha.transport.Digests;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.kha.internal.render;
 
-import io.kha.internal.util.YamlTrees;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -10,6 +9,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
 import io.kha.internal.model.Release;
+import io.kha.internal.util.YamlTrees;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

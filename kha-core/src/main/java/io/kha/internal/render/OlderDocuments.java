@@ -1,10 +1,10 @@
 package io.kha.internal.render;
 
-import io.kha.internal.util.YamlTrees;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Cluster;
 import io.kha.internal.model.Release;
+import io.kha.internal.util.YamlTrees;
 import io.kha.transport.Content;
 import java.util.List;
 
@@ -31,7 +31,8 @@ public final class OlderDocuments {
     }
 
     static String of(Release release, String newer) {
-        var documents = YamlTrees.read(newer).stream().map(ObjectNode.class::cast).toList();
+        var documents =
+                YamlTrees.read(newer).stream().map(ObjectNode.class::cast).toList();
         documents.forEach(OlderDocuments::rename);
         if (!release.joins()) {
             return Yaml.write(Yaml.tree(master(release, documents)));

@@ -1,10 +1,10 @@
 package io.kha.internal.render;
 
-import io.kha.internal.util.YamlTrees;
 import io.kha.Cluster;
 import io.kha.Kubeadm;
 import io.kha.Oidc;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.YamlTrees;
 import io.kha.transport.Content;
 import java.util.List;
 import java.util.Map;

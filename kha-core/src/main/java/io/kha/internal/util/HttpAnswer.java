@@ -1,13 +1,13 @@
 package io.kha.internal.util;
 
-import java.util.regex.Matcher;
-import java.net.ProtocolException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ProtocolException;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -116,7 +116,9 @@ public final class HttpAnswer extends BulkStream {
             }
             int colon = line.indexOf(':');
             if (colon > 0) {
-                into.put(line.substring(0, colon).toLowerCase(Locale.ROOT), line.substring(colon + 1).strip());
+                into.put(
+                        line.substring(0, colon).toLowerCase(Locale.ROOT),
+                        line.substring(colon + 1).strip());
             } else if (!Character.isWhitespace(line.charAt(0))) { // old servers fold long fields
                 throw notHttp(line);
             }
@@ -153,7 +155,8 @@ public final class HttpAnswer extends BulkStream {
     }
 
     private EOFException cutOff() {
-        return new EOFException(lines == 0 ? "the server ended the connection without an answer" : "the answer was cut off");
+        return new EOFException(
+                lines == 0 ? "the server ended the connection without an answer" : "the answer was cut off");
     }
 
     private static ProtocolException notHttp(String what) {

@@ -1,7 +1,7 @@
 package io.kha.internal.util;
 
-import org.yaml.snakeyaml.error.YAMLException;
 import java.util.function.Predicate;
+import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.scanner.ScannerImpl;
 import org.yaml.snakeyaml.tokens.ScalarToken;
 import org.yaml.snakeyaml.tokens.Token;

@@ -1,6 +1,5 @@
 package io.kha.internal.util;
 
-import org.yaml.snakeyaml.reader.ReaderException;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
@@ -25,6 +24,7 @@ import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.parser.Parser;
 import org.yaml.snakeyaml.parser.ParserImpl;
+import org.yaml.snakeyaml.reader.ReaderException;
 
 /**
  * Reads YAML and JSON as kubectl and Helm do. It gives the documents that are not empty, as maps in the order of the text, lists, and
@@ -217,7 +217,9 @@ public final class YamlDocuments {
         while (!parser.checkEvent(Event.ID.MappingEnd)) {
             boolean merges = parser.peekEvent() instanceof ScalarEvent scalar
                     && scalar.getValue().equals("<<")
-                    && (scalar.getTag() == null ? scalar.isPlain() : shortened(scalar.getTag()).matches("!|!!merge"));
+                    && (scalar.getTag() == null
+                            ? scalar.isPlain()
+                            : shortened(scalar.getTag()).matches("!|!!merge"));
             var key = YamlScalars.key(value(parser, depth + 1));
             if (merges) {
                 merge(value(parser, depth + 1), map);

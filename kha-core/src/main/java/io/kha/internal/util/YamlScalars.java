@@ -1,15 +1,15 @@
 package io.kha.internal.util;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Map;
-import java.util.List;
-import java.util.Base64;
-import org.jspecify.annotations.Nullable;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The values that kubectl and Helm give to YAML's scalars: YAML 1.1 with {@code y}, {@code n} and {@code 0o17}, but without dates and
@@ -81,13 +81,14 @@ final class YamlScalars {
             }
         }
         var value = tag.matches("!!(int|float|bool|null)") ? plain(text) : text;
-        boolean fits = switch (tag) {
-            case "!!int" -> value instanceof Number && !(value instanceof Double);
-            case "!!float" -> value instanceof Number;
-            case "!!bool" -> value instanceof Boolean;
-            case "!!null" -> value == null;
-            default -> true;
-        };
+        boolean fits =
+                switch (tag) {
+                    case "!!int" -> value instanceof Number && !(value instanceof Double);
+                    case "!!float" -> value instanceof Number;
+                    case "!!bool" -> value instanceof Boolean;
+                    case "!!null" -> value == null;
+                    default -> true;
+                };
         if (!fits) {
             throw new IllegalArgumentException("the value after " + tag + " is of another type");
         }

@@ -12,7 +12,9 @@ public final class YamlTrees {
 
     /** Throws {@link UnreadableYaml} if the text cannot be read. */
     public static List<JsonNode> read(String text) {
-        return YamlDocuments.read(text).stream().<JsonNode>map(JSON::valueToTree).toList();
+        return YamlDocuments.read(text).stream()
+                .<JsonNode>map(JSON::valueToTree)
+                .toList();
     }
 
     /** None if the text cannot be read. */

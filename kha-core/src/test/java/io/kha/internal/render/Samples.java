@@ -1,11 +1,11 @@
 package io.kha.internal.render;
 
-import io.kha.internal.util.YamlTrees;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
 import io.kha.Host;
 import io.kha.Programs;
+import io.kha.internal.util.YamlTrees;
 import java.util.List;
 import java.util.Map;
 

@@ -3,17 +3,18 @@ package io.kha.internal.util;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.*;
 
-import java.net.ProtocolException;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.ProtocolException;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** The framing of answers, as RFC 9112 has it in 6.3 and 7.1. */
 class AnswerTest {
     private static String body(String answer) throws IOException {
-        return new String(new HttpAnswer(new ByteArrayInputStream(answer.getBytes(ISO_8859_1))).readAllBytes(), ISO_8859_1);
+        return new String(
+                new HttpAnswer(new ByteArrayInputStream(answer.getBytes(ISO_8859_1))).readAllBytes(), ISO_8859_1);
     }
 
     private static String randomBody(Random random) {
@@ -79,7 +80,8 @@ class AnswerTest {
         assertEquals("a", body("HTTP/1.1 200 OK\r\nServer: a\r\n b\r\nContent-Length: 1\r\n\r\nab"));
         assertEquals(
                 "the server does not speak HTTP (\"?[2J\")",
-                assertThrows(ProtocolException.class, () -> body("HTTP/1.1 200 OK\r\n\u001b[2J\r\n\r\n")).getMessage());
+                assertThrows(ProtocolException.class, () -> body("HTTP/1.1 200 OK\r\n\u001b[2J\r\n\r\n"))
+                        .getMessage());
     }
 
     @Test

@@ -51,7 +51,8 @@ class YamlDocumentsTest {
             """)
     void documentsAreThoseOfKubectl_withAnyLineEnds(String row, String json) {
         for (var text : List.of(text(row), text(row) + "\n", text(row).replace("\n", "\r\n"))) {
-            assertEquals(json, YamlTrees.read(text).stream().map(Object::toString).collect(Collectors.joining(" ")));
+            assertEquals(
+                    json, YamlTrees.read(text).stream().map(Object::toString).collect(Collectors.joining(" ")));
         }
     }
 
@@ -123,7 +124,9 @@ class YamlDocumentsTest {
             for (var document : documents) {
                 text.append("---\n").append(written(document, random));
             }
-            var saved = random.nextBoolean() ? text.toString() : "\ufeff" + text.toString().replace("\n", "\r\n");
+            var saved = random.nextBoolean()
+                    ? text.toString()
+                    : "\ufeff" + text.toString().replace("\n", "\r\n");
 
             assertEquals(documents, YamlDocuments.read(saved), "seed " + seed);
 
@@ -141,7 +144,8 @@ class YamlDocumentsTest {
             return new ObjectMapper().writeValueAsString(document) + "\n";
         }
         var options = new DumperOptions();
-        options.setDefaultFlowStyle(random.nextBoolean() ? DumperOptions.FlowStyle.BLOCK : DumperOptions.FlowStyle.FLOW);
+        options.setDefaultFlowStyle(
+                random.nextBoolean() ? DumperOptions.FlowStyle.BLOCK : DumperOptions.FlowStyle.FLOW);
         options.setDefaultScalarStyle(DumperOptions.ScalarStyle.values()[random.nextInt(3)]); // in quotes, or a block
         return new Yaml(options).dump(document);
     }
@@ -157,6 +161,8 @@ class YamlDocumentsTest {
     }
 
     private static String word(Random random) {
-        return random.ints(random.nextInt(5), 0, PIECES.size()).mapToObj(PIECES::get).collect(Collectors.joining());
+        return random.ints(random.nextInt(5), 0, PIECES.size())
+                .mapToObj(PIECES::get)
+                .collect(Collectors.joining());
     }
 }

@@ -1,11 +1,11 @@
 package io.kha.internal.recipe.node;
 
-import io.kha.internal.model.ManifestImages;
 import io.kha.Cluster;
 import io.kha.Nginx;
 import io.kha.Problem;
 import io.kha.internal.model.Balancer;
 import io.kha.internal.model.GivenManifest;
+import io.kha.internal.model.ManifestImages;
 import io.kha.internal.recipe.host.ImageNames;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.render.Flannel;

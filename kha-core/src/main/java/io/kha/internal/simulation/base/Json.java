@@ -1,22 +1,22 @@
 package io.kha.internal.simulation.base;
 
-import java.util.stream.Collectors;
-import io.kha.internal.util.UnreadableYaml;
-import io.kha.internal.util.YamlTrees;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.kha.internal.util.UnreadableYaml;
+import io.kha.internal.util.YamlTrees;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Documents in JSON, or in YAML, which is more of it. */
 public final class Json {
@@ -56,7 +56,10 @@ public final class Json {
     /** The documents of a text that hold something. */
     public static List<ObjectNode> readAll(String text) {
         try {
-            return YamlTrees.read(text).stream().filter(JsonNode::isObject).map(ObjectNode.class::cast).collect(Collectors.toCollection(ArrayList::new));
+            return YamlTrees.read(text).stream()
+                    .filter(JsonNode::isObject)
+                    .map(ObjectNode.class::cast)
+                    .collect(Collectors.toCollection(ArrayList::new));
         } catch (UnreadableYaml e) {
             throw new IllegalArgumentException("not YAML: " + e.getMessage(), e);
         }

@@ -1,14 +1,14 @@
 package io.kha.internal.simulation.host;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.internal.nodes.RunningPods;
+import io.kha.internal.render.EtcdUser;
 import io.kha.internal.util.YamlTrees;
 import io.kha.testing.Daemon;
 import io.kha.testing.Launch;
 import io.kha.testing.SimulatedHost;
 import io.kha.transport.Digests;
 import java.nio.charset.StandardCharsets;
-import com.fasterxml.jackson.databind.JsonNode;
-import io.kha.internal.nodes.RunningPods;
-import io.kha.internal.render.EtcdUser;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -20,14 +20,17 @@ import java.util.stream.Collectors;
 public final class StaticPods {
     public static final String FOLDER = "/etc/kubernetes/manifests";
     /** The static pods that kubeadm makes on masters. */
-    public static final List<String> CONTROL_PLANE = List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler");
+    public static final List<String> CONTROL_PLANE =
+            List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler");
 
     private final Map<String, List<Launch>> read = new HashMap<>();
 
     /** The containers of all manifests; none unless the kubelet runs. */
     public List<Launch> launches(SimulatedHost host) {
         var all = defined(host);
-        return all.isEmpty() || HostParts.of(host).units.active("kubelet.service", Daemon.State.ACTIVE) ? all : List.of();
+        return all.isEmpty() || HostParts.of(host).units.active("kubelet.service", Daemon.State.ACTIVE)
+                ? all
+                : List.of();
     }
 
     /** The hash that names a pod. It stays when the manifest changes, because the API here never lags behind a kubelet. */
@@ -72,8 +75,8 @@ public final class StaticPods {
             container.path("command").forEach(a -> argv.add(a.asText()));
             container.path("args").forEach(a -> argv.add(a.asText()));
             if (!argv.isEmpty()) {
-                launches.add(new Launch(
-                        pod.at("/metadata/name").asText(), argv, user, mounts(container, folders), true));
+                launches.add(
+                        new Launch(pod.at("/metadata/name").asText(), argv, user, mounts(container, folders), true));
             }
         }
         return launches;

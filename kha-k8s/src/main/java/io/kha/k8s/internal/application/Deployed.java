@@ -61,6 +61,7 @@ public record Deployed(List<Workload> workloads, List<String> notes, List<Doc> o
 
     /** The request that makes an object as it should be. */
     public static Op op(Api api, Version version, Desired desired) {
-        return desired.op(new ApiRelease(version), () -> api.object(desired.path()).isPresent());
+        return desired.op(
+                new ApiRelease(version), () -> api.object(desired.path()).isPresent());
     }
 }

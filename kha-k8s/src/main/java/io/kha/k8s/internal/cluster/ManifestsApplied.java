@@ -61,7 +61,11 @@ final class ManifestsApplied extends ApiStep {
             }
             var all = items.stream().map(item -> item.in(seen)).toList();
             Doc.ask(seen, all.stream().map(Desired::path).toList());
-            return Manifest.changes(all, seen, ManifestsApplied::difference, (desired, exists) -> apply(fleet.cluster(), desired))
+            return Manifest.changes(
+                                    all,
+                                    seen,
+                                    ManifestsApplied::difference,
+                                    (desired, exists) -> apply(fleet.cluster(), desired))
                             instanceof Decision.Change change
                     ? after(unknown.stream(), change.reason(), change.ops())
                     : Decision.satisfied();
@@ -113,6 +117,7 @@ final class ManifestsApplied extends ApiStep {
                 ? "; so far, " + change.reason()
                 : "";
         return objects.refusal(addon.name())
-                .orElseGet(() -> Decision.change(OPEN + known, Kinds.inOrder(all, desired -> apply(fleet.cluster(), desired))));
+                .orElseGet(() ->
+                        Decision.change(OPEN + known, Kinds.inOrder(all, desired -> apply(fleet.cluster(), desired))));
     }
 }

@@ -1,17 +1,17 @@
 package io.kha.k8s.internal.objects;
 
-import java.util.function.BooleanSupplier;
-import io.kha.k8s.internal.client.ApiRelease;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.kha.KhaException;
+import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.transport.Content;
 import io.kha.transport.Digests;
 import io.kha.transport.Op;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 

@@ -1,7 +1,7 @@
 package io.kha.k8s.internal.objects;
 
-import io.kha.internal.util.ManifestObjects;
 import io.kha.KhaException;
+import io.kha.internal.util.ManifestObjects;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.json.Yamls;
 import java.util.ArrayList;
@@ -26,7 +26,8 @@ public final class ManifestText {
      * @throws KhaException if the text is no manifest
      */
     public static List<Doc> objects(String text) {
-        var objects = new ArrayList<>(ManifestObjects.of(text).stream().map(Yamls::doc).toList());
+        var objects = new ArrayList<>(
+                ManifestObjects.of(text).stream().map(Yamls::doc).toList());
         if (objects.isEmpty()) {
             throw new KhaException("the manifest has no objects");
         }

@@ -25,12 +25,13 @@ final class PortProtocols {
         if (object.text("kind").equals("Service")) {
             return object.at("spec", "ports").items().stream();
         }
-        var pod = switch (object.text("kind")) {
-            case "Pod" -> object;
-            case "PodTemplate" -> object.at("template");
-            case "CronJob" -> object.at("spec", "jobTemplate", "spec", "template");
-            default -> object.at("spec", "template");
-        };
+        var pod =
+                switch (object.text("kind")) {
+                    case "Pod" -> object;
+                    case "PodTemplate" -> object.at("template");
+                    case "CronJob" -> object.at("spec", "jobTemplate", "spec", "template");
+                    default -> object.at("spec", "template");
+                };
         return Stream.of("initContainers", "containers")
                 .flatMap(list -> pod.at("spec", list).items().stream())
                 .flatMap(container -> container.at("ports").items().stream());

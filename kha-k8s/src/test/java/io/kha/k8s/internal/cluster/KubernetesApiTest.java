@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.Access;
 import io.kha.Cluster;
 import io.kha.Cni;
@@ -31,6 +30,7 @@ import io.kha.k8s.Nodes;
 import io.kha.k8s.OpensTunnels;
 import io.kha.k8s.internal.application.Api;
 import io.kha.k8s.internal.application.Deployed;
+import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.json.Yamls;
 import io.kha.k8s.internal.objects.Desired;
@@ -243,7 +243,8 @@ class KubernetesApiTest {
     void theDnsGetsItsSettingsAndItsDefaultsAgain() throws Exception {
         var plain = Examples.ha().with(c -> c.network(Cni.none("10.244.0.0/16"))); // no pod runs here
         var coredns = Desired.of(Addons.manifest(plain));
-        coredns.forEach(object -> assertTrue(done(object.op(ApiRelease.of(plain), () -> false)).ok(), object::name));
+        coredns.forEach(object ->
+                assertTrue(done(object.op(ApiRelease.of(plain), () -> false)).ok(), object::name));
         var before = Doc.parse(read(DnsSpread.DEPLOYMENT).body()).at("spec");
         var corefile = Doc.parse(read(DnsChanges.CONFIG).body()).at("data");
         var set = plain.with(c -> c.dns(d -> d.replicas(3)

@@ -6,15 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.k8s.internal.client.ApiRelease;
-import io.kha.Version;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.KhaException;
+import io.kha.Version;
 import io.kha.internal.nodes.RunningPods;
 import io.kha.k8s.ApiDocs;
 import io.kha.k8s.Examples;
 import io.kha.k8s.KubernetesApi;
+import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.k8s.internal.json.Yamls;

@@ -25,7 +25,8 @@ class PortProtocolsTest {
             batch/v1                | CronJob     | spec: {jobTemplate: {spec: {template: {spec: {containers: [{ports: [{containerPort: 1@}]}]}}}}}
             serving.knative.dev/v1  | Service     | spec: {ports: [{port: 80}], template: {spec: {containers: [{ports: [{containerPort: 1}]}]}}}
             """)
-    void onlyPortsOfKubernetesOwnKindsGetOne_andTheDigestIsTheSameForAllReleases(String version, String kind, String rest) {
+    void onlyPortsOfKubernetesOwnKindsGetOne_andTheDigestIsTheSameForAllReleases(
+            String version, String kind, String rest) {
         var text = "{apiVersion: %s, kind: %s, metadata: {name: a}, %s}".formatted(version, kind, rest);
         var written = Yamls.read(text.replace("@", ""));
         var named = Yamls.read(text.replace("@", ", protocol: TCP"));
