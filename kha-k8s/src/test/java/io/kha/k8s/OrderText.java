@@ -12,7 +12,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -106,7 +105,9 @@ final class OrderText {
     private String hosts(Placement placement) {
         var byHosts = new LinkedHashMap<String, List<String>>();
         layouts.forEach((name, cluster) -> byHosts.computeIfAbsent(
-                        placement.where().apply(cluster).stream().map(Host::name).collect(Collectors.joining(" ")),
+                        placement.where().apply(cluster).stream()
+                                .map(Host::name)
+                                .collect(Collectors.joining(" ")),
                         hosts -> new ArrayList<>())
                 .add(name));
         if (byHosts.size() == 1) {

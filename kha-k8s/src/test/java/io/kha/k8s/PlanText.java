@@ -9,7 +9,10 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -26,10 +29,7 @@ final class PlanText {
     private PlanText() {}
 
     static List<String> of(Plan plan) {
-        var lines = new ArrayList<String>();
-        plan.problems()
-                .forEach(problem -> lines.add(
-                        problem.severity() + " " + problem.where() + ": " + problem.what() + " | " + problem.remedy()));
+        var lines = new ArrayList<>(problems(plan));
         plan.destroys()
                 .forEach(loss ->
                         lines.add(String.join(" ", "LOSS", loss.step(), loss.host(), loss.kind(), loss.name())));
@@ -50,16 +50,37 @@ final class PlanText {
         return lines;
     }
 
+    static List<String> problems(Plan plan) {
+        return plan.problems().stream()
+                .map(problem ->
+                        problem.severity() + " " + problem.where() + ": " + problem.what() + " | " + problem.remedy())
+                .toList();
+    }
+
+    /** Hosts with the same wait share a line. */
+    static List<String> waits(Plan plan, List<Internals.Wait> waits) {
+        var hosts = new LinkedHashMap<String, Set<String>>();
+        for (var wait : waits) {
+            var line = wait.step().id() + ": " + shortened(general(wait.operation(), plan, wait.step())) + " -> "
+                    + String.join(" ", wait.programs()) + (wait.stoppable() ? " | stoppable" : "");
+            hosts.computeIfAbsent(line, same -> new LinkedHashSet<>())
+                    .add(wait.step().host());
+        }
+        return hosts.entrySet().stream()
+                .map(same -> same.getKey() + " | on " + String.join(" ", same.getValue()))
+                .toList();
+    }
+
     private static List<String> operations(Plan plan, PlannedStep step) {
-        var address = Stream.concat(plan.cluster().hosts().stream(), plan.cluster().leaving().stream())
+        return step.ops().stream().map(op -> general(line(op), plan, step)).toList();
+    }
+
+    private static String general(String line, Plan plan, PlannedStep step) {
+        return Stream.concat(plan.cluster().hosts().stream(), plan.cluster().leaving().stream())
                 .filter(host -> host.name().equals(step.host()))
                 .findFirst()
-                .map(host -> host.address());
-        return step.ops().stream()
-                .map(PlanText::line)
-                .map(line -> address.map(own -> replace(replace(line, step.host(), "<host>"), own, "<address>"))
-                        .orElse(line))
-                .toList();
+                .map(host -> replace(replace(line, host.name(), "<host>"), host.address(), "<address>"))
+                .orElse(line);
     }
 
     private static String replace(String line, String word, String by) {

@@ -8,7 +8,6 @@ import io.kha.Chart;
 import io.kha.CloudProvider;
 import io.kha.Cluster;
 import io.kha.Cni;
-import io.kha.ConfigFile;
 import io.kha.Endpoint;
 import io.kha.Etcd;
 import io.kha.Hardening;
@@ -61,20 +60,22 @@ class RecordedOrderTest {
             .images(i -> i.mirror("docker.io", "https://mirror.example.org"))
             .maintenance(m -> m.snapshots(SnapshotTimer.every(Duration.ofHours(1))))
             .network(Cni.chart(PODS, Chart.of("net", "oci://example.org", "net", "1.0.0")))
-            .cloudProvider(CloudProvider.external().controller(Chart.of("cloud", "oci://example.org", "cloud", "1.0.0")))
+            .cloudProvider(
+                    CloudProvider.external().controller(Chart.of("cloud", "oci://example.org", "cloud", "1.0.0")))
             .addons(Addons.of(Chart.of("shop", "oci://example.org", "shop", "1.0.0"), Manifests.of("web", OBJECT)))
-.downloads(d -> d));
-        private final Recipe standard = Recipe.standard(new KubernetesApi());
+            .downloads(d -> d));
+    private final Recipe standard = Recipe.standard(new KubernetesApi());
     private final List<String> lines = new ArrayList<>();
 
-private OrderText text;
+    private OrderText text;
 
-@BeforeEach
-void layouts(@TempDir Path folder) throws IOException {
-for (var name : "kube-apiserver kube-controller-manager kube-scheduler kubelet kube-proxy kubectl flanneld".split(" ")) {
-Files.writeString(folder.resolve(name), "#!/bin/sh\n");
-}
-var programs = Programs.folder(folder);
+    @BeforeEach
+    void layouts(@TempDir Path folder) throws IOException {
+        for (var name : "kube-apiserver kube-controller-manager kube-scheduler kubelet kube-proxy kubectl flanneld"
+                .split(" ")) {
+            Files.writeString(folder.resolve(name), "#!/bin/sh\n");
+        }
+        var programs = Programs.folder(folder);
         var all = new LinkedHashMap<String, Cluster>();
         all.put("external", external);
         all.put("stacked", external.with(c -> c.etcd(Etcd.stacked())));
@@ -87,7 +88,7 @@ var programs = Programs.folder(folder);
         all.put("existing", external.with(c -> c.endpoint(Endpoint.nodeProxy())
                 .etcd(Etcd.existing(e -> e.endpoints("https://10.0.0.51:2379")))));
         all.put("full", full);
-text = new OrderText(all);
+        text = new OrderText(all);
     }
 
     private void section(String title, List<String> section) {

@@ -2,139 +2,27 @@ package io.kha.k8s;
 
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.kha.Backup;
 import io.kha.Binaries;
-import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
 import io.kha.Etcd;
-import io.kha.Host;
 import io.kha.HttpProxy;
-import io.kha.Kha;
 import io.kha.Kubeadm;
 import io.kha.Outcome;
-import io.kha.Plan;
-import io.kha.Programs;
 import io.kha.Rotation;
 import io.kha.Secret;
-import io.kha.step.Source;
 import io.kha.testing.Fault;
-import io.kha.testing.SimulatedFleet;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.KeyPair;
-import java.security.NoSuchAlgorithmException;
-import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.function.Consumer;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInfo;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The plans of clusters' lives on simulated hosts, compared with {@code src/test/resources/plans}, one file a test. A change that only moves
  * code leaves these files as they are. After a deliberate change, {@code -Dkha.record=true} writes them again, and git shows what it did.
  */
-class RecordedPlansTest {
-    private static final String PODS = "10.244.0.0/16";
-    private static final String ROCKY = "ID=\"rocky\"\nID_LIKE=\"rhel centos fedora\"\nVERSION_ID=\"9.6\"\n";
+class RecordedPlansTest extends WithRecordedPlans {
     private static final String POLICY = "{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}";
-    private static final String NETWORK =
-            "{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: calico-node, namespace: kube-system}}";
-    private static final Secret KEY = Secret.of("A".repeat(43) + "=");
-
-    private final Host m1 = Host.of("m1", "10.0.0.1");
-    private final Host m2 = Host.of("m2", "10.0.0.2");
-    private final Host m3 = Host.of("m3", "10.0.0.3");
-    private final Host w1 = Host.of("w1", "10.0.0.11");
-    private final SimulatedFleet fleet = SimulatedFleet.of(List.of(m1, m2, m3, w1));
-    private final Kha kha = Kha.over(fleet, o -> o.executor(Runnable::run).source(new Seeded(fleet, seeded())));
-    private final List<String> lines = new ArrayList<>();
-
-    /** One master and a worker, with kubeadm and external etcd. */
-    private Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.35.6")
-            .masters(m1)
-            .workers(w1)
-            .endpoint(Endpoint.vip("10.0.0.80"))
-            .network(Cni.flannel(PODS))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
-
-    @TempDir
-    Path folder;
-
-    private record Seeded(SimulatedFleet fleet, SecureRandom random) implements Source {
-        @Override
-        public Instant now() {
-            return fleet.clock().instant();
-        }
-
-        @Override
-        public KeyPair rsa() {
-            return fleet.simulatedKey().orElseThrow();
-        }
-    }
-
-    private static SecureRandom seeded() {
-        try {
-            var random = SecureRandom.getInstance("SHA1PRNG");
-            random.setSeed(41);
-            return random;
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    @AfterEach
-    void compare(TestInfo test) throws IOException {
-        kha.close();
-        var name = test.getTestMethod().orElseThrow().getName();
-        var file = name.replaceAll("[A-Z]|[0-9]+", "-$0").toLowerCase(Locale.ROOT) + ".txt";
-        Recording.check(Path.of("src/test/resources/plans", file), lines);
-    }
-
-    /** Records a plan and applies it. */
-    private void apply(String title, Plan plan) {
-        record(title, plan);
-        kha.apply(plan).orThrow();
-    }
-
-    private void record(String title, Plan plan) {
-        lines.add("== " + title);
-        PlanText.of(plan).forEach(line -> lines.add(line.replace(folder.toString(), "<folder>")));
-    }
-
-    /** Changes the definition, records its plan and applies it. */
-    private void change(String title, Consumer<Cluster.Builder> change) {
-        cluster = cluster.with(change);
-        apply(title, kha.plan(cluster));
-    }
-
-    /** Builds a cluster of which another test records the bring-up. */
-    private void given(Consumer<Cluster.Builder> change) {
-        cluster = cluster.with(change);
-        kha.apply(kha.plan(cluster)).orThrow();
-    }
-
-    private Programs programs(String version) {
-        try {
-            var own = Files.createDirectories(folder.resolve(version));
-            for (var name : "kube-apiserver kube-controller-manager kube-scheduler kubelet kube-proxy kubectl flanneld"
-                    .split(" ")) {
-                Files.writeString(own.resolve(name), "#!/bin/sh\n# " + name + " " + version + "\n");
-            }
-            return Programs.folder(own);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
 
     private void renewal() {
         fleet.advance(Duration.ofDays(350));
@@ -154,13 +42,6 @@ class RecordedPlansTest {
         for (var stage : Rotation.values()) {
             apply("rotation " + stage, kha.rotate(cluster, stage, Rotation.Key.values()));
         }
-    }
-
-    private Plan restore() {
-        var backup = Backup.at(folder.resolve("backup"));
-        kha.backup(cluster, backup);
-        fleet.advance(Duration.ofHours(1));
-        return kha.restore(cluster, backup);
     }
 
     @Test

@@ -1,0 +1,57 @@
+package io.kha.k8s;
+
+import io.kha.Addons;
+import io.kha.Chart;
+import io.kha.CloudProvider;
+import io.kha.Cni;
+import io.kha.Manifests;
+import io.kha.ServiceProxy;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Recorded plans for charts, manifests, the DNS and a cloud's controller. */
+class RecordedAddonPlansTest extends WithRecordedPlans {
+    private static final String WEB = """
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: {name: web, namespace: default}
+            spec:
+              selector: {matchLabels: {app: web}}
+              template:
+                metadata: {labels: {app: web}}
+                spec: {containers: [{name: web, image: "registry.example.org/web:1"}]}
+            """;
+
+    private Chart chart(String name, String template) {
+        write(name + "/Chart.yaml", "{apiVersion: v2, name: " + name + ", version: 1.0.0}");
+        write(name + "/templates/objects.yaml", template);
+        return Chart.of(name, folder.resolve(name));
+    }
+
+    private Addons helm() {
+        return Addons.none().helm(write("helm", "#!/bin/sh\n"));
+    }
+
+    @Test
+    void chartsAndManifests() {
+        running(c -> {});
+        var shop = chart("shop", "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}}")
+                .namespace("shop");
+        change("installed", c -> c.addons(helm().install(List.of(shop, Manifests.of("web", WEB))))
+                .dns(d -> d.replicas(3)));
+        record("dropped", planWith(c -> c.addons(Addons.none())));
+        record("purged, and a wrong name", planWith(c -> c.addons(Addons.none().purge("shop", "wbe"))));
+    }
+
+    @Test
+    void cloudWithoutKubeProxy() {
+        var cloud = CloudProvider.external().controller(NETWORK.replace("calico-node", "cloud-controller-manager"));
+        record("bring-up", planWith(c -> c.workers(List.of())
+                .cloudProvider(cloud)
+                .serviceProxy(ServiceProxy.none())
+                .addons(helm())
+                .network(Cni.chart(PODS, chart("net", NETWORK)))));
+        running(c -> c.network(Cni.manifest(PODS, NETWORK)));
+        refusal("kube-proxy/absent", planWith(c -> c.serviceProxy(ServiceProxy.none())));
+    }
+}
