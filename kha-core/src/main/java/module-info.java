@@ -22,6 +22,9 @@ module io.kha.core {
             io.kha.ssh;
     exports io.kha.internal.nodes to
             io.kha.k8s;
+    exports io.kha.internal.remedy to
+            io.kha.k8s,
+            io.kha.ssh;
     exports io.kha.internal.step to
             io.kha.k8s;
     exports io.kha.internal.util to

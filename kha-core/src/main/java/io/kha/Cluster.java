@@ -4,10 +4,7 @@ import io.kha.internal.model.Draft;
 import io.kha.internal.model.Given;
 import io.kha.internal.model.HardenedSettings;
 import io.kha.internal.model.MutableDraft;
-import io.kha.internal.model.Shown;
-import io.kha.internal.model.Validation;
 import io.kha.internal.util.IndexedList;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -34,12 +31,10 @@ public final class Cluster {
     private final Kubeadm kubeadm;
     private final List<Problem> warnings;
     private final Map<String, String> dnsNames; // by address
+    private final Wording wording;
 
-    Cluster(Draft draft, List<Problem> warnings) {
-        this(draft, warnings, Map.of());
-    }
-
-    Cluster(Draft draft, List<Problem> warnings, Map<String, String> dnsNames) {
+    Cluster(Draft draft, List<Problem> warnings, Map<String, String> dnsNames, Wording wording) {
+        this.wording = wording;
         this.dnsNames = Map.copyOf(dnsNames);
         this.draft = draft;
         this.version = draft.version().orElseThrow();
@@ -79,7 +74,7 @@ public final class Cluster {
     public Cluster with(Consumer<? super Builder> say) {
         var builder = new Builder(draft);
         say.accept(builder);
-        return builder.build();
+        return builder.build(wording);
     }
 
     /** The name of the cluster. */
@@ -262,6 +257,11 @@ public final class Cluster {
     /** Doubtful settings, each with its remedy. */
     public List<Problem> warnings() {
         return warnings;
+    }
+
+    /** Returns how all messages about this cluster name calls and settings. It is no part of the definition, nor of {@link #equals}. */
+    public Wording wording() {
+        return wording;
     }
 
     @Override
@@ -497,10 +497,12 @@ public final class Cluster {
          * @throws InvalidClusterException if the definition has errors; the exception lists all of them
          */
         public Cluster build() {
-            var draft = draft();
-            var problems = Validation.of(draft, Instant.now());
-            InvalidClusterException.throwIfInvalid("cluster \"" + Shown.plain(draft.name()) + "\"", problems);
-            return new Cluster(draft, problems);
+            return build(Wording.JAVA);
+        }
+
+        /** The same, with this {@link Cluster#wording()}. */
+        public Cluster build(Wording wording) {
+            return Resolution.checked(draft(), Map.of(), Objects.requireNonNull(wording, "wording"));
         }
 
         /** Returns the settings so far, which may be invalid. */

@@ -30,7 +30,12 @@ public final class Definition {
      * @throws KhaException if the file cannot be read
      */
     public static Cluster read(Path file) {
-        return file(file, Optional.empty());
+        return read(file, Wording.JAVA);
+    }
+
+    /** The same, with this {@link Cluster#wording()}, which also holds for the problems of the file. */
+    public static Cluster read(Path file, Wording wording) {
+        return file(file, Optional.empty(), Objects.requireNonNull(wording, "wording"));
     }
 
     /**
@@ -41,7 +46,7 @@ public final class Definition {
      * @throws KhaException if the file cannot be read
      */
     public static Cluster read(Path file, Function<String, Secret> secrets) {
-        return file(file, Optional.of(secrets));
+        return file(file, Optional.of(secrets), Wording.JAVA);
     }
 
     /**
@@ -50,7 +55,7 @@ public final class Definition {
      * @throws InvalidClusterException if the definition has errors; the exception lists all of them with line and column
      */
     public static Cluster parse(String text) {
-        return cluster("the definition", text, Path::of, Optional.empty());
+        return cluster("the definition", text, Path::of, Optional.empty(), Wording.JAVA);
     }
 
     /**
@@ -60,7 +65,7 @@ public final class Definition {
      * @throws InvalidClusterException if the definition has errors; the exception lists all of them with line and column
      */
     public static Cluster parse(String text, Function<String, Secret> secrets) {
-        return cluster("the definition", text, Path::of, Optional.of(secrets));
+        return cluster("the definition", text, Path::of, Optional.of(secrets), Wording.JAVA);
     }
 
     /**
@@ -105,7 +110,7 @@ public final class Definition {
         return Schema.text();
     }
 
-    private static Cluster file(Path file, Optional<Function<String, Secret>> secrets) {
+    private static Cluster file(Path file, Optional<Function<String, Secret>> secrets, Wording wording) {
         var given = GivenFile.read(Objects.requireNonNull(file, "file"), LARGEST);
         if (!given.trouble().isEmpty()) {
             throw new KhaException("the definition cannot be read: " + given.trouble());
@@ -114,15 +119,19 @@ public final class Definition {
         if (garbled.isPresent()) {
             throw new KhaException(file + " cannot be read: " + garbled.get() + ": " + GivenText.REMEDY);
         }
-        return cluster(file.toString(), GivenText.of(given.bytes()), file::resolveSibling, secrets);
+        return cluster(file.toString(), GivenText.of(given.bytes()), file::resolveSibling, secrets, wording);
     }
 
     private static Cluster cluster(
-            String name, String text, Function<String, Path> paths, Optional<Function<String, Secret>> secrets) {
-        var definition = DefinitionText.read(Objects.requireNonNull(text, "text"), paths, secrets);
+            String name,
+            String text,
+            Function<String, Path> paths,
+            Optional<Function<String, Secret>> secrets,
+            Wording wording) {
+        var definition = DefinitionText.read(Objects.requireNonNull(text, "text"), paths, secrets, wording);
         var draft = definition.builder().draft();
-        var problems = definition.problems(Validation.ofDocument(draft, Instant.now()));
+        var problems = definition.problems(Validation.ofDocument(draft, Instant.now(), wording));
         InvalidClusterException.throwIfInvalid(Shown.plain(name), problems);
-        return new Cluster(draft, problems);
+        return new Cluster(draft, problems, Map.of(), wording);
     }
 }

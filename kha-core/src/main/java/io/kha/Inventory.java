@@ -38,8 +38,13 @@ public final class Inventory {
      * @throws InvalidClusterException if the files cannot be read or have errors; the exception lists all of them
      */
     public static Inventory read(Path file) {
+        return read(file, Wording.JAVA);
+    }
+
+    /** The same, with the remedies of its problems in this wording. */
+    public static Inventory read(Path file, Wording wording) {
         var problems = new ArrayList<Problem>();
-        var roles = InventoryRoles.read(Objects.requireNonNull(file, "file"), problems);
+        var roles = InventoryRoles.read(Objects.requireNonNull(file, "file"), problems, wording);
         InvalidClusterException.throwIfInvalid("the inventory", problems);
         return new Inventory(roles, problems);
     }

@@ -18,6 +18,7 @@ import io.kha.internal.progress.Screen;
 import io.kha.internal.recipe.StandardChecks;
 import io.kha.internal.recipe.node.PoolsCheck;
 import io.kha.internal.recipe.rotation.RotationRecipe;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Libraries;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
@@ -246,17 +247,16 @@ public final class Kha implements AutoCloseable {
      * @param master any master of the cluster
      * @throws KhaException if the cluster cannot be adopted; the message lists the reasons
      */
-    public synchronized Cluster adopt(Host master) {
+    public Cluster adopt(Host master) {
+        return adopt(master, Wording.JAVA);
+    }
+
+    /** The same, with this {@link Cluster#wording()}, which also holds for the reasons and warnings. */
+    public synchronized Cluster adopt(Host master, Wording wording) {
         return calls.run(() -> {
             requireApi();
-            // Not validated: it only serves to reach the master, whose address may lie in any network.
-            var entry = Cluster.builder("unknown")
-                    .kubernetes("1.22.0")
-                    .network(Cni.bridge("10.244.0.0/16"))
-                    .masters(Objects.requireNonNull(master, "master"))
-                    .draft();
-            var found = new AdoptionRun(engine, resources.entry(new Cluster(entry, List.of()))).run();
-            return new Cluster(found.cluster().draft, found.warnings());
+            var found = new AdoptionRun(engine, resources.entry(master, wording)).run();
+            return new Cluster(found.cluster().draft, found.warnings(), Map.of(), wording);
         });
     }
 
@@ -318,7 +318,7 @@ public final class Kha implements AutoCloseable {
         var silent = calls.run(() -> TakeOver.of(engine, resources.resolved(cluster)));
         if (!silent.isEmpty()) {
             throw new KhaException("some hosts were not taken over: " + String.join("; ", silent)
-                    + ": make them reachable, then call takeOver again");
+                    + ": make them reachable, then " + Remedy.TAKE_OVER_AGAIN.in(cluster));
         }
     }
 

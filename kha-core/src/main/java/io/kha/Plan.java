@@ -80,7 +80,7 @@ public final class Plan {
      * @throws KhaException if the text is not a plan, is damaged or of another version, or belongs to a cluster of another name
      */
     public static Plan read(Cluster cluster, String json) {
-        var document = PlanDocument.read(json);
+        var document = PlanDocument.read(json, cluster.wording());
         if (!document.cluster().equals(cluster.name())) {
             throw new KhaException("the plan is for cluster \"" + document.cluster() + "\", not for \"" + cluster.name()
                     + "\": read it with the cluster it was made for");

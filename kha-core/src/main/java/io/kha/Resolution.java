@@ -1,8 +1,10 @@
 package io.kha;
 
+import io.kha.internal.model.Draft;
 import io.kha.internal.model.Ip;
 import io.kha.internal.model.Shown;
 import io.kha.internal.model.Validation;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Lists;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,11 +44,11 @@ final class Resolution {
                             what -> problems.add(Problem.error(
                                     host.name(),
                                     host.address() + " " + what,
-                                    "correct the name or its record, or give the host's address: Host.of(\"" + host
-                                            + "\", address), in YAML {name: " + host + ", address: ..}")),
+                                    "correct the name or its record, or give the host's address: "
+                                            + Remedy.HOST_ADDRESS.in(cluster, host))),
                             () -> addresses.put(host.address(), usable.get(0)));
         }
-        InvalidClusterException.throwIfInvalid(title(cluster), problems);
+        InvalidClusterException.throwIfInvalid(title(cluster.draft, true), problems);
         return with(cluster, addresses);
     }
 
@@ -69,7 +71,8 @@ final class Resolution {
                                 master.address()
                                         + " does not resolve to the address of a host: correct the name or its record, or give the master's address"));
         var resolved = new Host(master.name(), address, master.port());
-        return new Cluster(entry.draft.withHosts(host -> resolved), List.of(), Map.of(address, master.address()));
+        return new Cluster(
+                entry.draft.withHosts(host -> resolved), List.of(), Map.of(address, master.address()), entry.wording());
     }
 
     private static Optional<String> trouble(List<String> answers, List<String> usable, String family) {
@@ -124,14 +127,18 @@ final class Resolution {
             names.put(address, host.address());
         }
         UnaryOperator<Host> change = host -> resolved.getOrDefault(host, host);
-        var draft = cluster.draft.withHosts(change);
-        var problems = Validation.of(draft, Instant.now());
-        InvalidClusterException.throwIfInvalid(title(cluster), problems);
-        return new Cluster(draft, problems, names);
+        return checked(cluster.draft.withHosts(change), names, cluster.wording());
     }
 
-    private static String title(Cluster cluster) {
-        return "cluster \"" + cluster.name() + "\" with the addresses of its DNS names";
+    /** Makes a cluster of settings that pass the checks, before or after its DNS names are resolved. */
+    static Cluster checked(Draft draft, Map<String, String> dnsNames, Wording wording) {
+        var problems = Validation.of(draft, Instant.now(), wording);
+        InvalidClusterException.throwIfInvalid(title(draft, !dnsNames.isEmpty()), problems);
+        return new Cluster(draft, problems, dnsNames, wording);
+    }
+
+    private static String title(Draft draft, boolean resolved) {
+        return "cluster \"" + Shown.plain(draft.name()) + (resolved ? "\" with the addresses of its DNS names" : "\"");
     }
 
     private static List<Host> named(Cluster cluster) {

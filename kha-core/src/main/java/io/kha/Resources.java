@@ -14,6 +14,8 @@ import io.kha.step.ClusterApi;
 import io.kha.step.Recipe;
 import io.kha.transport.Transport;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
@@ -56,7 +58,14 @@ final class Resources implements AutoCloseable {
     }
 
     /** The way into a cluster that is adopted. Without a resolver the transport gets the name, which may be known only to a jump host. */
-    Cluster entry(Cluster entry) {
+    Cluster entry(Host master, Wording wording) {
+        // Not validated: it only serves to reach the master, whose address may lie in any network.
+        var draft = Cluster.builder("unknown")
+                .kubernetes("1.22.0")
+                .network(Cni.bridge("10.244.0.0/16"))
+                .masters(Objects.requireNonNull(master, "master"))
+                .draft();
+        var entry = new Cluster(draft, List.of(), Map.of(), Objects.requireNonNull(wording, "wording"));
         return resolver != null ? Resolution.entry(entry, resolver) : entry;
     }
 

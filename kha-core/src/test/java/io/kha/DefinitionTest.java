@@ -269,7 +269,7 @@ class DefinitionTest {
         var builder = Cluster.builder("prod");
         InvalidClusterTest.good(builder);
         say.accept(builder);
-        for (var problem : Validation.ofDocument(builder.draft(), Instant.now())) {
+        for (var problem : Validation.ofDocument(builder.draft(), Instant.now(), Wording.JAVA)) {
             assertFalse(
                     problem.remedy().matches(".*(\\w\\(|->).*"), () -> "Java in a remedy for documents: " + problem);
         }

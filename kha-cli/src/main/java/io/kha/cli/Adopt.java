@@ -3,6 +3,7 @@ package io.kha.cli;
 import io.kha.Definition;
 import io.kha.Host;
 import io.kha.Kha;
+import io.kha.Wording;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -36,7 +37,7 @@ final class Adopt extends Subcommand {
         }
         var secrets = new TreeSet<Path>();
         try (var kha = Kha.over(terminal().hosts().apply(login, terminal().environment()))) {
-            var cluster = kha.adopt(Host.of(master).port(port));
+            var cluster = kha.adopt(Host.of(master).port(port), Wording.COMMAND);
             cluster.warnings()
                     .forEach(warning -> terminal().err().println(terminal().shown(warning)));
             var text = Definition.toYaml(cluster, where -> {

@@ -4,6 +4,7 @@ import io.kha.Definition;
 import io.kha.Etcd;
 import io.kha.Inventory;
 import io.kha.KhaException;
+import io.kha.Wording;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,7 +33,7 @@ final class Init extends Subcommand {
         }
         var text = resource("cluster.yaml");
         if (inventory != null) {
-            var found = Inventory.read(inventory);
+            var found = Inventory.read(inventory, Wording.COMMAND);
             found.warnings()
                     .forEach(warning -> terminal().err().println(terminal().shown(warning)));
             var cluster = Definition.parse(text).with(c -> found.addTo(c.etcd(Etcd.external())));

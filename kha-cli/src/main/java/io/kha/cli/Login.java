@@ -2,6 +2,7 @@ package io.kha.cli;
 
 import io.kha.Inventory;
 import io.kha.Secret;
+import io.kha.Wording;
 import io.kha.ssh.Ssh;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,7 +51,7 @@ final class Login {
 
     Ssh ssh(Map<String, String> environment) {
         var agent = value(environment, "SSH_AUTH_SOCK").map(Path::of);
-        var ssh = Ssh.as("root").sudo().usualKeys();
+        var ssh = Ssh.as("root").wording(Wording.COMMAND).sudo().usualKeys();
         for (var key : keys) {
             ssh = ssh.key(key);
         }
@@ -74,7 +75,7 @@ final class Login {
         ssh = noHandover ? ssh.withoutHandover() : ssh;
         ssh = config == null ? ssh : ssh.config(config);
         ssh = user == null ? ssh : ssh.user(user); // goes before the configuration, as with ssh -l
-        return inventory == null ? ssh : ssh.logins(Inventory.read(inventory));
+        return inventory == null ? ssh : ssh.logins(Inventory.read(inventory, Wording.COMMAND));
     }
 
     private static Optional<String> value(Map<String, String> environment, String name) {

@@ -3,6 +3,7 @@ package io.kha.cli;
 import io.kha.Cluster;
 import io.kha.Definition;
 import io.kha.KhaException;
+import io.kha.Wording;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -30,7 +31,7 @@ abstract class Subcommand implements Callable<Integer> {
             throw new KhaException(
                     "no such file: " + file + ". kha init writes a definition, and --file names one that you have.");
         }
-        return Definition.read(file);
+        return Definition.read(file, Wording.COMMAND);
     }
 
     final Terminal terminal() {

@@ -2,6 +2,8 @@ package io.kha.ssh;
 
 import com.hierynomus.sshj.userauth.certificate.Certificate;
 import io.kha.Host;
+import io.kha.Wording;
+import io.kha.internal.remedy.Remedy;
 import io.kha.transport.TransportException;
 import io.kha.transport.TransportException.Kind;
 import java.io.IOException;
@@ -38,12 +40,14 @@ final class HostKeyCheck implements HostKeyVerifier {
     private final boolean unknownAccepted;
     private final List<Path> files;
     private final KnownHosts known;
+    private final Wording wording;
     private volatile @Nullable TransportException refusal;
     private volatile @Nullable HostKey unknown;
 
     /** @throws TransportException when a known_hosts file cannot be read or has a malformed line */
     HostKeyCheck(Settings settings, Host host) {
         this.host = host;
+        this.wording = settings.wording;
         this.pins = settings.pins.of(host.address(), host.port());
         this.unknownAccepted = settings.unknownAccepted;
         this.files = settings.knownHosts;
@@ -151,8 +155,8 @@ final class HostKeyCheck implements HostKeyVerifier {
     private String unknown(HostKey key) {
         return "the host key " + key + " is not known. Compare the key with what ssh-keygen -lf /etc/ssh/ssh_host_"
                 + key.type().replaceAll("^ssh-|-sha2.*$", "")
-                + "_key.pub prints on the host's own console. Then pin the key"
-                + " (.pin(\"" + host.address() + "\", \"" + key.fingerprint() + "\")) or add the key (ssh-keyscan -p "
+                + "_key.pub prints on the host's own console. Then pin the key ("
+                + Remedy.PIN.in(wording, host.address(), key.fingerprint()) + ") or add the key (ssh-keyscan -p "
                 + host.port() + " " + host.address()
                 + (files.isEmpty() ? "" : " >> " + files.get(0)) + ").";
     }

@@ -2,6 +2,8 @@ package io.kha.ssh;
 
 import com.hierynomus.sshj.userauth.keyprovider.OpenSSHKeyV1KeyFile;
 import io.kha.Secret;
+import io.kha.Wording;
+import io.kha.internal.remedy.Remedy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,8 +46,8 @@ final class KeyFile {
     }
 
     /** Reads a key as a whole, so that nothing is left to be read, and to fail, later. */
-    static KeyPair read(LoginKey login, @Nullable Secret passphrase) throws UnusableException {
-        KeyText key = text(login, passphrase);
+    static KeyPair read(LoginKey login, @Nullable Secret passphrase, Wording wording) throws UnusableException {
+        KeyText key = text(login, passphrase, wording);
         for (String some : key.locked() && passphrase != null ? spellings(passphrase, key.form()) : Set.of("")) {
             KeyPair pair = pair(key, some.toCharArray());
             if (pair != null) {
@@ -59,16 +61,16 @@ final class KeyFile {
     }
 
     /** Reads a key without decrypting it. Fails if the key cannot be used, or has a passphrase and none is given. */
-    static KeyText text(LoginKey login, @Nullable Secret passphrase) throws UnusableException {
-        KeyText key = text(login);
+    static KeyText text(LoginKey login, @Nullable Secret passphrase, Wording wording) throws UnusableException {
+        KeyText key = text(login, wording);
         if (key.locked() && passphrase == null) {
-            throw login.unreadable("the key has a passphrase: give the passphrase with .passphrase(..)");
+            throw login.unreadable("the key has a passphrase: give the passphrase " + Remedy.PASSPHRASE.in(wording));
         }
         return key;
     }
 
     /** Reads a key without decrypting it, while the passphrase may still be given. */
-    static KeyText text(LoginKey login) throws UnusableException {
+    static KeyText text(LoginKey login, Wording wording) throws UnusableException {
         String saved = login.saved();
         KeyText key;
         try {
@@ -79,8 +81,8 @@ final class KeyFile {
         String type = key.half() == null ? "" : key.half().type();
         if (type.startsWith("sk-")) {
             throw login.unreadable(
-                    "the key is on a security key, which only an agent can use: add the file to an agent (ssh-add) and"
-                            + " give .agent(..)");
+                    "the key is on a security key, which only an agent can use: add the file to an agent (ssh-add)"
+                            + Remedy.AGENT.in(wording));
         }
         if (!type.isEmpty() && !SPOKEN.contains(type)) {
             throw login.unreadable("keys of type " + type + " are not supported: make one with ssh-keygen -t ed25519");

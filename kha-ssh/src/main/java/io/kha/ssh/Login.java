@@ -1,6 +1,7 @@
 package io.kha.ssh;
 
 import io.kha.Host;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.shell.BackgroundThreads;
 import io.kha.transport.TransportException;
 import io.kha.transport.TransportException.Kind;
@@ -47,8 +48,8 @@ final class Login {
         if (means.methods().isEmpty()) {
             throw refused(
                     settings.agent == null
-                            ? "no key, agent or password to log in with as " + settings.user
-                                    + ": give a .key(..), an .agent(..) or a .password(..)"
+                            ? "no key, agent or password to log in with as " + settings.user + ": give "
+                                    + Remedy.CREDENTIALS.in(settings.wording)
                             : "the agent at " + settings.agent + " holds no key: add a key (ssh-add)",
                     null);
         }
@@ -85,7 +86,8 @@ final class Login {
                         + (inner == e ? "" : ": " + message)
                         + (takes.isEmpty() ? "" : "; sshd takes " + String.join(", ", takes))
                         + (settings.agent != null && saysNo(inner)
-                                ? " (each key of the agent counts for MaxAuthTries: name the right key with .key(..))"
+                                ? " (each key of the agent counts for MaxAuthTries: name the right key with "
+                                        + Remedy.KEY.in(settings.wording) + ")"
                                 : " (check that the key is in the user's ~/.ssh/authorized_keys there, and that the user may log in)")
                         + (means.passedOver().isEmpty() ? "" : ". Also, " + String.join("; ", means.passedOver())),
                 e);

@@ -108,7 +108,7 @@ record LoginMethods(List<AuthMethod> methods, List<String> names, List<String> p
 
     private static KeyPair pair(LoginKey key, Settings settings) throws KeyFile.UnusableException {
         try {
-            return KeyFile.read(key, settings.passphrase);
+            return KeyFile.read(key, settings.passphrase, settings.wording);
         } catch (KeyFile.UnusableException e) {
             if (settings.agent == null) {
                 throw e;

@@ -2,6 +2,7 @@ package io.kha.ssh;
 
 import io.kha.Host;
 import io.kha.Secret;
+import io.kha.Wording;
 import io.kha.internal.shell.Elevation;
 import io.kha.internal.util.Lists;
 import java.nio.file.Path;
@@ -56,6 +57,7 @@ final class Settings {
     Map<String, Ssh> pools = Map.of();
     Duration connectTimeout = Duration.ofSeconds(10);
     boolean handover = true;
+    Wording wording = Wording.JAVA;
     int connectAttempts = 3;
     Duration keepAlive = Duration.ofSeconds(5);
 
@@ -84,6 +86,7 @@ final class Settings {
         jump = s.jump;
         connectTimeout = s.connectTimeout;
         handover = s.handover;
+        wording = s.wording;
         connectAttempts = s.connectAttempts;
         keepAlive = s.keepAlive;
     }

@@ -8,6 +8,8 @@ import io.kha.Host;
 import io.kha.Inventory;
 import io.kha.Pool;
 import io.kha.Secret;
+import io.kha.Wording;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.shell.BackgroundThreads;
 import io.kha.internal.shell.Elevation;
 import io.kha.internal.shell.ShellConnection;
@@ -180,7 +182,7 @@ public final class Ssh implements Transport {
     public Ssh key(Secret key) {
         LoginKey given = LoginKey.of(key);
         try {
-            KeyFile.text(given);
+            KeyFile.text(given, settings.wording);
         } catch (KeyFile.UnusableException e) {
             throw new IllegalArgumentException(e.getMessage()); // no cause, since a cause could contain the key
         }
@@ -308,6 +310,11 @@ public final class Ssh implements Transport {
         return with(s -> s.handover = false);
     }
 
+    /** How the remedies of failed logins name what to set; {@link Wording#JAVA} unless set. Set it before the logins that derive from this one. */
+    public Ssh wording(Wording wording) {
+        return with(s -> s.wording = Objects.requireNonNull(wording, "wording"));
+    }
+
     /** How long a host is given to take a connection; 10 seconds unless set. To log in it is given 30 seconds more. */
     public Ssh connectTimeout(Duration timeout) {
         return with(s -> s.connectTimeout = positive(timeout));
@@ -364,7 +371,8 @@ public final class Ssh implements Transport {
     }
 
     private Connection open(Host host, Optional<String> dnsName, boolean handover) throws InterruptedException {
-        return new ShellConnection(configured(host, dnsName).reach(host, dnsName), settings.elevation)
+        return new ShellConnection(
+                        configured(host, dnsName).reach(host, dnsName), settings.elevation.in(settings.wording))
                 .handingOn(handover && settings.handover);
     }
 
@@ -411,7 +419,7 @@ public final class Ssh implements Transport {
         try {
             for (LoginKey key : settings.agent == null ? settings.keys : List.<LoginKey>of()) {
                 if (key.required()) {
-                    KeyFile.text(key, settings.passphrase);
+                    KeyFile.text(key, settings.passphrase, settings.wording);
                 }
             }
         } catch (KeyFile.UnusableException e) {
@@ -436,11 +444,11 @@ public final class Ssh implements Transport {
         return name;
     }
 
-    private static String noKey(String path) {
+    private String noKey(String path) {
         if (KeyFile.isKey(path)) {
             throw new IllegalArgumentException(
-                    "the path of a private key's file is expected, not the key itself: give the key"
-                            + " with .key(Secret.of(..))");
+                    "the path of a private key's file is expected, not the key itself: give the key "
+                            + Remedy.KEY_ITSELF.in(settings.wording));
         }
         return path;
     }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Host;
 import io.kha.Secret;
+import io.kha.Wording;
 import io.kha.transport.TransportException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -108,7 +109,7 @@ class KeyFileTest {
     }
 
     private static String half(byte[] saved, boolean locked, String words) throws Exception {
-        KeyPair pair = KeyFile.read(LoginKey.of(Secret.of(saved)), locked ? Secret.of(words) : null);
+        KeyPair pair = KeyFile.read(LoginKey.of(Secret.of(saved)), locked ? Secret.of(words) : null, Wording.JAVA);
         return HostKey.of(pair.getPublic()).encoded();
     }
 
@@ -117,7 +118,8 @@ class KeyFileTest {
         Path file = folder.resolve("openssl");
         Sshd.run(0, "openssl", "genpkey", "-algorithm", "ed25519", "-out", "" + file);
         String half = Sshd.run(0, "openssl", "pkey", "-in", "" + file, "-pubout");
-        byte[] point = KeyFile.read(LoginKey.in(file), null).getPublic().getEncoded();
+        byte[] point =
+                KeyFile.read(LoginKey.in(file), null, Wording.JAVA).getPublic().getEncoded();
         assertTrue(half.contains(Base64.getEncoder().encodeToString(point)), half);
 
         var maker = KeyPairGenerator.getInstance("EC");
@@ -125,14 +127,16 @@ class KeyFileTest {
         KeyPair pair = maker.generateKeyPair(); // its encoding has no public half
         String text = Base64.getMimeEncoder().encodeToString(pair.getPrivate().getEncoded());
         Files.writeString(file, "-----BEGIN PRIVATE KEY-----\n" + text + "\n-----END PRIVATE KEY-----\n");
-        assertEquals(pair.getPublic(), KeyFile.read(LoginKey.in(file), null).getPublic());
+        assertEquals(
+                pair.getPublic(),
+                KeyFile.read(LoginKey.in(file), null, Wording.JAVA).getPublic());
 
         for (String cipher : List.of("-v1 PBE-SHA1-3DES", "-v2 aes128 -v2prf hmacWithSHA1", "-scrypt")) {
             var words = new ArrayList<>(List.of("openssl", "pkcs8", "-topk8", "-in", "" + file));
             words.addAll(List.of(cipher.split(" ")));
             words.addAll(List.of("-passout", "pass:" + WORDS, "-out", file + "-locked"));
             Sshd.run(0, words.toArray(String[]::new));
-            KeyPair read = KeyFile.read(LoginKey.in(Path.of(file + "-locked")), Secret.of(WORDS));
+            KeyPair read = KeyFile.read(LoginKey.in(Path.of(file + "-locked")), Secret.of(WORDS), Wording.JAVA);
             assertEquals(pair.getPublic(), read.getPublic(), cipher);
         }
     }
@@ -151,7 +155,8 @@ class KeyFileTest {
     }
 
     private static String refused(Path file, Secret passphrase) {
-        var e = assertThrows(KeyFile.UnusableException.class, () -> KeyFile.read(LoginKey.in(file), passphrase));
+        var e = assertThrows(
+                KeyFile.UnusableException.class, () -> KeyFile.read(LoginKey.in(file), passphrase, Wording.JAVA));
         assertNull(e.getCause());
         return Objects.requireNonNull(e.getMessage()).replace("" + folder, "DIR");
     }
@@ -223,7 +228,7 @@ class KeyFileTest {
             for (int i = 0; i < (key.locked ? 3 : 20); i++) {
                 String damaged = damaged(text, random);
                 try {
-                    KeyFile.read(LoginKey.of(Secret.of(damaged)), key.locked ? Secret.of(WORDS) : null);
+                    KeyFile.read(LoginKey.of(Secret.of(damaged)), key.locked ? Secret.of(WORDS) : null, Wording.JAVA);
                 } catch (KeyFile.UnusableException e) {
                     refused++;
                     assertNull(e.getCause());

@@ -2,7 +2,9 @@ package io.kha.internal.ansible;
 
 import io.kha.Pool;
 import io.kha.Problem;
+import io.kha.Wording;
 import io.kha.internal.model.Shown;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Lists;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -60,7 +62,7 @@ public record InventoryRoles(
     private static final int MOST_SHOWN = 20;
 
     /** Reads an inventory, and adds what is wrong with it or not taken to the problems. */
-    public static InventoryRoles read(Path file, List<Problem> problems) {
+    public static InventoryRoles read(Path file, List<Problem> problems, Wording wording) {
         var read = InventoryFiles.read(file, problems);
         var where = file.toString();
         if (!read.circles().isEmpty()) {
@@ -109,7 +111,7 @@ public record InventoryRoles(
                         where,
                         "kha does not take these variables: " + shown(names),
                         login
-                                ? "set passwords and jump hosts in Ssh, if you need them"
+                                ? Remedy.PASSWORDS_AND_JUMPS.in(wording) + ", if you need them"
                                 : "put what the cluster needs of them into its definition")));
         return roles;
     }

@@ -21,6 +21,7 @@ import io.kha.internal.model.Release;
 import io.kha.internal.model.ReleaseFile;
 import io.kha.internal.model.Shown;
 import io.kha.internal.recipe.NeededPackages;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ContainerdConfig;
 import java.io.IOException;
 import java.net.URI;
@@ -218,7 +219,7 @@ public final class Gathering {
             problems.add("only kubeadm knows the full names of the images " + String.join(", ", lacking)
                     + ", and it does not run on this machine: write the bundle on Linux with the hosts' processor, or add the"
                     + " images that `kubeadm config images list --kubernetes-version v" + cluster.kubernetes()
-                    + "` prints there, with .image(..)");
+                    + "` prints there, with " + Remedy.BUNDLE_IMAGE.in(cluster));
         }
         image(pause(Release.of(cluster)), false);
     }
@@ -252,7 +253,8 @@ public final class Gathering {
         if (helm.isEmpty() && (wishes.helm().isPresent() || !needs.charts().isEmpty())) {
             throw new KhaException(
                     wishes.helm().map(given -> Shown.plain(given.toString())).orElse("the Helm for the masters")
-                            + " does not run on this machine, and the charts need a Helm here: name one with .helm(..)");
+                            + " does not run on this machine, and the charts need a Helm here: name one with "
+                            + Remedy.BUNDLE_HELM.in(cluster));
         }
         for (var chart : Charts.of(cluster)) {
             attempt(() -> chart(chart, helm));
@@ -265,7 +267,8 @@ public final class Gathering {
             warnings.add(Problem.warning(
                     where,
                     "its images are not known, because the Helm for the masters does not run on this machine",
-                    "name a Helm with .helm(..), or add the images with .image(..)"));
+                    "name a Helm with " + Remedy.BUNDLE_HELM.in(cluster) + ", or add the images with "
+                            + Remedy.BUNDLE_IMAGE.in(cluster)));
             return;
         }
         var path = chart.path().isPresent() ? chart.path().get() : helm.get().pull(chart, network);
@@ -278,7 +281,8 @@ public final class Gathering {
             warnings.add(Problem.warning(
                     where,
                     "its images are not known, because `helm template` fails (" + e.getMessage() + ")",
-                    "correct the values; or, if the chart needs a cluster, add its images with .image(..)"));
+                    "correct the values; or, if the chart needs a cluster, add its images with "
+                            + Remedy.BUNDLE_IMAGE.in(cluster)));
         }
     }
 

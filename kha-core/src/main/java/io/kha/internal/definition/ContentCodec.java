@@ -7,6 +7,7 @@ import io.kha.internal.model.GivenFile;
 import io.kha.internal.model.GivenText;
 import io.kha.internal.model.Shown;
 import io.kha.internal.pki.DerText;
+import io.kha.internal.remedy.Remedy;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -175,7 +176,7 @@ record ContentCodec<T>(
             context.error(
                     value,
                     "the program that runs kha provides no secrets",
-                    "write {file: ...} or {env: ...}, or provide them with Definition.read(file, name -> ...)");
+                    "write {file: ...} or {env: ...}" + Remedy.SECRETS.in(context.wording));
             return Optional.empty();
         }
         var secret = Optional.ofNullable(context.secrets().get().apply(name));

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.KhaException;
 import io.kha.Problem;
 import io.kha.Secret;
+import io.kha.Wording;
 import io.kha.internal.model.Draft;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,8 +29,8 @@ public final class DefinitionText {
      * @param secrets the caller's secrets by name; empty if the caller has none
      */
     public static DefinitionText read(
-            String text, Function<String, Path> paths, Optional<Function<String, Secret>> secrets) {
-        var context = new ReadContext(paths, secrets);
+            String text, Function<String, Path> paths, Optional<Function<String, Secret>> secrets, Wording wording) {
+        var context = new ReadContext(paths, secrets, wording);
         var builder = YamlReader.read(text, context).map(fields -> Settings.CLUSTER.read(fields, context));
         if (builder.isEmpty()) {
             context.stop();

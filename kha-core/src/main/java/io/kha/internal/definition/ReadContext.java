@@ -2,6 +2,7 @@ package io.kha.internal.definition;
 
 import io.kha.Problem;
 import io.kha.Secret;
+import io.kha.Wording;
 import io.kha.internal.model.Shown;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ final class ReadContext {
 
     private record Found(Position position, Problem problem) {}
 
+    final Wording wording;
     private final Function<String, Path> paths;
     private final Optional<Function<String, Secret>> secrets;
     private final List<Found> found = new ArrayList<>();
@@ -35,7 +37,8 @@ final class ReadContext {
      * @param paths resolves a path in the document
      * @param secrets the caller's secrets by name; empty if the caller has none
      */
-    ReadContext(Function<String, Path> paths, Optional<Function<String, Secret>> secrets) {
+    ReadContext(Function<String, Path> paths, Optional<Function<String, Secret>> secrets, Wording wording) {
+        this.wording = wording;
         this.paths = paths;
         this.secrets = secrets;
     }

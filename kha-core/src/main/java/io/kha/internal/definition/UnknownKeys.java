@@ -1,6 +1,7 @@
 package io.kha.internal.definition;
 
 import io.kha.internal.model.Shown;
+import io.kha.internal.remedy.Remedy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -50,7 +51,7 @@ final class UnknownKeys {
                 .filter(remedy -> name.equals("kubeProxy"))
                 .or(() -> Optional.of("add repository, or remove version: a chart on this machine has its own")
                         .filter(remedy -> name.equals("version") && known.contains("chart")))
-                .or(() -> parent(name, given))
+                .or(() -> parent(name, given, context))
                 .ifPresent(remedies::add);
         context.error(
                 value.position(),
@@ -61,7 +62,7 @@ final class UnknownKeys {
     }
 
     /** Returns the place where a key of this name is known. Prefers a mapping just above the key, which is mostly an error of indentation. */
-    private static Optional<String> parent(String name, Value.Fields given) {
+    private static Optional<String> parent(String name, Value.Fields given, ReadContext context) {
         var parents = Settings.parents(name);
         if (parents.contains("") && !name.equals("name")) { // a name elsewhere is not the cluster's
             return Optional.of("move " + name + " to the top level");
@@ -79,7 +80,7 @@ final class UnknownKeys {
         }
         if (LOGIN.matcher(name).matches()
                 && (given.where().isEmpty() || given.where().endsWith("]"))) {
-            return Optional.of("remove the key: the program sets the login for the hosts, with Ssh.as(user).key(file)");
+            return Optional.of("remove the key: " + Remedy.LOGIN.in(context.wording));
         }
         // In another section, a key of the same name is about something else.
         var near = parents.stream()

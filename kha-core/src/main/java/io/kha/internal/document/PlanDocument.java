@@ -12,9 +12,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.KhaException;
 import io.kha.PlannedStep;
 import io.kha.Problem;
+import io.kha.Wording;
 import io.kha.internal.model.GivenFile;
 import io.kha.internal.model.GivenText;
 import io.kha.internal.model.Shown;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.JsonSize;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -55,7 +57,6 @@ public record PlanDocument(
     public static final int FORMAT = 2;
 
     private static final List<String> SINCE_2 = List.of("identity", "destroys");
-    static final String REMEDY = ": save it again with Plan.toJson";
     private static final String MORE_HEAP =
             ": check that it is the right file, or give the program more heap with -Xmx";
     static final String TOO_LARGE = "the plan cannot be read: it needs more memory than this program has" + MORE_HEAP;
@@ -133,12 +134,14 @@ public record PlanDocument(
      *
      * @throws KhaException if the text is not a plan, has another format or is damaged; the message says where
      */
-    public static PlanDocument read(String json) {
+    public static PlanDocument read(String json, Wording wording) {
+        var save = Remedy.SAVE_PLAN.in(wording);
+        var remedy = ": save it again with " + save;
         try {
             var text = GivenText.unmarked(Objects.requireNonNull(json, "json"));
             if (text.isBlank() || GivenText.isWebPage(text)) {
                 throw new KhaException(
-                        "the text is not a saved plan, but " + (text.isBlank() ? "empty" : "a web page") + REMEDY);
+                        "the text is not a saved plan, but " + (text.isBlank() ? "empty" : "a web page") + remedy);
             }
             if (!JsonSize.fits(text, Runtime.getRuntime().maxMemory())) {
                 throw new KhaException(TOO_LARGE);
@@ -146,18 +149,17 @@ public record PlanDocument(
             var tree = JSON.readTree(text);
             var format = tree.path("format");
             if (!format.isInt()) {
-                throw new KhaException(
-                        "the text is not a saved plan: \"format\" is missing; save a plan with Plan.toJson");
+                throw new KhaException("the text is not a saved plan: \"format\" is missing; save a plan with " + save);
             }
             if (format.asInt() < 1 || format.asInt() > FORMAT) {
                 throw new KhaException("the plan has format " + format.asInt()
                         + ", but this version of kha reads formats 1 and " + FORMAT + ": plan again with this version");
             }
-            whole(tree, "");
+            whole(tree, "", remedy);
             if (format.asInt() == 1) {
                 if (SINCE_2.stream().anyMatch(tree::has)) {
                     throw new KhaException(
-                            "the plan cannot be read: format 1 does not have the fields " + SINCE_2 + REMEDY);
+                            "the plan cannot be read: format 1 does not have the fields " + SINCE_2 + remedy);
                 }
                 ((ObjectNode) tree).put("identity", "").putArray("destroys");
             }
@@ -165,21 +167,21 @@ public record PlanDocument(
                 ((ObjectNode) tree).putObject("addresses");
             }
             var document = JSON.treeToValue(tree, PlanDocument.class);
-            document.eachOnce();
+            document.eachOnce(remedy);
             if (!document.destroys.equals(destroys(document.steps))) {
                 throw new KhaException(
-                        "the plan cannot be read: \"destroys\" does not list what the steps destroy" + REMEDY);
+                        "the plan cannot be read: \"destroys\" does not list what the steps destroy" + remedy);
             }
             return document.format == 1
                     ? document.withSteps(StepLosses::inferred)
                     : document.with(SimilarSteps.whole(
-                            document.steps, Runtime.getRuntime().maxMemory() / 16));
+                            document.steps, Runtime.getRuntime().maxMemory() / 16, remedy));
         } catch (JsonProcessingException e) {
             var at = e.getLocation();
             throw new KhaException(
                     "the plan cannot be read"
                             + (at == null || at.getLineNr() < 1 ? "" : " (line " + at.getLineNr() + ")") + ": "
-                            + (e instanceof JsonEOFException ? "the text is cut off" : e.getOriginalMessage()) + REMEDY,
+                            + (e instanceof JsonEOFException ? "the text is cut off" : e.getOriginalMessage()) + remedy,
                     e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -187,23 +189,23 @@ public record PlanDocument(
     }
 
     /** Fails if anything in a plan is null. Jackson only checks fields, not the content of lists and maps. */
-    private static void whole(JsonNode node, String at) {
+    private static void whole(JsonNode node, String at, String remedy) {
         if (node.isNull()) {
-            throw new KhaException("the plan cannot be read: " + Shown.plain(at) + " is null" + REMEDY);
+            throw new KhaException("the plan cannot be read: " + Shown.plain(at) + " is null" + remedy);
         }
-        node.properties().forEach(field -> whole(field.getValue(), at + "/" + field.getKey()));
+        node.properties().forEach(field -> whole(field.getValue(), at + "/" + field.getKey(), remedy));
         for (int i = 0; node.isArray() && i < node.size(); i++) {
-            whole(node.get(i), at + "/" + i);
+            whole(node.get(i), at + "/" + i, remedy);
         }
     }
 
     /** Fails if a plan has two entries for one step on one host. */
-    private void eachOnce() {
+    private void eachOnce(String remedy) {
         var places = new HashSet<List<String>>();
         for (var step : steps) {
             if (!places.add(List.of(step.id(), step.host()))) {
                 throw new KhaException("the plan cannot be read: the step " + Shown.quoted(step.id()) + " on "
-                        + Shown.quoted(step.host()) + " appears twice" + REMEDY);
+                        + Shown.quoted(step.host()) + " appears twice" + remedy);
             }
         }
     }

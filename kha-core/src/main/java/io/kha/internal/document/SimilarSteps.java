@@ -62,12 +62,12 @@ final class SimilarSteps {
      *
      * @param most how many lines the heap has room for
      */
-    static List<PlannedStep> whole(List<PlannedStep> steps, long most) {
+    static List<PlannedStep> whole(List<PlannedStep> steps, long most, String remedy) {
         long lines = 0;
         var diffs = new HashMap<List<String>, List<String>>();
         var all = new ArrayList<PlannedStep>();
         for (var step : steps) {
-            var whole = whole(step, diffs);
+            var whole = whole(step, diffs, remedy);
             lines += whole.diff().size();
             if (lines > most) {
                 throw new KhaException(PlanDocument.TOO_LARGE);
@@ -78,30 +78,30 @@ final class SimilarSteps {
         return all;
     }
 
-    private static PlannedStep whole(PlannedStep step, Map<List<String>, List<String>> earlier) {
+    private static PlannedStep whole(PlannedStep step, Map<List<String>, List<String>> earlier, String remedy) {
         var as = AS.matcher(step.diff().isEmpty() ? "" : step.diff().get(0));
         if (!as.matches()) {
             return step;
         }
         var first = earlier.get(List.of(step.id(), as.group(1)));
         if (first == null) {
-            throw damaged(step);
+            throw damaged(step, remedy);
         }
         var lines = new ArrayList<>(first);
         for (var text : step.diff().subList(1, step.diff().size())) {
             var line = LINE.matcher(text);
             int number = line.matches() ? Integer.parseInt(line.group(1)) : 0;
             if (number < 1 || number > lines.size()) {
-                throw damaged(step);
+                throw damaged(step, remedy);
             }
             lines.set(number - 1, line.group(2));
         }
         return with(step, lines);
     }
 
-    private static KhaException damaged(PlannedStep step) {
+    private static KhaException damaged(PlannedStep step, String remedy) {
         return new KhaException("the plan cannot be read: the diff of " + Shown.quoted(step.id()) + " on "
-                + Shown.quoted(step.host()) + " refers to lines that the plan does not have" + PlanDocument.REMEDY);
+                + Shown.quoted(step.host()) + " refers to lines that the plan does not have" + remedy);
     }
 
     private static PlannedStep with(PlannedStep step, List<String> diff) {

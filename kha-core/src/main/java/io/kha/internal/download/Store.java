@@ -82,7 +82,7 @@ final class Store {
         Stop.check(watcher); // an interrupt closes files
         return new KhaException(
                 "cannot store " + what + " in the cache " + top + " (" + Disk.reason(e)
-                        + "): make sure that the folder has room and can be written, or use another one",
+                        + "): make sure that the folder has room and can be written, or use another one (--cache in the command)",
                 e);
     }
 }

@@ -3,6 +3,7 @@ package io.kha.internal.engine;
 import io.kha.Cluster;
 import io.kha.Event;
 import io.kha.Failure;
+import io.kha.Wording;
 import io.kha.internal.model.ReadName;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -16,11 +17,13 @@ import org.jspecify.annotations.Nullable;
 final class FirstFailure {
     private final Consumer<Event> listener;
     private final Redactor redactor;
+    private final Wording wording;
 
     @Nullable
     private volatile Failure failure;
 
-    FirstFailure(Consumer<Event> listener, Redactor redactor) {
+    FirstFailure(Consumer<Event> listener, Redactor redactor, Wording wording) {
+        this.wording = wording;
         this.redactor = redactor;
         this.listener = listener;
     }
@@ -75,7 +78,7 @@ final class FirstFailure {
         var fenced = result.exit() == OpResult.FENCED;
         var remedy = fenced
                 ? "wait until the run that has taken over this host has ended, then plan again"
-                : Remedies.of(op, result, cause);
+                : Remedies.of(op, result, cause, wording);
         of(node.host().name(), node.step().id(), op.describe(), fenced ? -1 : result.exit(), said, remedy);
     }
 

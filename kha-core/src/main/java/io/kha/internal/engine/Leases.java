@@ -5,6 +5,7 @@ import io.kha.Failure;
 import io.kha.Host;
 import io.kha.Plan;
 import io.kha.PlannedStep;
+import io.kha.internal.remedy.Remedy;
 import io.kha.step.Fleet;
 import io.kha.transport.Lease;
 import io.kha.transport.TransportException;
@@ -54,9 +55,9 @@ final class Leases {
         var failures = new ArrayList<Failure>();
         var left = inOrder(hosts, plan.cluster()).iterator();
         for (int tries = 0; left.hasNext() && failures.isEmpty(); tries++) {
-            take(left.next(), connections, facts, failures);
+            take(left.next(), plan.cluster(), connections, facts, failures);
             if (tries == ALONE || connections.leases() > 0) {
-                left.forEachRemaining(host -> take(host, connections, facts, failures));
+                left.forEachRemaining(host -> take(host, plan.cluster(), connections, facts, failures));
             }
             connections.tasks().drain();
         }
@@ -74,10 +75,10 @@ final class Leases {
                 .toList();
     }
 
-    private static void take(Host host, Connections connections, Facts facts, List<Failure> failures) {
+    private static void take(Host host, Cluster cluster, Connections connections, Facts facts, List<Failure> failures) {
         connections.tasks().submit(host, connections.epoch(host), (epoch, trouble) -> {
             if (trouble != null && isHeld(trouble)) {
-                failures.add(held(host, trouble));
+                failures.add(held(host, trouble, cluster));
             } else if (trouble != null) {
                 facts.silent(host, trouble);
             }
@@ -136,7 +137,7 @@ final class Leases {
     }
 
     /** The failure if another run blocks the host. */
-    static Failure held(Host host, TransportException trouble) {
+    static Failure held(Host host, TransportException trouble, Cluster cluster) {
         var busy = trouble.kind() == TransportException.Kind.BUSY;
         return new Failure(
                 host.name(),
@@ -146,7 +147,8 @@ final class Leases {
                 String.valueOf(trouble.getMessage()),
                 busy
                         ? "wait until the operation has ended (an installation may take 15 minutes), then plan again"
-                        : "wait until the other run has ended (the lock of a dead run expires within a minute), or stop that run with Kha.takeOver");
+                        : "wait until the other run has ended (the lock of a dead run expires within a minute), or stop that run with "
+                                + Remedy.TAKE_OVER.in(cluster));
     }
 
     private static Optional<Failure> withoutMajority(Group group, Connections connections, Facts facts) {

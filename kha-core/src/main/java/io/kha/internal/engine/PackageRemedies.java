@@ -1,5 +1,7 @@
 package io.kha.internal.engine;
 
+import io.kha.Wording;
+import io.kha.internal.remedy.Remedy;
 import java.util.regex.Pattern;
 
 /** What an operator does when apt or dnf fails to install packages. */
@@ -14,10 +16,11 @@ final class PackageRemedies {
     private PackageRemedies() {}
 
     /** The remedy for what the package manager said. */
-    static String of(String said) {
+    static String of(String said, Wording wording) {
         if (said.contains("is not considered secure since")) {
             return "this apt refuses the outdated signature of the repository named above, as Debian 13 does for older versions at"
-                    + " pkgs.k8s.io: use a repository with a newer signature, or take Kubernetes from Programs.archive(..)";
+                    + " pkgs.k8s.io: use a repository with a newer signature, or take Kubernetes from "
+                    + Remedy.PROGRAMS_ARCHIVE.in(wording);
         }
         if (EXPIRED.matcher(said).find()) {
             return "the signing key of the repository named above has expired: get the renewed key, and set it as programs.key if the"

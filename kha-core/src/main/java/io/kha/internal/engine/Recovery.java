@@ -58,7 +58,7 @@ final class Recovery {
     void unanswered(Host host, StepBatch batch, TransportException trouble) {
         if (Leases.isHeld(trouble)) {
             idle.accept(host);
-            failure.of(Leases.held(host, trouble));
+            failure.of(Leases.held(host, trouble, cluster));
             return;
         }
         var hopeless = trouble.kind() != TransportException.Kind.UNREACHABLE

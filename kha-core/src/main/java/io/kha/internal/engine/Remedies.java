@@ -1,8 +1,10 @@
 package io.kha.internal.engine;
 
 import io.kha.Host;
+import io.kha.Wording;
 import io.kha.internal.model.InitializedNodes;
 import io.kha.internal.model.ReadyWorkloads;
+import io.kha.internal.remedy.Remedy;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
@@ -10,13 +12,14 @@ import io.kha.transport.OpResult;
 import io.kha.transport.Read;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** What an operator does next when an operation fails. */
 public final class Remedies {
     private static final String AGAIN = ", then apply again; finished steps are not repeated";
     private static final String SHOWN = "fix the cause shown above";
-    private static final String UNKNOWN =
-            "kha found no cause: look for it in the host's logs, which kha.diagnose(cluster, file) collects";
+    private static final Pattern PREFLIGHT = Pattern.compile("\\[ERROR ([\\w./-]+)]");
+    private static final Pattern QUOTA = Pattern.compile("(quota-backend-bytes)=(\\d+)");
 
     /** What kubeadm says when it has waited in vain, which names no cause. */
     private static final Pattern GAVE_UP =
@@ -43,8 +46,8 @@ public final class Remedies {
                 : "make " + host + " reachable";
     }
 
-    static String of(Op op, OpResult result, Cause cause) {
-        var first = first(op, result, cause);
+    static String of(Op op, OpResult result, Cause cause, Wording wording) {
+        var first = first(op, result, cause, wording);
         return cause.running().isEmpty()
                 ? first + AGAIN
                 : first
@@ -65,7 +68,7 @@ public final class Remedies {
         return words.contains("read-only file system") ? "make the file system writable" : SHOWN;
     }
 
-    private static String first(Op op, OpResult result, Cause cause) {
+    private static String first(Op op, OpResult result, Cause cause, Wording wording) {
         var said = result.err() + result.out();
         if (cause.sure() || !beside(said).equals(SHOWN)) {
             return beside(cause.sure() ? said + cause.text() : said);
@@ -80,7 +83,7 @@ public final class Remedies {
             return "look at `journalctl -u " + u.name() + "` on the host";
         }
         if (op instanceof Op.Install) {
-            return PackageRemedies.of(said);
+            return PackageRemedies.of(said, wording);
         }
         if (op instanceof Op.Await) {
             return "read the last answer above and check the service that gave it";
@@ -88,9 +91,30 @@ public final class Remedies {
         if (op instanceof Op.AwaitCondition) {
             return "check the objects named above; `kubectl describe` tells more of each";
         }
+        var unknown = "kha found no cause: look for it in the host's logs, which " + Remedy.DIAGNOSE.in(wording)
+                + " collects";
         if (result.exit() == 137) {
-            return "the command was stopped after " + op.timeout().toSeconds() + " s, and " + UNKNOWN;
+            return "the command was stopped after " + op.timeout().toSeconds() + " s, and " + unknown;
         }
-        return said.isBlank() || GAVE_UP.matcher(said).find() ? UNKNOWN : SHOWN;
+        return said.isBlank() || GAVE_UP.matcher(said).find()
+                ? unknown
+                : SHOWN + (wording == Wording.COMMAND && op instanceof Op.Exec exec ? keys(exec, said) : "");
+    }
+
+    /** The scripts for an upgrade and for a full etcd print a setter, because a plan's operations are the same for both wordings. */
+    private static String keys(Op.Exec op, String said) {
+        var checks = PREFLIGHT
+                .matcher(said)
+                .results()
+                .map(found -> found.group(1))
+                .distinct()
+                .collect(Collectors.joining(", "));
+        if (op.argv().contains("upgrade") && !checks.isEmpty()) {
+            return ", or add to the definition " + Remedy.IGNORE_PREFLIGHT.in(Wording.COMMAND, checks);
+        }
+        var quota = QUOTA.matcher(said);
+        return op.argv().contains("etcd-space") && quota.find()
+                ? " (" + Remedy.ETCD_FLAG.in(Wording.COMMAND, "", quota.group(1), quota.group(2)) + ")"
+                : "";
     }
 }

@@ -72,7 +72,8 @@ final class Runner {
         this.listener = listener;
         this.cancellation = cancellation;
         this.bounds = new PlanBounds(plan);
-        this.failure = new FirstFailure(listener, facts.redactor());
+        this.failure =
+                new FirstFailure(listener, facts.redactor(), plan.cluster().wording());
         this.counter = new StepCounter(plan, bounds, listener);
         this.schedule = new Schedule(graph);
         this.gates = new Gates(graph, schedule);

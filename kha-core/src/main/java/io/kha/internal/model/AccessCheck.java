@@ -2,6 +2,7 @@ package io.kha.internal.model;
 
 import io.kha.HttpProxy;
 import io.kha.Secret;
+import io.kha.internal.remedy.Remedy;
 import io.kha.transport.Engine;
 import java.net.URL;
 import java.util.List;
@@ -31,8 +32,7 @@ final class AccessCheck implements Check {
             findings.error(
                     where + ".url",
                     "the address contains a login",
-                    "remove the login from the address, and set "
-                            + findings.syntax(".user(..) and .password(..)", "user and password"));
+                    "remove the login from the address, and set " + findings.syntax(Remedy.USER_AND_PASSWORD));
         } else if (url.matches() && NameForms.web(proxy.url())) {
             findings.port(where + ".url", Integer.parseInt(url.group(1)));
         } else { // without a port curl takes 1080, and Go takes 80

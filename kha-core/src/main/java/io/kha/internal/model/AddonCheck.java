@@ -5,6 +5,7 @@ import io.kha.Chart;
 import io.kha.CloudProvider;
 import io.kha.Cni;
 import io.kha.Manifests;
+import io.kha.internal.remedy.Remedy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -118,9 +119,8 @@ final class AddonCheck implements Check {
                     "addons.helm",
                     "the cluster has a chart, but no Helm program is given",
                     "download Helm for the masters from https://helm.sh, and name its file: "
-                            + findings.syntax(
-                                    "Addons.helm(Path.of(\"linux-amd64/helm\"))", "addons: {helm: linux-amd64/helm}")
-                            + "; or let kha download it: " + findings.syntax(".downloads(d -> d)", "downloads: {}"));
+                            + findings.syntax(Remedy.HELM)
+                            + "; or let kha download it: " + findings.syntax(Remedy.DOWNLOADS));
         }
         helm.filter(path -> isArchive(path) || !Architecture.all(path).stream().allMatch(Files::isRegularFile))
                 .ifPresent(path -> findings.error(

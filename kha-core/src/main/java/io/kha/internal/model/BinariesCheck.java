@@ -5,6 +5,7 @@ import io.kha.Etcd;
 import io.kha.Kubeadm;
 import io.kha.Programs;
 import io.kha.Version;
+import io.kha.internal.remedy.Remedy;
 import io.kha.transport.Engine;
 import java.util.List;
 import java.util.Locale;
@@ -53,8 +54,7 @@ final class BinariesCheck implements Check {
             findings.error(
                     "binaries.packages",
                     "the programs have a second source",
-                    "set " + findings.syntax(".programs(Programs.present())", "programs: present")
-                            + ", or remove the packages");
+                    "set " + findings.syntax(Remedy.SET_PRESENT) + ", or remove the packages");
         }
         names.stream()
                 .filter(name -> !name.matches("[A-Za-z0-9][A-Za-z0-9+._-]{0,126}[A-Za-z0-9]"))
@@ -91,9 +91,7 @@ final class BinariesCheck implements Check {
             findings.error(
                     where,
                     "flanneld as a unit needs the network flannel, with IPv4 and without images",
-                    "set "
-                            + findings.syntax(
-                                    ".network(Cni.flannel(\"10.244.0.0/16\"))", "network: {flannel: 10.244.0.0/16}"));
+                    "set " + findings.syntax(Remedy.SET_FLANNEL));
         }
         findings.warning(
                 where,

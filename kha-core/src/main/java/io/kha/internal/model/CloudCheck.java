@@ -3,6 +3,7 @@ package io.kha.internal.model;
 import io.kha.CloudProvider;
 import io.kha.Host;
 import io.kha.Kubeadm;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Lists;
 import java.util.HashMap;
 import java.util.List;
@@ -66,7 +67,7 @@ final class CloudCheck implements Check {
                     "the cloud's controller cannot find the machines of nodes that are named after their addresses: "
                             + String.join(", ", unnamed),
                     "give these hosts the names that their machines have in the cloud, or their ids: "
-                            + findings.syntax(".providerId(host, id)", "providerId: {HOST: ID}"));
+                            + findings.syntax(Remedy.PROVIDER_ID));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.kha.internal.model;
 
+import io.kha.internal.remedy.Remedy;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -14,8 +15,7 @@ final class Corrections {
     static String host(String text, Findings findings) {
         var range = Ip.DASHED_RANGE.matcher(text);
         if (range.matches()) {
-            return "write a range as "
-                    + findings.syntax("Hosts.range(first, count)", range.replaceFirst("\"$1[$2:$3]\""));
+            return "write a range as " + findings.syntax(Remedy.HOST_RANGE, range.replaceFirst("$1[$2:$3]"));
         }
         var parts = PARTS.matcher(text);
         var address = !parts.matches() ? "" : parts.group(parts.group("six") == null ? "host" : "six");
@@ -27,10 +27,8 @@ final class Corrections {
                 + (port == null
                         ? address
                         : findings.syntax(
-                                "Host.of(\"" + address + "\").port(" + port + ")",
-                                "{address: " + (address.contains(":") ? '"' + address + '"' : address) + ", port: "
-                                        + port + "}"))
-                + (parts.group("user") == null ? "" : ", and give the user to Ssh.as in the program");
+                                Remedy.HOST_PORT, address, port, address.contains(":") ? '"' + address + '"' : address))
+                + (parts.group("user") == null ? "" : ", and give the user " + Remedy.USER.in(findings.wording));
     }
 
     static String vip(String text) {

@@ -5,6 +5,7 @@ import io.kha.CloudProvider;
 import io.kha.Cni;
 import io.kha.Downloads;
 import io.kha.Secret;
+import io.kha.internal.remedy.Remedy;
 import java.nio.file.Files;
 import java.util.stream.Stream;
 
@@ -69,8 +70,7 @@ final class DownloadCheck implements Check {
             findings.error(
                     where,
                     "the address contains a login",
-                    "remove the login from the address, and set "
-                            + findings.syntax(".user(..) and .password(..)", "user and password"));
+                    "remove the login from the address, and set " + findings.syntax(Remedy.USER_AND_PASSWORD));
         } else if (!NameForms.web(address)) {
             findings.error(
                     where,

@@ -4,6 +4,7 @@ import inet.ipaddr.IPAddress;
 import io.kha.DualStack;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Lists;
 import java.util.HashMap;
 
@@ -116,8 +117,7 @@ final class DualStackCheck implements Check {
     }
 
     private static String remedy(String host, Findings findings) {
-        return "add " + findings.syntax(".address(\"" + host + "\", ...)", host + ": ...")
-                + " with the address that the host has";
+        return "add " + findings.syntax(Remedy.SECOND_ADDRESS, host) + " with the address that the host has";
     }
 
     private static void others(Draft draft, DualStack dual, Findings findings) {

@@ -6,6 +6,7 @@ import io.kha.Host;
 import io.kha.Nginx;
 import io.kha.NodeProxy;
 import io.kha.Vip;
+import io.kha.internal.remedy.Remedy;
 import io.kha.transport.Engine;
 import java.util.Collection;
 import java.util.Optional;
@@ -22,16 +23,13 @@ final class EndpointCheck implements Check {
                         "endpoint",
                         "several masters need a common address",
                         "set an endpoint, for example "
-                                + findings.syntax(
-                                        ".endpoint(Endpoint.vip(\"10.0.0.10\"))", "endpoint: {vip: 10.0.0.10}")
-                                + ", or in a cloud " + findings.syntax("Endpoint.nodeProxy()", "endpoint: nodeProxy"));
+                                + findings.syntax(Remedy.SET_VIP)
+                                + ", or in a cloud " + findings.syntax(Remedy.NODE_PROXY));
             }
             return;
         }
         findings.port(
-                endpoint instanceof NodeProxy
-                        ? findings.syntax("endpoint.port", "endpoint.nodeProxy")
-                        : "endpoint.port",
+                endpoint instanceof NodeProxy && findings.document ? "endpoint.nodeProxy" : "endpoint.port",
                 endpoint.port());
         if (endpoint instanceof Vip vip) {
             settings(vip, draft, findings);
@@ -58,8 +56,7 @@ final class EndpointCheck implements Check {
                             "endpoint",
                             endpoint.address() + " is the address of " + Shown.plain(master.name())
                                     + ", so the API fails with that master",
-                            "use the address of a load balancer, or "
-                                    + findings.syntax("Endpoint.vip(..)", "endpoint: {vip: ...}")));
+                            "use the address of a load balancer, or " + findings.syntax(Remedy.ANY_VIP)));
         }
     }
 
@@ -99,15 +96,14 @@ final class EndpointCheck implements Check {
             findings.error(
                     "endpoint.nginx",
                     "nginx in a container needs Docker, but the runtime is containerd",
-                    "use " + findings.syntax(".nginx(n -> n.packaged())", "nginx: {mode: packaged}"));
+                    "use " + findings.syntax(Remedy.NGINX_PACKAGED));
         }
         if (!nginx.image().equals(Nginx.IMAGE)
                 && draft.effectiveRuntime().filter(r -> !nginx.containers(r)).isPresent()) {
             findings.error(
                     "endpoint.nginx.image",
                     "nginx runs from the distribution's package, which uses no image",
-                    "remove the image, or use Docker and "
-                            + findings.syntax(".nginx(n -> n.container())", "nginx: {mode: container}"));
+                    "remove the image, or use Docker and " + findings.syntax(Remedy.NGINX_CONTAINER));
         }
     }
 
@@ -163,9 +159,7 @@ final class EndpointCheck implements Check {
                         + (larger == 0
                                 ? ""
                                 : "; if the network is larger, add its prefix length, for example "
-                                        + findings.syntax(
-                                                "Endpoint.vip(\"" + vip + "/" + larger + "\")",
-                                                "vip: " + vip + "/" + larger)));
+                                        + findings.syntax(Remedy.VIP_PREFIX, vip, larger)));
     }
 
     /** The hosts with this address; none if the endpoint is a DNS name. */

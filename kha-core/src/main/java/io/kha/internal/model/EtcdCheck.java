@@ -2,6 +2,7 @@ package io.kha.internal.model;
 
 import io.kha.ContainerRuntime;
 import io.kha.Etcd;
+import io.kha.internal.remedy.Remedy;
 import io.kha.transport.Engine;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,9 +47,7 @@ final class EtcdCheck implements Check {
                     "etcd with two members loses its quorum whenever one restarts",
                     "add or remove a member"
                             + (etcd.members().isEmpty()
-                                    ? ", or run etcd on other hosts: "
-                                            + findings.syntax(
-                                                    ".etcd(Etcd.external(a, b, c))", "etcd: {members: [a, b, c]}")
+                                    ? ", or run etcd on other hosts: " + findings.syntax(Remedy.ETCD_HOSTS)
                                     : ""));
         } else if (count > 0 && count < 7 && count % 2 == 0) {
             findings.warning(
@@ -65,14 +64,10 @@ final class EtcdCheck implements Check {
         etcd.extraArgs().keySet().stream()
                 .filter(EtcdFlags.OWN::contains)
                 .sorted()
-                .forEach(
-                        flag -> findings.error(
-                                "etcd.extraArgs",
-                                flag + " cannot be set here, because kha controls this flag",
-                                "remove the flag; "
-                                        + findings.syntax(
-                                                ".dataDir(..), .clientPort(..), .peerPort(..) and .members(..) set what can be changed",
-                                                "the keys dataDir, clientPort, peerPort and members of etcd set what can be changed")));
+                .forEach(flag -> findings.error(
+                        "etcd.extraArgs",
+                        flag + " cannot be set here, because kha controls this flag",
+                        "remove the flag; " + findings.syntax(Remedy.ETCD_SETTINGS)));
         if (etcd.isStacked()) {
             stacked(draft, findings);
             return;
@@ -87,13 +82,13 @@ final class EtcdCheck implements Check {
             findings.error(
                     "etcd",
                     "etcd in a container needs Docker, but the runtime is containerd",
-                    "use " + findings.syntax("Etcd.external(e -> e.unit())", "etcd: {mode: unit}"));
+                    "use " + findings.syntax(Remedy.ETCD_UNIT));
         }
     }
 
     private static void stacked(Draft draft, Findings findings) {
         var etcd = draft.etcd();
-        var external = findings.syntax("use Etcd.external()", "remove stacked");
+        var external = findings.syntax(Remedy.NOT_STACKED);
         if (!etcd.equals(Etcd.stacked().dataDir(etcd.dataDir()).extraArgs(etcd.extraArgs()))) {
             findings.error(
                     "etcd",
@@ -117,13 +112,12 @@ final class EtcdCheck implements Check {
             findings.error(
                     "etcd.programs",
                     "etcd runs in containers, which use the programs of their image",
-                    "remove programs, or use " + findings.syntax("Etcd.external(e -> e.unit())", "etcd: {mode: unit}"));
+                    "remove programs, or use " + findings.syntax(Remedy.ETCD_UNIT));
         } else if (!etcd.containers(runtime) && etcd.image().isPresent()) {
             findings.error(
                     "etcd.image",
                     "etcd runs as a systemd unit, which uses no image",
-                    "remove the image, or use Docker and "
-                            + findings.syntax("Etcd.external(e -> e.container())", "etcd: {mode: container}"));
+                    "remove the image, or use Docker and " + findings.syntax(Remedy.ETCD_CONTAINER));
         }
     }
 

@@ -7,6 +7,7 @@ import io.kha.internal.pki.BadPemException;
 import io.kha.internal.pki.CertificateText;
 import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.pki.Lifetimes;
+import io.kha.internal.remedy.Remedy;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.Optional;
@@ -113,7 +114,7 @@ record ExistingEtcdCheck(Instant now) implements Check {
     }
 
     private static void others(ExistingEtcd etcd, Draft draft, Findings findings) {
-        var own = findings.syntax("use Etcd.external()", "remove existing");
+        var own = findings.syntax(Remedy.NOT_EXISTING);
         if (!draft.etcd().equals(Etcd.existing(any -> etcd))) {
             findings.error(
                     "etcd",

@@ -3,6 +3,7 @@ package io.kha.internal.model;
 import io.kha.ConfigFile;
 import io.kha.Kubeadm;
 import io.kha.Kubeadm.Component;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.RegistryHosts;
 import io.kha.transport.Content;
@@ -109,7 +110,7 @@ final class FilesCheck implements Check {
     }
 
     private static void content(String where, ConfigFile file, Findings findings) {
-        var secret = findings.syntax("ConfigFile.secret(..)", "{secret: {file: PATH}}");
+        var secret = findings.syntax(Remedy.SECRET_FILE);
         if (!file.trouble().isEmpty()) {
             findings.error(
                     where,

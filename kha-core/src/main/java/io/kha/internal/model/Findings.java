@@ -1,6 +1,8 @@
 package io.kha.internal.model;
 
 import io.kha.Problem;
+import io.kha.Wording;
+import io.kha.internal.remedy.Remedy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,16 +12,22 @@ final class Findings {
     private static final int LONGEST = 4096;
 
     private final List<Problem> problems = new ArrayList<>();
-    private final boolean document;
+    final boolean document;
+    final Wording wording;
 
     /** Creates an empty collection. The remedies are for an author of a document, or for a programmer. */
     Findings(boolean document) {
-        this.document = document;
+        this(document, Wording.JAVA);
+    }
+
+    Findings(boolean document, Wording wording) {
+        this.document = document || wording == Wording.COMMAND;
+        this.wording = wording;
     }
 
     /** Returns what a remedy tells to write: Java, or the same in a document. */
-    String syntax(String java, String yaml) {
-        return document ? yaml : java;
+    String syntax(Remedy setting, Object... arguments) {
+        return document ? setting.inDocument(arguments) : setting.in(wording, arguments);
     }
 
     void error(String where, String what, String remedy) {

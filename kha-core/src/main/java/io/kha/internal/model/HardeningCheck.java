@@ -2,6 +2,7 @@ package io.kha.internal.model;
 
 import io.kha.Hardening;
 import io.kha.Kubeadm.Component;
+import io.kha.internal.remedy.Remedy;
 import java.util.List;
 import java.util.Map;
 
@@ -80,9 +81,7 @@ final class HardeningCheck implements Check {
                         "kubeadm.admissionConfig",
                         "hardening configures the plugin " + PodSecurity.PLUGIN + " too",
                         "remove the plugin, and choose level and namespaces with "
-                                + findings.syntax(
-                                        "Hardening.cis().podSecurity(..).exempt(..)",
-                                        "hardening: {cis: {podSecurity: ..., exempt: [...]}}"));
+                                + findings.syntax(Remedy.POD_SECURITY));
             }
         }
         if (PodSecurity.ofInfrastructure(draft).contains("default")) {

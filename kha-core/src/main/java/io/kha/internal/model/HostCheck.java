@@ -3,6 +3,7 @@ package io.kha.internal.model;
 import inet.ipaddr.IPAddress;
 import io.kha.Endpoint;
 import io.kha.Host;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Lists;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,8 +31,7 @@ final class HostCheck implements Check {
             findings.error(
                     "masters",
                     "no master is defined",
-                    "define one or, better, three: "
-                            + findings.syntax(".masters(\"10.0.0.11\", ...)", "masters: [10.0.0.11, ...]"));
+                    "define one or, better, three: " + findings.syntax(Remedy.MASTERS));
         }
         var all = new ArrayList<Named>();
         add(all, Role.MASTER, "masters", draft.masters());
@@ -76,8 +76,7 @@ final class HostCheck implements Check {
                     named.where(),
                     "name " + Shown.quoted(host.name()) + " cannot be the name of a node",
                     derived
-                            ? "give the host a shorter name: "
-                                    + findings.syntax("Host.of(name, dnsName)", "{name: .., address: ..}")
+                            ? "give the host a shorter name: " + findings.syntax(Remedy.HOST_NAME)
                             : NameForms.NODE_REMEDY);
         }
         Ip.address(host.address())

@@ -1,5 +1,6 @@
 package io.kha.internal.model;
 
+import io.kha.internal.remedy.Remedy;
 import io.kha.transport.Engine;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -59,7 +60,7 @@ final class ImageCheck implements Check {
                     where,
                     "Docker has mirrors only for docker.io, not for " + registry,
                     "remove this mirror, and name the images at the mirror instead: "
-                            + findings.syntax(".images(i -> i.repository(..))", "images: {repository: ...}")
+                            + findings.syntax(Remedy.REPOSITORY)
                             + " for Kubernetes' own; or use containerd");
         }
         for (var address : addresses) {
@@ -67,8 +68,7 @@ final class ImageCheck implements Check {
                 findings.error(
                         where,
                         "the address of a mirror contains a user name",
-                        "remove the login from the address, and set it with "
-                                + findings.syntax(".login(host, user, password)", "images: {login: ...}"));
+                        "remove the login from the address, and set it with " + findings.syntax(Remedy.REGISTRY_LOGIN));
             } else if (!NameForms.web(address)) {
                 findings.error(
                         where,

@@ -1,6 +1,7 @@
 package io.kha.internal.model;
 
 import io.kha.Kubeadm;
+import io.kha.internal.remedy.Remedy;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -109,11 +110,7 @@ final class KubeadmCheck implements Check {
                     "kubeadm.kubelet",
                     "kubelets before " + (units ? "1.10" : "1.12")
                             + " are configured by flags, not by a KubeletConfiguration",
-                    "use "
-                            + findings.syntax(
-                                    ".extraArgs(Component.KUBELET, Map.of(\"max-pods\", \"50\"))",
-                                    "extraArgs: {kubelet: {max-pods: 50}}")
-                            + " beneath kubeadm");
+                    "use " + findings.syntax(Remedy.MAX_PODS) + " beneath kubeadm");
         }
         kubeadm.extraArgs(Kubeadm.Component.APISERVER).keySet().stream()
                 .filter(flag -> !units && !release.joins() && OWN.matcher(flag).matches())

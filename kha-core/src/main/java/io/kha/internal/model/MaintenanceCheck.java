@@ -1,6 +1,7 @@
 package io.kha.internal.model;
 
 import io.kha.SnapshotTimer;
+import io.kha.internal.remedy.Remedy;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -76,7 +77,7 @@ final class MaintenanceCheck implements Check {
                         "maintenance.hostUpdate",
                         Shown.quoted(name)
                                 + " would be the name of an update, for which every host is drained and updated",
-                        "remove the " + findings.syntax("call", "key") + " if you want no update");
+                        "remove the " + findings.syntax(Remedy.SETTER) + " if you want no update");
             } else if (!name.matches("[A-Za-z0-9][A-Za-z0-9 ._:-]{0,99}")) {
                 findings.error(
                         "maintenance.hostUpdate",

@@ -3,6 +3,7 @@ package io.kha.internal.model;
 import inet.ipaddr.IPAddress;
 import io.kha.Cni;
 import io.kha.Kubeadm;
+import io.kha.internal.remedy.Remedy;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,9 +27,7 @@ final class NetworkCheck implements Check {
             findings.error(
                     "network",
                     "no pod network is set",
-                    "set a network, for example "
-                            + findings.syntax(
-                                    ".network(Cni.flannel(\"10.244.0.0/16\"))", "network: {flannel: 10.244.0.0/16}"));
+                    "set a network, for example " + findings.syntax(Remedy.SET_FLANNEL));
         } else {
             pods = network("network", cni.podSubnet(), "10.244.0.0/16", findings);
             pods.ifPresent(p -> shares("network", cni.nodePrefix(), p, draft, findings));
@@ -56,7 +55,7 @@ final class NetworkCheck implements Check {
                     where,
                     Shown.quoted(text) + " is more than one network",
                     "give one network here; for both IPv4 and IPv6, set the second family with "
-                            + findings.syntax(".dualStack(DualStack.of(..))", "dualStack"));
+                            + findings.syntax(Remedy.SET_DUAL_STACK));
             return network;
         }
         if (network.isEmpty()) {
@@ -97,7 +96,7 @@ final class NetworkCheck implements Check {
                     where,
                     nodes + " nodes need a /" + share + " subnet each, but " + pods + " has room for "
                             + (share < whole ? 0 : 1L << (share - whole)),
-                    "use a larger network or a longer " + findings.syntax(".nodePrefix(..)", "nodePrefix"));
+                    "use a larger network or a longer " + findings.syntax(Remedy.NODE_PREFIX));
         }
     }
 
@@ -131,7 +130,7 @@ final class NetworkCheck implements Check {
             findings.error(
                     "network",
                     "image, pluginImage and backend are settings of flannel, but the network is not flannel",
-                    "remove these settings, or use " + findings.syntax("Cni.flannel(..)", "network: {flannel: ...}"));
+                    "remove these settings, or use " + findings.syntax(Remedy.FLANNEL));
         } else if (!BACKENDS.contains(cni.backend())) {
             findings.error(
                     "network.backend",
@@ -176,7 +175,7 @@ final class NetworkCheck implements Check {
                     where,
                     network + " is not of the same family as the hosts' addresses",
                     "use IPv4 for all, or IPv6 for all; the other family belongs into "
-                            + findings.syntax(".dualStack(..)", "dualStack"));
+                            + findings.syntax(Remedy.DUAL_STACK));
             return;
         }
         draft.hosts().stream()

@@ -6,6 +6,7 @@ import io.kha.Kubeadm;
 import io.kha.Pool;
 import io.kha.Taint;
 import io.kha.internal.nodes.NodeRoles;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Lists;
 import java.util.Collections;
 import java.util.HashMap;
@@ -134,8 +135,7 @@ final class PoolCheck implements Check {
             findings.error(
                     where,
                     key + " marks a master, and kha sets it itself",
-                    "remove it; to let masters run pods, write "
-                            + findings.syntax(".mastersRunPods(true)", "mastersRunPods: true"));
+                    "remove it; to let masters run pods, write " + findings.syntax(Remedy.MASTERS_RUN_PODS));
         }
         if (!value.isEmpty() && !WORD.matcher(value).matches()) {
             findings.error(where, Shown.quoted(value) + " is not a value that Kubernetes takes", "use " + WORD_REMEDY);

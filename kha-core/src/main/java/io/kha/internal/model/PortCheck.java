@@ -43,7 +43,7 @@ final class PortCheck implements Check {
             });
         }
         clashes.forEach((clash, hosts) -> findings.error(
-                findings.syntax("ports", settings.getOrDefault(clash, "ports")),
+                findings.document ? settings.getOrDefault(clash, "ports") : "ports",
                 "port " + clash.port() + " is used by " + clash.programs() + " on " + String.join(", ", hosts),
                 "give each program its own port"));
     }

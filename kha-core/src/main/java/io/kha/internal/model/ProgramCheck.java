@@ -3,6 +3,7 @@ package io.kha.internal.model;
 import io.kha.AptPrograms;
 import io.kha.Programs;
 import io.kha.Version;
+import io.kha.internal.remedy.Remedy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -50,7 +51,7 @@ final class ProgramCheck implements Check {
                     "programs",
                     "a cluster from binaries needs kube-apiserver, which Kubernetes' own packages lack",
                     "remove programs, and kha downloads them; or give the release's server archive: "
-                            + findings.syntax(".programs(Programs.archive(..))", "programs: {archive: ...}")
+                            + findings.syntax(Remedy.SET_ARCHIVE)
                             + "; or a folder, or programs that are present");
         } else if (programs instanceof AptPrograms apt) {
             apt(apt, draft, findings);
@@ -79,10 +80,7 @@ final class ProgramCheck implements Check {
     }
 
     private static String otherSource(Findings findings) {
-        return "use "
-                + findings.syntax(
-                        "Programs.folder(..), archive(..), present() or apt(a -> a.uri(..))",
-                        "programs: present, or give a folder, an archive or the uri of another repository there");
+        return "use " + findings.syntax(Remedy.OTHER_PROGRAMS);
     }
 
     private static void apt(AptPrograms apt, Draft draft, Findings findings) {
@@ -113,13 +111,9 @@ final class ProgramCheck implements Check {
                                     .map(v -> apt.uri(new Release(v).orNewest()))
                                     .orElse("https://pkgs.k8s.io/core:/stable:/v1.<minor>/deb/")
                             + "Release.key` and "
-                            + findings.syntax(
-                                    "set .programs(Programs.apt(a -> a.key(Path.of(\"kubernetes.asc\"))))",
-                                    "write programs: {apt: {key: {file: kubernetes.asc}}}")
+                            + findings.syntax(Remedy.APT_KEY)
                             + "; or install Kubernetes from another source: "
-                            + findings.syntax(
-                                    "Programs.folder(..), archive(..) or present()",
-                                    "programs: {folder: ...}, {archive: ...} or present"));
+                            + findings.syntax(Remedy.PROGRAMS_WITHOUT_APT));
         }
         if (!apt.trouble().isEmpty()) {
             findings.error("programs.key", Shown.plain(apt.trouble()), "give the repository's Release.key");

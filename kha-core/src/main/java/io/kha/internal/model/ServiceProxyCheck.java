@@ -1,6 +1,7 @@
 package io.kha.internal.model;
 
 import io.kha.Cni;
+import io.kha.internal.remedy.Remedy;
 
 /** Checks that a cluster without kube-proxy has a network that can replace it. */
 final class ServiceProxyCheck implements Check {
@@ -18,7 +19,7 @@ final class ServiceProxyCheck implements Check {
                     (network.kind() == Cni.Kind.BRIDGE ? "the bridge network" : "flannel")
                             + " does not replace kube-proxy, so no Service would answer",
                     "remove serviceProxy, or use a network that does, such as Cilium: "
-                            + findings.syntax("Cni.manifest(..)", "network: {manifest: ..., podSubnet: ...}"));
+                            + findings.syntax(Remedy.NETWORK_MANIFEST));
         }
         if (!draft.kubeadm().kubeProxy().isEmpty()) {
             findings.error(

@@ -1,6 +1,7 @@
 package io.kha.internal.model;
 
 import io.kha.Problem;
+import io.kha.Wording;
 import java.time.Instant;
 import java.util.List;
 
@@ -13,13 +14,13 @@ public final class Validation {
      *
      * @param now the time that given certificates must be valid at
      */
-    public static List<Problem> of(Draft draft, Instant now) {
-        return of(draft, now, new Findings(false));
+    public static List<Problem> of(Draft draft, Instant now, Wording wording) {
+        return of(draft, now, new Findings(false, wording));
     }
 
     /** The same for a cluster from a document: the remedies tell what to write there. */
-    public static List<Problem> ofDocument(Draft draft, Instant now) {
-        return of(draft, now, new Findings(true));
+    public static List<Problem> ofDocument(Draft draft, Instant now, Wording wording) {
+        return of(draft, now, new Findings(true, wording));
     }
 
     private static List<Problem> of(Draft draft, Instant now, Findings findings) {

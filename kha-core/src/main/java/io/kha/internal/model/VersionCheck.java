@@ -1,6 +1,7 @@
 package io.kha.internal.model;
 
 import io.kha.Version;
+import io.kha.internal.remedy.Remedy;
 import io.kha.transport.Engine;
 import java.util.regex.Pattern;
 
@@ -15,9 +16,7 @@ final class VersionCheck implements Check {
     public void check(Draft draft, Findings findings) {
         if (draft.kubernetes() == null) {
             findings.error(
-                    "kubernetes",
-                    "no version is set",
-                    "set a version, for example " + findings.syntax(".kubernetes(\"1.36.2\")", "kubernetes: 1.36.2"));
+                    "kubernetes", "no version is set", "set a version, for example " + findings.syntax(Remedy.VERSION));
             return;
         }
         var version = draft.version();
@@ -35,11 +34,7 @@ final class VersionCheck implements Check {
             findings.error(
                     "kubernetes",
                     Shown.quoted(v.toString()) + " is a package version",
-                    findings.syntax(
-                            "set .kubernetes(\"" + release(v)
-                                    + "\"), and the package version in Programs.apt(a -> a.version(..))",
-                            "write kubernetes: " + release(v)
-                                    + ", and the package version as version beneath programs: apt:"));
+                    findings.syntax(Remedy.PACKAGE_VERSION, release(v)));
             return;
         }
         if (v.major() != 1 || v.minor() < Release.OLDEST) {
@@ -60,16 +55,13 @@ final class VersionCheck implements Check {
             findings.error(
                     "runtime",
                     "Kubernetes " + v + " has no dockershim, and kha does not support cri-dockerd",
-                    "use "
-                            + findings.syntax(".runtime(ContainerRuntime.containerd())", "runtime: containerd")
-                            + ", or Kubernetes before 1.24");
+                    "use " + findings.syntax(Remedy.CONTAINERD) + ", or Kubernetes before 1.24");
         }
         if (!v.atLeast(1, 15) && draft.runtime() != null && draft.runtime().engine() != Engine.DOCKER) {
             findings.error(
                     "runtime",
                     "kha installs Kubernetes before 1.15 with Docker only",
-                    "use " + findings.syntax(".runtime(ContainerRuntime.docker())", "runtime: docker")
-                            + ", or Kubernetes 1.15 or later");
+                    "use " + findings.syntax(Remedy.DOCKER) + ", or Kubernetes 1.15 or later");
         }
     }
 

@@ -1,6 +1,8 @@
 package io.kha.internal.shell;
 
 import io.kha.Secret;
+import io.kha.Wording;
+import io.kha.internal.remedy.Remedy;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -13,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Elevation {
     /** Runs scripts as the user that logs in. */
-    public static final Elevation NONE = new Elevation(false, null);
+    public static final Elevation NONE = new Elevation(false, null, Wording.JAVA);
 
     /** Runs scripts with sudo, without a password. A user that is root does not need sudo. */
-    public static final Elevation SUDO = new Elevation(true, null);
+    public static final Elevation SUDO = new Elevation(true, null, Wording.JAVA);
 
     private static final int INLINE = 22 << 10; // below the packet that sshd takes at least (RFC 4253, 6.1)
 
@@ -26,8 +28,10 @@ public final class Elevation {
 
     private final boolean sudo;
     private final @Nullable Secret password;
+    private final Wording wording;
 
-    private Elevation(boolean sudo, @Nullable Secret password) {
+    private Elevation(boolean sudo, @Nullable Secret password, Wording wording) {
+        this.wording = wording;
         this.sudo = sudo;
         this.password = password;
     }
@@ -38,7 +42,12 @@ public final class Elevation {
         if (text.isEmpty() || text.indexOf('\n') >= 0) {
             throw new IllegalArgumentException("a sudo password must be one line and not empty");
         }
-        return new Elevation(true, password);
+        return new Elevation(true, password, Wording.JAVA);
+    }
+
+    /** Returns the same with remedies in this wording. */
+    public Elevation in(Wording other) {
+        return new Elevation(sudo, password, other);
     }
 
     /** How to start a script: the command line for the login shell, and the input before the script. */
@@ -114,7 +123,8 @@ public final class Elevation {
             return "the user may not run /bin/sh as root: allow it in sudoers";
         }
         if (password == null) {
-            return "sudo requires a password: set one, or allow the user NOPASSWD in sudoers";
+            return "sudo requires a password: " + Remedy.SUDO_PASSWORD.in(wording)
+                    + ", or allow the user NOPASSWD in sudoers";
         }
         return "check the sudo password, and that the user may run /bin/sh as root";
     }

@@ -21,6 +21,7 @@ import io.kha.Pki;
 import io.kha.Pool;
 import io.kha.Programs;
 import io.kha.Vip;
+import io.kha.Wording;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
@@ -123,7 +124,7 @@ class SettingsTest {
 
     private static <R, W> void examples(Section<R, W> section, TreeMap<String, String> wrong) {
         for (var key : section.keys()) {
-            var context = new ReadContext(java.nio.file.Path::of, java.util.Optional.empty());
+            var context = new ReadContext(java.nio.file.Path::of, java.util.Optional.empty(), Wording.JAVA);
             var fields = YamlReader.read(key.toString(), context).orElseThrow();
             var read = key.codec().read(fields.fields().get(key.name()), "", context);
             var said = context.all(List.of()).stream()

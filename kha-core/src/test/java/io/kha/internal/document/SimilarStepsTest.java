@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.KhaException;
 import io.kha.PlannedStep;
+import io.kha.Wording;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +92,7 @@ class SimilarStepsTest {
         assertFalse(saved(2, named(10, "  + same")).contains("as on"));
         var first = saved(1, named(3, LONG));
         assertFalse(first.contains("as on"));
-        assertEquals(named(3, LONG), PlanDocument.read(first).steps());
+        assertEquals(named(3, LONG), PlanDocument.read(first, Wording.JAVA).steps());
     }
 
     @Test
@@ -107,7 +108,7 @@ class SimilarStepsTest {
                 }
                 steps.add(step("w" + host, diff));
             }
-            assertEquals(steps, PlanDocument.read(saved(2, steps)).steps());
+            assertEquals(steps, PlanDocument.read(saved(2, steps), Wording.JAVA).steps());
         }
     }
 
@@ -117,16 +118,17 @@ class SimilarStepsTest {
         var json = saved(2, named(2, LONG)).replace(right, wrong);
         assertEquals(
                 "the plan cannot be read: the diff of \"a/b\" on \"w2\" refers to lines that the plan does not have: save it again with Plan.toJson",
-                assertThrows(KhaException.class, () -> PlanDocument.read(json)).getMessage());
+                assertThrows(KhaException.class, () -> PlanDocument.read(json, Wording.JAVA))
+                        .getMessage());
     }
 
     @Test
     void referencesToMoreThanTheHeapTakesAreRefused() {
         var steps = SimilarSteps.shortened(named(10, LONG));
-        assertEquals(named(10, LONG), SimilarSteps.whole(steps, 40));
+        assertEquals(named(10, LONG), SimilarSteps.whole(steps, 40, ""));
         assertEquals(
                 PlanDocument.TOO_LARGE,
-                assertThrows(KhaException.class, () -> SimilarSteps.whole(steps, 39))
+                assertThrows(KhaException.class, () -> SimilarSteps.whole(steps, 39, ""))
                         .getMessage());
     }
 }

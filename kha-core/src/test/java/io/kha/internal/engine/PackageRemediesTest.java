@@ -2,6 +2,7 @@ package io.kha.internal.engine;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Wording;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -18,6 +19,6 @@ class PackageRemediesTest {
             No match for argument: kubeadm-1.36.9-* | repositories answer
             """)
     void theRemedyFitsWhatWasSaid(String said, String remedy) {
-        assertTrue(PackageRemedies.of(said).contains(remedy), PackageRemedies.of(said));
+        assertTrue(PackageRemedies.of(said, Wording.JAVA).contains(remedy), PackageRemedies.of(said, Wording.JAVA));
     }
 }

@@ -1,0 +1,219 @@
+package io.kha.internal.remedy;
+
+import io.kha.Cluster;
+import io.kha.Wording;
+import io.kha.step.Fleet;
+import java.util.Collection;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A call or a setting that a message names: as Java, and as the command or a definition's file has it. The form is chosen where the
+ * message is made, so that no finished text is searched. It must not get into an operation, which is the same for both forms.
+ *
+ * <p>{@code %s} stands for an argument. A collection becomes a list of names, and the command writes a constant in lower case.
+ *
+ * @hidden
+ */
+public enum Remedy {
+    // Operations
+    PLAN("kha.plan(cluster)", "`kha plan`"),
+    NEW_PLAN("a new plan of kha.plan(cluster)", "the definition again"),
+    PLAN_ABSENT("kha.plan(cluster, name)", "`kha apply --absent NAME`"),
+    PLAN_WITHOUT("plan(cluster, %s)", "--absent %s"),
+    SAVE_PLAN("Plan.toJson", "kha plan --out"),
+    TAKE_OVER("Kha.takeOver", "kha take-over"),
+    TAKE_OVER_AGAIN("call takeOver again", "run `kha take-over` again"),
+    ADOPT("kha.adopt(master)", "`kha adopt MASTER`"),
+    ACCESS("kha.access(cluster)", "`kha kubeconfig FILE`"),
+    ANY_ACCESS("kha.access", "`kha kubeconfig`"),
+    CERTIFICATES("kha.certificates", "`kha status`"),
+    STATUS_CERTIFICATES("status(cluster).certificates()", "`kha status`"),
+    DIAGNOSE("kha.diagnose(cluster, file)", "`kha diagnose FILE`"),
+    BACKUP_FROM("kha.backup(cluster, backup, \"%s\")", "`kha backup FILE --survivor %s`"),
+    BACKUP_FROM_ANY("kha.backup", "`kha backup --survivor`"),
+    BACKUP_KEY("Backup.at(file).encrypted(passphrase)", "--encryption-key FILE"),
+    SNAPSHOTS("kha.snapshots(cluster)", "`kha snapshots`"),
+    RESTORE("kha.restore(cluster, backup)", "`kha restore FILE`"),
+    RESTORE_WITHOUT("restore(cluster, backup, %s)", "--absent %s"),
+    RESTORE_UNREAD(
+            "this Kha has not read: call restore(cluster, backup) first, then apply the plan",
+            "it does not contain: run `kha restore FILE`"),
+    UNDO_RESTORE("kha.undoRestore(cluster)", "`kha restore --undo`"),
+    UNDO_AGAIN("call undoRestore again", "run `kha restore --undo` again"),
+    ROTATE("kha.rotate", "`kha rotate`"),
+    ROTATE_STAGE("kha.rotate(cluster, Rotation.%s)", "`kha rotate %s`"),
+    ROTATE_KEYS("kha.rotate(cluster, Rotation.%s, keys)", "`kha rotate %s KEY..`"),
+    RESET_HOST("resetHosts(cluster, \"%s\")", "`kha reset %s`"),
+    RESET_HOSTS("resetHosts", "`kha reset HOST`"),
+    RESET("kha.resetCluster(cluster)", "`kha reset --cluster`"),
+    RESET_CLUSTER("resetCluster", "`kha reset --cluster`"),
+    RESET_WITHOUT("resetCluster(cluster, \"%s\")", "`kha reset --cluster --absent %s`"),
+    BUNDLE_ARCHITECTURES(".architectures(..)", "`kha bundle --arch`"),
+    BUNDLE_IMAGE(".image(..)", "--image"),
+    BUNDLE_HELM(".helm(..)", "--helm"),
+    SECRETS(", or provide them with Definition.read(file, name -> ...)", ""),
+
+    // Logins
+    USER("to Ssh.as in the program", "with --user"),
+    LOGIN(
+            "the program sets the login for the hosts, with Ssh.as(user).key(file)",
+            "give the login with --user and --key"),
+    SUDO("Ssh.as(user).sudo()", "--user NAME"),
+    SUDO_PASSWORD("set one", "set KHA_SUDO_PASSWORD"),
+    CREDENTIALS(
+            "a .key(..), an .agent(..) or a .password(..)", "--key FILE, start an ssh-agent, or set KHA_SSH_PASSWORD"),
+    KEY(".key(..)", "--key"),
+    KEY_ITSELF("with .key(Secret.of(..))", "in a file, with --key FILE"),
+    PASSPHRASE("with .passphrase(..)", "in KHA_SSH_PASSPHRASE"),
+    AGENT(" and give .agent(..)", ""),
+    PIN(".pin(\"%s\", \"%s\")", "--pin %s=%s"),
+    PASSWORDS_AND_JUMPS(
+            "set passwords and jump hosts in Ssh",
+            "set KHA_SSH_PASSWORD and KHA_SUDO_PASSWORD, and name jump hosts by --ssh-config"),
+    REACHED_AT(
+            "tell Ssh where to reach it: .reachedAt(\"%s\", \"%s\")",
+            "give --ssh-config a file with `Host %s` and `HostName %s`"),
+
+    // Settings that plans and operations name
+    LEAVING(".leaving(..)", "`leaving`"),
+    HOST("Host.of(\"%s\", \"%s\")", "{name: %s, address: \"%s\"}"),
+    HOST_ADDRESS("Host.of(\"%1$s\", address), in YAML {name: %1$s, address: ..}", "{name: %s, address: ..}"),
+    ANY_HOST("Host.of(name, address), in YAML {name: .., address: ..}", "{name: .., address: ..}"),
+    NODE_PREFIX(".nodePrefix(..)", "`nodePrefix`"),
+    VIP_INTERFACE("Endpoint.vip(address).on(name)", "`endpoint.on`"),
+    INTERFACE(".on(name)", "`endpoint.on`"),
+    SET_NODE_PROXY(".endpoint(Endpoint.nodeProxy())", "`endpoint: nodeProxy`"),
+    NGINX_PACKAGED(".nginx(n -> n.packaged())", "`nginx: {mode: packaged}` in `endpoint`"),
+    ETCD_IMAGE(".etcd(Etcd.external(e -> e.image(\"%s\")))", "`etcd: {image: \"%s\"}`"),
+    ETCD_PROGRAMS(".etcd(Etcd.external(e -> e.programs(folder)))", "`etcd: {programs: FOLDER}`"),
+    ETCD_DATA(".etcd(Etcd.external(e -> e.dataDir(..)))", "`etcd: {dataDir: FOLDER}`"),
+    SET_ETCD_MODE(".etcd(Etcd.external(e -> e.%s()))", "`etcd: {mode: %s}`"),
+    ETCD_FLAG("Etcd.%s().extraArgs(Map.of(\"%s\", \"%s\"))", "`extraArgs: {%2$s: %3$s}` in `etcd`"),
+    ETCD_PEER_PORT(".peerPort(..)", "`etcd.peerPort`"),
+    ETCD_MEMBERS("Etcd.external().members(..)", "`etcd.members`"),
+    DEFINE_EXTERNAL("define Etcd.external()", "remove `existing` or `stacked` from `etcd`"),
+    DEFINE_STACKED("define Etcd.stacked()", "write `etcd: {stacked: true}`"),
+    EXISTING_ETCD("Etcd.existing(..)", "`etcd.existing`"),
+    ETCD_CREDENTIALS("Etcd.existing(e -> e.credentials(authority, certificate, key))", "in `etcd.existing`"),
+    PROGRAMS_FOLDER(".programs(Programs.folder(..))", "`programs: {folder: FOLDER}`"),
+    PROGRAMS_APT(".programs(Programs.apt())", "no `programs` at all"),
+    PROGRAMS_ARCHIVE("Programs.archive(..)", "`programs: {archive: FILE}`"),
+    PROGRAMS_PRESENT("Programs.present()", "`programs: present`"),
+    CGROUPS_V1(
+            ".kubeadm(k -> k.kubelet(Map.of(\"failCgroupV1\", false)).ignorePreflight(\"SystemVerification\"))",
+            "`kubeadm: {kubelet: {failCgroupV1: false}, ignorePreflight: [SystemVerification]}`"),
+    IGNORE_PREFLIGHT(".kubeadm(k -> k.ignorePreflight(\"%s\"))", "`kubeadm: {ignorePreflight: [%s]}`"),
+    EXTRA_VOLUMES(".kubeadm(k -> k.extraVolumes(..))", "`kubeadm.extraVolumes`"),
+    SIGNED_IN(".binaries(Binaries.units().signedIn(folder))", "`binaries: {signedIn: FOLDER}`"),
+    CLUSTER_CA(".pki(p -> p.clusterCa(..))", "`pki.clusterCa`"),
+
+    // Settings that only the checks of a definition name
+    ANY_VIP("Endpoint.vip(..)", "endpoint: {vip: ...}"),
+    APT_KEY(
+            "set .programs(Programs.apt(a -> a.key(Path.of(\"kubernetes.asc\"))))",
+            "write programs: {apt: {key: {file: kubernetes.asc}}}"),
+    CONTAINERD(".runtime(ContainerRuntime.containerd())", "runtime: containerd"),
+    DOCKER(".runtime(ContainerRuntime.docker())", "runtime: docker"),
+    DOWNLOADS(".downloads(d -> d)", "downloads: {}"),
+    DUAL_STACK(".dualStack(..)", "dualStack"),
+    ETCD_CONTAINER("Etcd.external(e -> e.container())", "etcd: {mode: container}"),
+    ETCD_HOSTS(".etcd(Etcd.external(a, b, c))", "etcd: {members: [a, b, c]}"),
+    ETCD_SETTINGS(
+            ".dataDir(..), .clientPort(..), .peerPort(..) and .members(..) set what can be changed",
+            "the keys dataDir, clientPort, peerPort and members of etcd set what can be changed"),
+    ETCD_UNIT("Etcd.external(e -> e.unit())", "etcd: {mode: unit}"),
+    FLANNEL("Cni.flannel(..)", "network: {flannel: ...}"),
+    HELM("Addons.helm(Path.of(\"linux-amd64/helm\"))", "addons: {helm: linux-amd64/helm}"),
+    HOST_NAME("Host.of(name, dnsName)", "{name: .., address: ..}"),
+    HOST_PORT("Host.of(\"%s\").port(%s)", "{address: %3$s, port: %2$s}"),
+    HOST_RANGE("Hosts.range(first, count)", "\"%s\""),
+    MASTERS(".masters(\"10.0.0.11\", ...)", "masters: [10.0.0.11, ...]"),
+    MASTERS_RUN_PODS(".mastersRunPods(true)", "mastersRunPods: true"),
+    MAX_PODS(".extraArgs(Component.KUBELET, Map.of(\"max-pods\", \"50\"))", "extraArgs: {kubelet: {max-pods: 50}}"),
+    NETWORK_MANIFEST("Cni.manifest(..)", "network: {manifest: ..., podSubnet: ...}"),
+    NGINX_CONTAINER(".nginx(n -> n.container())", "nginx: {mode: container}"),
+    NODE_PROXY("Endpoint.nodeProxy()", "endpoint: nodeProxy"),
+    NOT_EXISTING("use Etcd.external()", "remove existing"),
+    NOT_STACKED("use Etcd.external()", "remove stacked"),
+    OTHER_PROGRAMS(
+            "Programs.folder(..), archive(..), present() or apt(a -> a.uri(..))",
+            "programs: present, or give a folder, an archive or the uri of another repository there"),
+    PACKAGE_VERSION(
+            "set .kubernetes(\"%s\"), and the package version in Programs.apt(a -> a.version(..))",
+            "write kubernetes: %s, and the package version as version beneath programs: apt:"),
+    POD_SECURITY("Hardening.cis().podSecurity(..).exempt(..)", "hardening: {cis: {podSecurity: ..., exempt: [...]}}"),
+    PROGRAMS_WITHOUT_APT(
+            "Programs.folder(..), archive(..) or present()", "programs: {folder: ...}, {archive: ...} or present"),
+    PROVIDER_ID(".providerId(host, id)", "providerId: {HOST: ID}"),
+    REGISTRY_LOGIN(".login(host, user, password)", "images: {login: ...}"),
+    REPOSITORY(".images(i -> i.repository(..))", "images: {repository: ...}"),
+    SECOND_ADDRESS(".address(\"%s\", ...)", "%s: ..."),
+    SECRET_FILE("ConfigFile.secret(..)", "{secret: {file: PATH}}"),
+    SETTER("call", "key"),
+    SET_ARCHIVE(".programs(Programs.archive(..))", "programs: {archive: ...}"),
+    SET_DUAL_STACK(".dualStack(DualStack.of(..))", "dualStack"),
+    SET_FLANNEL(".network(Cni.flannel(\"10.244.0.0/16\"))", "network: {flannel: 10.244.0.0/16}"),
+    SET_PRESENT(".programs(Programs.present())", "programs: present"),
+    SET_VIP(".endpoint(Endpoint.vip(\"10.0.0.10\"))", "endpoint: {vip: 10.0.0.10}"),
+    USER_AND_PASSWORD(".user(..) and .password(..)", "user and password"),
+    VERSION(".kubernetes(\"1.36.2\")", "kubernetes: 1.36.2"),
+    VIP_PREFIX("Endpoint.vip(\"%s/%s\")", "vip: %s/%s");
+
+    private final String java;
+    private final String command;
+
+    Remedy(String java, String command) {
+        this.java = java;
+        this.command = command;
+    }
+
+    /** Returns the form for this wording. */
+    public String in(Wording wording, Object... arguments) {
+        return filled(wording == Wording.JAVA ? java : command, wording, arguments);
+    }
+
+    /** Returns the form for whoever has given this cluster. */
+    public String in(Cluster cluster, Object... arguments) {
+        return in(cluster.wording(), arguments);
+    }
+
+    /** Returns the form for whoever has given the fleet's cluster. */
+    public String in(Fleet fleet, Object... arguments) {
+        return in(fleet.cluster(), arguments);
+    }
+
+    /** Tells to carry out an operation: a program gets a plan from its call, and the command also applies it. */
+    public String applied(Cluster cluster, Object... arguments) {
+        return (cluster.wording() == Wording.JAVA ? "apply the plan of " : "run ") + in(cluster, arguments);
+    }
+
+    /** Returns a setting for the problems of a definition's file, which quote no keys. */
+    public String inDocument(Object... arguments) {
+        return filled(command.replace("`", ""), Wording.COMMAND, arguments);
+    }
+
+    private static String filled(String form, Wording wording, Object[] arguments) {
+        return form.formatted(Stream.of(arguments)
+                .map(each -> wording == Wording.JAVA ? forJava(each) : forCommand(each))
+                .toArray());
+    }
+
+    private static Object forJava(Object argument) {
+        return argument instanceof Collection<?> names
+                ? names.stream()
+                        .map(name -> name.equals("..") ? ".." : "\"" + name + '"')
+                        .collect(Collectors.joining(", "))
+                : argument;
+    }
+
+    private static Object forCommand(Object argument) {
+        if (argument instanceof Collection<?> names) {
+            return names.stream().map(Object::toString).collect(Collectors.joining(","));
+        }
+        return argument instanceof Enum<?> constant
+                ? constant.name().toLowerCase(Locale.ROOT).replace('_', '-')
+                : argument;
+    }
+}
