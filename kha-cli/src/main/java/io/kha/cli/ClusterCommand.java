@@ -112,7 +112,7 @@ abstract class ClusterCommand extends Subcommand {
 
     /** A diff has the lines of files and commands, which a break would falsify. */
     final String shown(Plan plan, boolean diff) {
-        return diff ? Remedies.inOptions(plan.diff()) : terminal().shown(plan.summary());
+        return diff ? plan.diff() : terminal().shown(plan.summary());
     }
 
     /** Takes maps, lists and records. */

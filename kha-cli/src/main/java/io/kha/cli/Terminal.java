@@ -20,6 +20,6 @@ record Terminal(
         BiFunction<Login, Map<String, String>, ? extends Transport> hosts) {
     /** A text of the library as the command shows it. */
     String shown(Object text) {
-        return window.fit(Remedies.inOptions(text.toString()));
+        return window.fit(text.toString());
     }
 }

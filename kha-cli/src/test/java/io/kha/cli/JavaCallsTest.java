@@ -1,11 +1,29 @@
 package io.kha.cli;
 
+import static io.kha.Wording.COMMAND;
+import static io.kha.Wording.JAVA;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.Definition;
+import io.kha.Rotation;
+import io.kha.internal.remedy.Remedy;
+import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -13,50 +31,117 @@ import org.junit.jupiter.api.Test;
 
 /** Who has only the command is not told to call Java. */
 class JavaCallsTest {
-    private static final Pattern LITERAL = Pattern.compile("\"((?:[^\"\\\\\n]|\\\\.)*+)\"");
-    private static final Pattern CALL =
-            Pattern.compile("[\\w.]*\\.[a-z]\\w*\\(|\\w+\\(cluster|\\breset(Cluster|Hosts)");
+    private static final Pattern TOKEN =
+            Pattern.compile("(?s)/\\*.*?\\*/|//[^\n]*|\"{3}.*?\"{3}|'(?:\\\\.|[^'])'|\"((?:[^\"\\\\\n]|\\\\.)*+)\"");
+    private static final Pattern CALL = Pattern.compile(
+            "[\\w.]*\\.[a-z]\\w*\\(|\\w+\\(cluster|\\breset(Cluster|Hosts)|\\b(Kha|Plan|Ssh|Etcd)\\.\\w+| kha\\.[a-z]+\\b");
+
+    /** What only a Java program can get to see, or can do. */
+    private static final Set<String> FOR_JAVA = Set.of(
+            "Application Application.named(",
+            "ContentCodec Definition.toYaml(",
+            "ContentCodec Map.of(",
+            "ControllerRoll Kha.verify",
+            "Decision Decision.satisfied(",
+            "MissingApi Kha.Builder",
+            "MissingSteps Kha.Builder",
+            "OutsideAuthority kha.requests",
+            "RestoreObstacles kha.copy",
+            "Rollout Kha.verify",
+            "Serving Ssh.withoutHandover(", // names the option too
+            "SimulatedConnection Transport.cluster(",
+            "SnapshotBefore kha.copy");
 
     @Test
     void callsBecomeCommandsAndKeys() {
+        var builder = Cluster.builder("prod")
+                .kubernetes("1.36.2")
+                .masters("10.0.0.11")
+                .network(Cni.bridge("10.244.0.0/16"));
+        var cluster = builder.build(COMMAND).with(c -> c.workers("10.0.0.12"));
+        assertEquals("run `kha rotate issue-new`", Remedy.ROTATE_STAGE.applied(cluster, Rotation.ISSUE_NEW));
         assertEquals(
-                "run `kha rotate issue-new`; run `kha reset w-1`; `kha backup FILE --survivor m1`; name it in `leaving`",
-                Remedies.inOptions(
-                        "apply the plan of kha.rotate(cluster, Rotation.ISSUE_NEW); apply resetHosts(cluster, \"w-1\");"
-                                + " kha.backup(cluster,\n  backup, \"m1\"); name it in .leaving(..)"));
-        assertEquals(
-                "--absent w-1; --absent w-1,w2.example.org",
-                Remedies.inOptions("plan(cluster, \"w-1\"); restore(cluster, backup, \"w-1\", \"w2.example.org\")"));
-        assertEquals(
-                "allow one: `kubeadm: {ignorePreflight: [NumCPU]}`",
-                Remedies.inOptions("allow one: .kubeadm(k -> k.ignorePreflight(\"NumCPU\"))"));
+                "apply the plan of kha.rotate(cluster, Rotation.ISSUE_NEW)",
+                Remedy.ROTATE_STAGE.applied(builder.build(), Rotation.ISSUE_NEW));
+        assertEquals("`kha reset w-1`", Remedy.RESET_HOST.in(cluster, "w-1"));
+        assertEquals("`kha backup FILE --survivor m1`", Remedy.BACKUP_FROM.in(cluster, "m1"));
+        assertEquals("`leaving`", Remedy.LEAVING.in(cluster));
+        assertEquals("--absent w-1", Remedy.PLAN_WITHOUT.in(cluster, List.of("w-1")));
+        var names = List.of("w-1", "w2.example.org");
+        assertEquals("--absent w-1,w2.example.org", Remedy.RESTORE_WITHOUT.in(cluster, names));
+        assertEquals("restore(cluster, backup, \"w-1\", \"w2.example.org\")", Remedy.RESTORE_WITHOUT.in(JAVA, names));
+        assertEquals("`kubeadm: {ignorePreflight: [NumCPU]}`", Remedy.IGNORE_PREFLIGHT.in(cluster, "NumCPU"));
+        assertEquals("--pin 10.0.0.1=SHA256:a+/b", Remedy.PIN.in(cluster, "10.0.0.1", "SHA256:a+/b"));
+        assertEquals("in KHA_SSH_PASSPHRASE", Remedy.PASSPHRASE.in(cluster));
+        assertEquals("`kha reset resetCluster %s`", Remedy.RESET_HOST.in(cluster, "resetCluster %s"));
     }
 
     @Test
     void plansAndOperationsNameOnlyCallsThatTheCommandLacks() throws IOException {
         var left = new TreeSet<String>();
-        try (var files = Files.walk(Path.of("../kha-core/src/main/java/io/kha/internal"))) {
-            for (var file : files.filter(
-                            each -> each.toString().matches(".*/(recipe|engine|operations|bundle)/.*\\.java"))
-                    .toList()) {
-                texts(Files.readString(file)).stream()
-                        .map(text -> text.endsWith(", ") ? text + "\"X\")" : text) // hosts are added later
-                        .flatMap(text -> CALL.matcher(Remedies.inOptions(text)).results())
-                        .forEach(call -> left.add(call.group()));
+        for (var module : List.of("core", "ssh", "k8s", "cli")) {
+            try (var files = Files.walk(Path.of("../kha-" + module + "/src/main/java"))) {
+                for (var file : files.filter(Files::isRegularFile).toList()) {
+                    var name = file.getFileName().toString().replace(".java", "");
+                    TOKEN.matcher(Files.readString(file))
+                            .results()
+                            .map(token -> token.group(1))
+                            .filter(text -> text != null && !text.contains("\\\\.") && !name.equals("Remedy"))
+                            .flatMap(text -> CALL.matcher(text).results())
+                            .forEach(call -> left.add(name + " " + call.group().strip()));
+                }
             }
         }
-        assertEquals(Set.of("kha.copy(", "kha.requests("), left);
+        assertEquals(new TreeSet<>(FOR_JAVA), left, "name a call by a constant of Remedy");
     }
 
-    /** The strings of a class, joined where it adds them up, with X for a value between two. */
-    private static List<String> texts(String source) {
-        var joined = source.replaceAll("(?s)/\\*\\*.*?\\*/", "")
-                .replace("'\"'", "")
-                .replaceAll("\"\\s*\\+\\s*\"", "")
-                .replaceAll("\"\\s*\\+ ([\\w.()]+|\\([^()]*\\(\\)[^()]*\\(\\)[^()]*\\))\\s*\\+ \"", "X");
-        return LITERAL.matcher(joined)
+    @Test
+    void commandFormsNameWhatExists() throws IOException {
+        var keys = new HashSet<String>();
+        addKeys(new ObjectMapper().readTree(Definition.schema()), keys);
+        keys.add("failCgroupV1"); // a field of the kubelet
+        var login = Files.readString(Path.of("src/main/java/io/kha/cli/Login.java"));
+        var unknown = new TreeSet<String>();
+        var options = help("restore") + help("bundle");
+        for (var remedy : Remedy.values()) {
+            var form = remedy.in(COMMAND, "X", "X", "X");
+            assertFalse(CALL.matcher(form).find(), form);
+            var command = found("\\bkha ([a-z-]+)", form);
+            var known = command.isEmpty() ? options : help(command.get(0));
+            found("(--[a-z-]+)", form)
+                    .forEach(option -> assertTrue(found("(--[a-z-]+)", known).contains(option), form));
+            found("(KHA_\\w+)", form).forEach(variable -> assertTrue(login.contains('"' + variable + '"'), form));
+            found("(?:^|[`{]|, |: \\{)([a-z]\\w*)(?=:|\\.[a-z]|`)", form).stream()
+                    .filter(key -> !keys.contains(key))
+                    .forEach(key -> unknown.add(key + " in " + form));
+            found("`\\w+\\.(\\w+)`", form).stream()
+                    .filter(key -> !keys.contains(key))
+                    .forEach(key -> unknown.add(key + " in " + form));
+        }
+        assertEquals(Set.of(), unknown);
+    }
+
+    private static void addKeys(JsonNode schema, Set<String> keys) {
+        schema.path("properties").fieldNames().forEachRemaining(keys::add);
+        schema.forEach(part -> addKeys(part, keys));
+    }
+
+    private static List<String> found(String regex, String text) {
+        return Pattern.compile(regex)
+                .matcher(text)
                 .results()
-                .map(found -> found.group(1).replace("\\\"", "\""))
+                .map(each -> each.group(1))
                 .toList();
+    }
+
+    private static String help(String command) {
+        var text = new ByteArrayOutputStream();
+        var out = new PrintStream(text, true, UTF_8);
+        Main.run(
+                new Terminal(new BufferedReader(new StringReader("")), out, out, Window.NONE, Map.of(), Login::ssh),
+                command,
+                "--help");
+        assertTrue(text.toString(UTF_8).startsWith("Usage: kha " + command + " "), command);
+        return text.toString(UTF_8);
     }
 }

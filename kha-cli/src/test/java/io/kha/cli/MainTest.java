@@ -10,8 +10,13 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
 import io.kha.Definition;
 import io.kha.Hosts;
+import io.kha.Kha;
+import io.kha.Plan;
+import io.kha.Wording;
+import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Digests;
+import io.kha.transport.Op;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -40,6 +45,13 @@ class MainTest {
             etcd: {stacked: true}
             downloads:
               versions: {containerd: 2.90.0, runc: 1.90.0}
+            """;
+
+    private static final String ONE_MASTER = """
+            name: prod
+            kubernetes: 1.36.2
+            masters: [10.0.0.11]
+            network: {bridge: 10.244.0.0/16}
             """;
 
     private final SimulatedFleet fleet = SimulatedFleet.of(Hosts.range("10.0.0.11", 12));
@@ -294,11 +306,44 @@ class MainTest {
     }
 
     @Test
-    void remediesNameOptionsInWrappedLinesToo() {
-        assertEquals(
-                "pin it (--pin 10.0.0.1=SHA256:a+/b), and give it in KHA_SSH_PASSPHRASE",
-                Remedies.inOptions(
-                        "pin it (.pin(\"10.0.0.1\",\n  \"SHA256:a+/b\")), and give it with\n  .passphrase(..)"));
+    void remediesNameOptionsInWrappedLinesToo() throws IOException {
+        window = new Window(40);
+        kha(0, "init");
+        fleet.crash(fleet.host("ip-10-0-0-22"));
+        var said = kha(1, "plan").out.replaceAll("\\s+", " ");
+        assertTrue(said.contains("or plan without it: --absent ip-10-0-0-22"), said);
+        kha(1, "plan --diff").says("--absent ip-10-0-0-22");
+        kha(1, "plan --json").says("--absent ip-10-0-0-22");
+    }
+
+    @Test
+    void aUsersTextStaysAsItIsInADiffAndInAFailure() throws IOException {
+        var text = "Never run resetCluster here; see kha.plan(cluster)";
+        Files.writeString(
+                folder.resolve("cluster.yaml"), ONE_MASTER + "system: {files: {/etc/motd: {text: '" + text + "'}}}");
+        kha(2, "plan --diff").says(text);
+        fleet.failAt(
+                point -> point.op() instanceof Op.Install, Fault.exit(100, text + " is not considered secure since"));
+        kha(1, "apply --yes").says(text, "`programs: {archive: FILE}`");
+    }
+
+    @Test
+    void aSavedPlanIsTheSameForTheCommandAndForJava() throws IOException {
+        var file = Files.writeString(folder.resolve("cluster.yaml"), ONE_MASTER);
+        var cluster = Definition.read(file);
+        assertEquals(cluster, Definition.read(file, Wording.COMMAND));
+        kha(2, "plan --out ./command.json");
+        try (var kha = Kha.over(SimulatedFleet.of(cluster))) {
+            Files.writeString(folder.resolve("java.json"), kha.plan(cluster).toJson());
+            kha.apply(Plan.read(cluster, folder.resolve("command.json"))).orThrow();
+        }
+        kha(0, "apply ./java.json --yes");
+    }
+
+    @Test
+    void aDefinitionsProblemsNameOptions() throws IOException {
+        Files.writeString(folder.resolve("cluster.yaml"), ONE_MASTER + "user: ubuntu\nworkers: [ubuntu@10.0.0.12]");
+        kha(1, "plan").says("give the login with --user and --key", "give the user with --user");
     }
 
     @Test

@@ -49,7 +49,13 @@ public final class Disagreements {
                     ? differences(
                             FoundChoices.asIn(
                                     defined,
-                                    FoundDefinition.of(defined.name(), found, defined.masters(), List.of(), masters)),
+                                    FoundDefinition.of(
+                                            defined.name(),
+                                            found,
+                                            defined.masters(),
+                                            List.of(),
+                                            masters,
+                                            defined.wording())),
                             defined)
                     : words(obstacles);
         } catch (InvalidClusterException e) {

@@ -10,6 +10,7 @@ import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.Kubeadm.Component;
 import io.kha.Programs;
+import io.kha.Wording;
 import io.kha.internal.render.ApiNames;
 import io.kha.internal.render.KubeadmSettings;
 import java.util.List;
@@ -37,7 +38,12 @@ public final class FoundDefinition {
      * @throws InvalidClusterException if kha does not allow such a definition
      */
     public static Cluster of(
-            String name, FoundCluster found, List<Host> masters, List<Host> workers, List<NodeFiles> nodes) {
+            String name,
+            FoundCluster found,
+            List<Host> masters,
+            List<Host> workers,
+            List<NodeFiles> nodes,
+            Wording wording) {
         int port = nodes.get(0).port();
         var manager = flags(found, "kube-controller-manager");
         var families = FoundFamilies.of(found);
@@ -80,7 +86,7 @@ public final class FoundDefinition {
             builder.images(i -> i.repository(found.repository()));
         }
         second.ifPresent(builder::dualStack);
-        return FoundChoices.withServingCertificates(withFields(builder.build(), found));
+        return FoundChoices.withServingCertificates(withFields(builder.build(wording), found));
     }
 
     private static Etcd etcd(FoundCluster found) {

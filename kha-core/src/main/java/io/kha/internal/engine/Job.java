@@ -7,6 +7,7 @@ import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.logs.Suspects;
+import io.kha.internal.remedy.Remedy;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Recipe;
@@ -15,6 +16,7 @@ import io.kha.transport.Read;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** A recipe to plan or apply, with all that the engine must be told about it. */
@@ -36,7 +38,7 @@ public interface Job {
     List<Problem> review(Fleet fleet, List<PlannedStep> steps, Function<PlannedStep, List<Op>> ops, boolean refused);
 
     /** How the remedy for a host that does not answer ends; it begins with making the host reachable. */
-    Function<Host, String> silentAdvice();
+    BiFunction<Host, Cluster, String> silentAdvice();
 
     /** How a caller leaves out workers that cause errors; empty if plans do not advise that. */
     Optional<WorkerAdvice> workerAdvice();
@@ -44,10 +46,10 @@ public interface Job {
     /**
      * The advice to leave out workers.
      *
-     * @param call the call that takes the workers' names, up to the first name
+     * @param call the call that takes the workers' names
      * @param alsoSilent whether the advice is also given for workers that do not answer
      */
-    record WorkerAdvice(String call, boolean alsoSilent) {}
+    record WorkerAdvice(Remedy call, boolean alsoSilent) {}
 
     /** Whether an error must not be avoided by leaving out workers. */
     boolean needsAllWorkers(Problem error);

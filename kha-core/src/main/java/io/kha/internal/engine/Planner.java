@@ -159,7 +159,7 @@ final class Planner {
             } else if (silence != null && !host.equals(Fleet.API)) {
                 var instead = facts.refuses(host)
                         ? ", then plan again"
-                        : job.silentAdvice().apply(host);
+                        : job.silentAdvice().apply(host, cluster);
                 problems.add(Problem.error(host.name(), silence, facts.remedy(host) + instead));
             }
         }

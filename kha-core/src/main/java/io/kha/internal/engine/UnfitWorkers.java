@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +30,7 @@ final class UnfitWorkers {
     /** The workers that are neither masters nor members of etcd. */
     private final Set<Host> onlyWorkers;
 
+    private final Cluster cluster;
     private final Facts facts;
     private final Job job;
     private final Map<Problem, Set<Host>> causes = new HashMap<>();
@@ -40,6 +40,7 @@ final class UnfitWorkers {
         this.onlyWorkers = new HashSet<>(cluster.workers());
         cluster.masters().forEach(onlyWorkers::remove);
         cluster.etcdMembers().forEach(onlyWorkers::remove);
+        this.cluster = cluster;
         this.facts = facts;
         this.job = job;
     }
@@ -91,9 +92,10 @@ final class UnfitWorkers {
         var helps = errors(problems)
                 .map(this::hosts)
                 .allMatch(hosts -> !hosts.isEmpty() && hosts.stream().allMatch(needless));
-        var names = workers.stream().limit(NAMED).map(name -> '"' + name + '"').collect(Collectors.joining(", "))
-                + (workers.size() > NAMED ? ", .." : "");
-        var way = "; or leave the worker out for now: " + advice.call() + names + ")";
+        var names = Stream.concat(workers.stream().limit(NAMED), Stream.of(".."))
+                .limit(workers.size())
+                .toList();
+        var way = "; or leave the worker out for now: " + advice.call().in(cluster, names);
         return problems.stream()
                 .map(problem -> problem.severity() != Problem.Severity.ERROR
                         ? problem

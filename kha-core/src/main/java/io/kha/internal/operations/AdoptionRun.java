@@ -118,7 +118,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
                     "use the cluster's own definition if you have it"));
         }
         var cluster = FoundDefinition.of(
-                claim.isEmpty() ? FoundDefinition.name(found) : claim, found, masters, workers, nodes);
+                claim.isEmpty() ? FoundDefinition.name(found) : claim, found, masters, workers, nodes, entry.wording());
         cluster = FoundPools.added(cluster, found, nodes, losses::add);
         cluster = FoundChoices.added(cluster, found);
         cluster = FoundAddons.added(cluster, first.seen(Fleet.API), losses::add);

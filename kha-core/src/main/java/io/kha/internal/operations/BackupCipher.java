@@ -3,6 +3,8 @@ package io.kha.internal.operations;
 import io.kha.Backup;
 import io.kha.KhaException;
 import io.kha.Secret;
+import io.kha.Wording;
+import io.kha.internal.remedy.Remedy;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -40,13 +42,13 @@ final class BackupCipher {
     }
 
     /** What is read counts only once the stream has been read to its end. */
-    static InputStream around(BufferedInputStream in, Backup backup) throws IOException {
+    static InputStream around(BufferedInputStream in, Backup backup, Wording wording) throws IOException {
         in.mark(MAGIC.length);
         var encrypted = Arrays.equals(in.readNBytes(MAGIC.length), MAGIC);
         if (encrypted != backup.key().isPresent()) {
             throw new KhaException(backup.file()
                     + (encrypted
-                            ? " is encrypted: give its passphrase by Backup.at(file).encrypted(passphrase)"
+                            ? " is encrypted: give its passphrase by " + Remedy.BACKUP_KEY.in(wording)
                             : " is not an encrypted backup: check the file, or give no passphrase"));
         }
         if (!encrypted) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Backup;
 import io.kha.Secret;
+import io.kha.Wording;
 import io.kha.internal.recipe.backup.BackupContents;
 import io.kha.internal.shell.Sha256;
 import io.kha.internal.util.JsonSize;
@@ -62,9 +63,9 @@ record BackupFile(BackupContents contents, long bytes) {
     }
 
     /** Reads and checks all of a file, and copies the compressed snapshot. */
-    static BackupFile read(Path file, Backup backup, OutputStream snapshot) throws IOException {
+    static BackupFile read(Path file, Backup backup, OutputStream snapshot, Wording wording) throws IOException {
         try (var raw = new BufferedInputStream(Files.newInputStream(file));
-                var plain = BackupCipher.around(raw, backup);
+                var plain = BackupCipher.around(raw, backup, wording);
                 var zip = new ZipInputStream(plain)) {
             JsonNode about = JSON.missingNode();
             var keys = new TreeMap<String, Secret>();

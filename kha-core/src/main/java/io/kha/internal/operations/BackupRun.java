@@ -25,6 +25,7 @@ import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
 import io.kha.internal.recipe.restore.RestoreFinished;
 import io.kha.internal.recipe.restore.RestoreProgress;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
@@ -67,7 +68,7 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
             return new Origin(
                     BackupContents.source(fleet),
                     BackupSnapshot.source(fleet, inventory, () -> RestoreFinished.cause(fleet)
-                            .or(() -> EtcdAlarms.of(fleet).obstacleToBackup())),
+                            .or(() -> EtcdAlarms.of(fleet).obstacleToBackup(cluster))),
                     BackupSnapshot.Work.TAKE);
         });
     }
@@ -119,8 +120,8 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
         return made(part -> {
             var text = read(master, List.of(folder.about())).text(folder.about().path());
             if (text.isEmpty()) {
-                throw new IOException(master + " does not have " + name.path()
-                        + " any more; kha.snapshots(cluster) lists what is there");
+                throw new IOException(master + " does not have " + name.path() + " any more; "
+                        + Remedy.SNAPSHOTS.in(cluster) + " lists what is there");
             }
             var about = new ObjectMapper().readTree(text);
             if (name.byTimer()) {
@@ -219,7 +220,8 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
         try (var channel = FileChannel.open(part, StandardOpenOption.WRITE)) {
             channel.force(true);
         }
-        return BackupFile.read(part, backup, OutputStream.nullOutputStream()).bytes();
+        return BackupFile.read(part, backup, OutputStream.nullOutputStream(), cluster.wording())
+                .bytes();
     }
 
     private static Secret content(Seen seen, Read.File file) throws IOException {

@@ -39,6 +39,7 @@ import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.recipe.upgrade.AddonsSpared;
 import io.kha.internal.recipe.upgrade.RemovedApis;
 import io.kha.internal.recipe.workloads.Webhooks;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.StepId;
 import io.kha.step.Fleet;
@@ -53,6 +54,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -61,19 +63,26 @@ public record ClusterJob(
         Recipe recipe,
         Inventory inventory,
         Set<String> absent,
-        Function<Host, String> silentAdvice,
+        BiFunction<Host, Cluster, String> silentAdvice,
         Optional<WorkerAdvice> workerAdvice,
         Function<Fleet, Optional<Problem>> warning)
         implements Job {
     public static Job apply(Recipe recipe, Inventory inventory, Set<String> absent) {
-        Function<Host, String> advice = host -> ", or plan without it: plan(cluster, \"" + host + "\")";
+        BiFunction<Host, Cluster, String> advice =
+                (host, cluster) -> ", or plan without it: " + Remedy.PLAN_WITHOUT.in(cluster, List.of(host));
         // For a worker that does not answer, that advice has named the call already.
         return new ClusterJob(
-                recipe, inventory, absent, advice, workers(recipe, "plan(cluster, ", false), fleet -> Optional.empty());
+                recipe,
+                inventory,
+                absent,
+                advice,
+                workers(recipe, Remedy.PLAN_WITHOUT, false),
+                fleet -> Optional.empty());
     }
 
     public static Job resetCluster(Set<String> absent) {
-        Function<Host, String> advice = host -> ", or leave it as it is: resetCluster(cluster, \"" + host + "\")";
+        BiFunction<Host, Cluster, String> advice =
+                (host, cluster) -> ", or leave it as it is: " + Remedy.RESET_WITHOUT.in(cluster, host);
         return new ClusterJob(
                 ResetRecipe.ofCluster(), Inventory.EMPTY, absent, advice, Optional.empty(), fleet -> new Ownership(
                                 fleet)
@@ -81,7 +90,7 @@ public record ClusterJob(
     }
 
     public static Job resetHosts(List<Host> hosts, Set<String> absent) {
-        Function<Host, String> advice = host -> ", or name it in .leaving(..)";
+        BiFunction<Host, Cluster, String> advice = (host, cluster) -> ", or name it in " + Remedy.LEAVING.in(cluster);
         return new ClusterJob(
                 ResetRecipe.ofHosts(hosts),
                 Inventory.EMPTY,
@@ -94,20 +103,25 @@ public record ClusterJob(
     /** A stage of a rotation, which needs all hosts. */
     public static Job rotate(Recipe stage, Inventory inventory) {
         return new ClusterJob(
-                stage, inventory, Set.of(), host -> ", then plan again", Optional.empty(), fleet -> Optional.empty());
+                stage,
+                inventory,
+                Set.of(),
+                (host, cluster) -> ", then plan again",
+                Optional.empty(),
+                fleet -> Optional.empty());
     }
 
     /** Adds the steps of a restore to the job that applies the definition. */
     static Job restore(Job apply, Restore restore) {
         var recipe = RestoreRecipe.of(apply.recipe(), restore);
-        Function<Host, String> advice = host ->
+        BiFunction<Host, Cluster, String> advice = (host, cluster) ->
                 "; or switch the host off, and define a bare host in its place or none; a worker can be left out by its name, as the call's last argument";
-        var workers = workers(recipe, "restore(cluster, backup, ", true);
+        var workers = workers(recipe, Remedy.RESTORE_WITHOUT, true);
         return new ClusterJob(recipe, apply.inventory(), apply.absent(), advice, workers, fleet -> Optional.empty());
     }
 
     /** Only a recipe with the step that finds hosts unfit gives advice about workers. */
-    private static Optional<WorkerAdvice> workers(Recipe recipe, String call, boolean alsoSilent) {
+    private static Optional<WorkerAdvice> workers(Recipe recipe, Remedy call, boolean alsoSilent) {
         return has(recipe, StepId.HOST_FACTS.id()) ? Optional.of(new WorkerAdvice(call, alsoSilent)) : Optional.empty();
     }
 

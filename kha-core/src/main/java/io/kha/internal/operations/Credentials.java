@@ -19,6 +19,7 @@ import io.kha.internal.recipe.certificates.PersonalKubeconfig;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.kubeadm.JoinToken;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -61,7 +62,7 @@ public record Credentials(Engine engine, Cluster cluster) {
                 }));
         if (!status.unknown().isEmpty()) {
             throw new KhaException("the list of certificates would have gaps: " + String.join("; ", status.unknown())
-                    + ". status(cluster).certificates() lists what can be read");
+                    + ". " + Remedy.STATUS_CERTIFICATES.in(cluster) + " lists what can be read");
         }
         return status.certificates();
     }
@@ -159,8 +160,8 @@ public record Credentials(Engine engine, Cluster cluster) {
     /** Has the hosts make their requests, and writes those into the definition's folder that need a signature. */
     public List<Path> requests(String... absent) throws InterruptedException {
         if (cluster.binaries().flatMap(Binaries::signedIn).isEmpty()) {
-            throw new KhaException("kha signs the certificates of " + cluster.name()
-                    + " itself: for requests, set .binaries(Binaries.units().signedIn(folder))");
+            throw new KhaException("kha signs the certificates of " + cluster.name() + " itself: for requests, set "
+                    + Remedy.SIGNED_IN.in(cluster));
         }
         var names = HostNames.of(cluster, absent);
         engine.carryOut(

@@ -13,6 +13,7 @@ import io.kha.internal.recipe.restore.Restore;
 import io.kha.internal.recipe.restore.RestoreFinished;
 import io.kha.internal.recipe.restore.RestoreRecipe;
 import io.kha.internal.recipe.restore.RestoreWarnings;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.shell.Sha256;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
@@ -89,7 +90,7 @@ public final class Restores implements AutoCloseable {
             var digest = Sha256.start();
             BackupFile read;
             try (var out = new DigestOutputStream(new BufferedOutputStream(Files.newOutputStream(path)), digest)) {
-                read = BackupFile.read(backup.file(), backup, out);
+                read = BackupFile.read(backup.file(), backup, out, cluster.wording());
             }
             var snapshot =
                     new Content.Local(path, Files.size(path), HexFormat.of().formatHex(digest.digest()));
@@ -116,8 +117,7 @@ public final class Restores implements AutoCloseable {
         }
         var restore = Restore.in(plan, last);
         if (restore.isEmpty()) {
-            throw new KhaException(
-                    "the plan restores a backup that this Kha has not read: call restore(cluster, backup) first, then apply the plan");
+            throw new KhaException("the plan restores a backup that " + Remedy.RESTORE_UNREAD.in(plan.cluster()));
         }
         return restore;
     }

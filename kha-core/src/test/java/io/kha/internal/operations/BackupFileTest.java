@@ -3,6 +3,7 @@ package io.kha.internal.operations;
 import static org.junit.jupiter.api.Assertions.*;
 
 import io.kha.Backup;
+import io.kha.Wording;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -21,7 +22,7 @@ class BackupFileTest {
     private static String cause(Path file) {
         return assertThrows(
                         IOException.class,
-                        () -> BackupFile.read(file, Backup.at(file), OutputStream.nullOutputStream()))
+                        () -> BackupFile.read(file, Backup.at(file), OutputStream.nullOutputStream(), Wording.JAVA))
                 .getMessage();
     }
 

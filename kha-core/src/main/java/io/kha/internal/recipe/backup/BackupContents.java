@@ -18,6 +18,7 @@ import io.kha.internal.recipe.pki.EncryptionFile;
 import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.recipe.state.RunningSettings;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.PkiFiles;
@@ -143,10 +144,10 @@ public record BackupContents(
         var cluster = fleet.cluster();
         var masters = masters(fleet).stream().map(fleet::seen).toList();
         if (masters.isEmpty()) {
-            throw new KhaException(
-                    "no backup was made, because no master of " + cluster.name()
-                            + " that answers has the keys and an apiserver's settings: check the masters, or apply a plan first."
-                            + " If the cluster was never built to its end, or its reset was interrupted, restore a backup or finish with kha.resetCluster(cluster)");
+            throw new KhaException("no backup was made, because no master of " + cluster.name()
+                    + " that answers has the keys and an apiserver's settings: check the masters, or apply a plan first."
+                    + " If the cluster was never built to its end, or its reset was interrupted, restore a backup or finish with "
+                    + Remedy.RESET.in(fleet));
         }
         var first = masters.get(0);
         if (new RunningSettings(first, cluster).binaries() != cluster.binaries().isPresent()) {

@@ -7,6 +7,7 @@ import io.kha.KhaException;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
 import io.kha.internal.recipe.identity.ClusterIdentity;
 import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.remedy.Remedy;
 import io.kha.step.Fleet;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
@@ -49,7 +50,7 @@ public record TimerSnapshot(SnapshotName name, Host member) {
         if (!seen.text(file("rotations").path()).equals(seen.text(TimerFiles.ROTATIONS.path()))) {
             throw refused(
                     "it has no keys, and a rotation has replaced those of its time: take a later snapshot, or the one that kha kept"
-                            + " with the keys before that rotation; kha.snapshots(cluster) lists them");
+                            + " with the keys before that rotation; " + Remedy.SNAPSHOTS.in(fleet) + " lists them");
         }
         var keys = BackupContents.of(master, fleet).keys();
         var status = EtcdStatus.of(new CommandAnswer(0, seen.text(file("status").path()), ""));

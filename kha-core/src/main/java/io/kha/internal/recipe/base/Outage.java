@@ -2,6 +2,7 @@ package io.kha.internal.recipe.base;
 
 import io.kha.Cluster;
 import io.kha.Problem;
+import io.kha.internal.remedy.Remedy;
 
 /** What a step does to the cluster's users, with the plan's warning. Warnings come in this order. */
 public enum Outage {
@@ -26,10 +27,10 @@ public enum Outage {
             "choose the time of the apply; the annotation io.kha/reloads-credentials=true spares a pod"),
     NEW_SIGNER(
             "clients elsewhere that trust only an old authority lose their connection",
-            "give them both authorities first; kha.access(cluster) has those of the API"),
+            "give them both authorities first; %s has those of the API"),
     OLD_KEYS_DISTRUSTED(
             "certificates and tokens that the old keys have signed end with this plan",
-            "give clients elsewhere new kubeconfigs first, from kha.access"),
+            "give clients elsewhere new kubeconfigs first, from %s"),
     /** Felt only if the host has the only apiserver. */
     APISERVER_RESTART("the API is away while the only apiserver restarts", "choose the time of the apply"),
     /** Felt only if the other members are no quorum. */
@@ -50,6 +51,9 @@ public enum Outage {
     }
 
     public Problem warning(Cluster cluster) {
-        return Problem.warning(cluster.name(), what, remedy);
+        return Problem.warning(
+                cluster.name(),
+                what,
+                remedy.formatted((this == NEW_SIGNER ? Remedy.ACCESS : Remedy.ANY_ACCESS).in(cluster)));
     }
 }

@@ -11,6 +11,7 @@ import io.kha.internal.recipe.node.KubernetesFiles;
 import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
@@ -108,7 +109,8 @@ public final class ProgramsPlaced extends NamedStep {
             return Decision.refused(
                     seen.host().name(),
                     "the host lacks " + String.join(", ", missing),
-                    "install these programs, name their packages in the definition's binaries, or let kha send them: .programs(Programs.folder(..))");
+                    "install these programs, name their packages in the definition's binaries, or let kha send them: "
+                            + Remedy.PROGRAMS_FOLDER.in(fleet));
         }
         var ops = new ArrayList<Op>();
         var files = Machine.files(seen, fleet.inventory());

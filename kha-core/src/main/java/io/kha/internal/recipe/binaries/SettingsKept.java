@@ -6,6 +6,7 @@ import io.kha.internal.model.IpFamily;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.CloudFlags;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.Flanneld;
@@ -120,11 +121,12 @@ public final class SettingsKept extends NamedStep {
                         .matcher(seen.text(UnitFiles.flagFile(UnitProgram.KUBELET, fleet.cluster())))
                         .results()
                         .findFirst()
-                        .flatMap(name -> Roles.renamed(seen.host(), name.group(1)))
+                        .flatMap(name -> Roles.renamed(seen.host(), name.group(1), fleet.cluster()))
                         .orElseGet(Decision::satisfied)
                 : Decision.refused(
                         seen.host().name(),
                         "the definition changes lasting settings of the node: " + String.join(", ", changed),
-                        "keep these settings; or reset first, by resetHosts for another role and by resetCluster for the rest");
+                        "keep these settings; or reset first, by " + Remedy.RESET_HOSTS.in(fleet)
+                                + " for another role and by " + Remedy.RESET_CLUSTER.in(fleet) + " for the rest");
     }
 }

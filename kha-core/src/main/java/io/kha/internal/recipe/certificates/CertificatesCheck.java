@@ -15,6 +15,7 @@ import io.kha.internal.recipe.kubeadm.KubeadmRun;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -179,10 +180,12 @@ public final class CertificatesCheck extends NamedCheck {
 
     private static String remedy(Host host, String path, Cluster cluster) {
         if (isExisting(path, cluster)) {
-            return "get new credentials from etcd's owner, give them to Etcd.existing(..), and apply a plan";
+            return "get new credentials from etcd's owner, give them to " + Remedy.EXISTING_ETCD.in(cluster)
+                    + ", and apply a plan";
         }
         if (AUTHORITIES.contains(path)) {
-            return "replace this CA before that day, by the three stages of kha.rotate; every certificate that the CA signed ends with it";
+            return "replace this CA before that day, by the three stages of " + Remedy.ROTATE.in(cluster)
+                    + "; every certificate that the CA signed ends with it";
         }
         if (OutsideAuthority.outside(cluster)) {
             return OutsideAuthority.REMEDY + "; then apply a plan";

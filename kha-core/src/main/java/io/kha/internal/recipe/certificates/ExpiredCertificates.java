@@ -3,6 +3,7 @@ package io.kha.internal.recipe.certificates;
 import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.remedy.Remedy;
 import io.kha.step.Fleet;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +47,7 @@ public final class ExpiredCertificates {
         }
         var hosts = expired.stream().map(Finding::host).distinct().toList();
         var central = Where.mastersAndEtcd(cluster).stream().anyMatch(host -> hosts.contains(host.name()));
-        var all = new ArrayList<>(List.of(merged(expired, hosts)));
+        var all = new ArrayList<>(List.of(merged(expired, hosts, cluster)));
         for (var finding : findings) {
             if (!isCause(finding)) {
                 var follows = (central || hosts.contains(finding.host())) && isDependent(finding);
@@ -79,7 +80,7 @@ public final class ExpiredCertificates {
         return finding.host().equals(Fleet.API.name()) || DEPENDENT.stream().anyMatch(finding.check()::startsWith);
     }
 
-    private static Finding merged(List<Finding> expired, List<String> hosts) {
+    private static Finding merged(List<Finding> expired, List<String> hosts, Cluster cluster) {
         var first = expired.get(0);
         if (expired.size() == 1) {
             return first;
@@ -90,8 +91,8 @@ public final class ExpiredCertificates {
                 first.severity(),
                 first.check(),
                 hosts.size() == 1 ? first.host() : "",
-                expired.size() + " certificates have expired on " + named
-                        + " (kha.certificates lists them); for example, on " + first.host() + " " + first.what(),
+                expired.size() + " certificates have expired on " + named + " (" + Remedy.CERTIFICATES.in(cluster)
+                        + " lists them); for example, on " + first.host() + " " + first.what(),
                 REMEDY);
     }
 }

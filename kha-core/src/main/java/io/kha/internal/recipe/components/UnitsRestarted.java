@@ -71,7 +71,7 @@ public record UnitsRestarted(StepId stepId, String title, List<UnitProgram> prog
         var ops = new ArrayList<Op>();
         if (restarted.contains(UnitProgram.APISERVER)) {
             if (!ControlPlane.allAnswer(fleet) && Pending.upgrade(fleet)) {
-                return ControlPlane.UPGRADE_NEEDS_ALL;
+                return ControlPlane.needsAll(fleet, "an upgrade");
             }
             var masters = fleet.answering(fleet.cluster().masters());
             Predicate<Host> well =

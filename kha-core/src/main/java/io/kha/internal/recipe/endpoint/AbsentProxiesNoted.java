@@ -5,6 +5,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.NginxConfig;
 import io.kha.internal.render.ReadyApiservers;
 import io.kha.internal.step.NamedStep;
@@ -51,7 +52,7 @@ public final class AbsentProxiesNoted extends NamedStep {
                         node.name(),
                         "the host does not answer, and its proxy knows only the masters " + String.join(", ", known)
                                 + ", of which none stays",
-                        "make the host reachable, or name it in .leaving(..)");
+                        "make the host reachable, or name it in " + Remedy.LEAVING.in(fleet));
             }
             if (!known.equals(masters)) {
                 note.append(node.name() + " " + String.join(" ", known) + "\n");

@@ -7,6 +7,7 @@ import io.kha.internal.recipe.base.HostAddresses;
 import io.kha.internal.recipe.base.PackageUnit;
 import io.kha.internal.recipe.base.Service;
 import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Keepalived;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
@@ -157,7 +158,7 @@ public record KeepalivedRuns(boolean keepsPeers) implements Step {
                         seen.host().name(),
                         "keepalived on " + master + " still lists " + String.join(", ", retired)
                                 + ", which is no longer a master; the VIP could end up on two hosts",
-                        "name that host in .leaving(..), and plan again"));
+                        "name that host in " + Remedy.LEAVING.in(fleet) + ", and plan again"));
             }
         }
         return Optional.empty();
@@ -199,7 +200,7 @@ public record KeepalivedRuns(boolean keepsPeers) implements Step {
             return Decision.refused(
                     seen.host().name(),
                     "the host does not report which network interface has its address, and the VIP needs that interface",
-                    "install iproute2 on the host, or set the interface: Endpoint.vip(address).on(name)");
+                    "install iproute2 on the host, or set the interface: " + Remedy.VIP_INTERFACE.in(fleet));
         }
         var retiredPeers = retiredPeers(seen, fleet);
         if (retiredPeers.isPresent()) {

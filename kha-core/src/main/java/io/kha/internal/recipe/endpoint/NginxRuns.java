@@ -11,6 +11,7 @@ import io.kha.internal.recipe.base.PackageUnit;
 import io.kha.internal.recipe.base.Service;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.NginxConfig;
 import io.kha.internal.render.ReadyApiservers;
 import io.kha.internal.step.NamedStep;
@@ -109,14 +110,14 @@ public final class NginxRuns extends NamedStep {
     }
 
     /** Refuses when nginx runs as a unit but should be a container. Both would use the same ports. */
-    private static Optional<Decision> modeChange(Seen seen, Balancer balancer) {
+    private static Optional<Decision> modeChange(Seen seen, Balancer balancer, Fleet fleet) {
         return balancer.inContainer() && unit(seen)
                 ? Optional.of(ModeChange.refused(
                         seen.host().name(),
                         "the load balancer",
                         "the package's nginx",
                         "a container",
-                        ".nginx(n -> n.packaged())"))
+                        Remedy.NGINX_PACKAGED.in(fleet)))
                 : Optional.empty();
     }
 
@@ -135,7 +136,7 @@ public final class NginxRuns extends NamedStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         return Balancer.of(fleet.cluster())
-                .map(balancer -> modeChange(seen, balancer)
+                .map(balancer -> modeChange(seen, balancer, fleet)
                         .or(() -> portChange(seen, fleet.cluster()))
                         .orElseGet(() -> decide(seen, fleet, balancer)))
                 .orElse(Decision.satisfied());

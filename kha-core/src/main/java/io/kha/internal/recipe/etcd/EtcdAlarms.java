@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.etcd;
 
+import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Finding.Severity;
 import io.kha.Host;
@@ -7,6 +8,7 @@ import io.kha.internal.recipe.etcdmember.EtcdInstructions;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
 import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.remedy.Remedy;
 import io.kha.step.Fleet;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -98,10 +100,10 @@ public final class EtcdAlarms {
     }
 
     /** With the alarm CORRUPT no member counts as healthy, although etcd has its quorum. */
-    public Optional<String> obstacleToBackup() {
+    public Optional<String> obstacleToBackup(Cluster cluster) {
         return sound().findFirst()
                 .map(host -> "no backup was made, because the data of etcd member " + names(corrupt)
-                        + " differ from the other members (alarm CORRUPT): take a member without this alarm, with"
-                        + " kha.backup(cluster, backup, \"" + host.name() + "\")");
+                        + " differ from the other members (alarm CORRUPT): take a member without this alarm, with "
+                        + Remedy.BACKUP_FROM.in(cluster, host.name()));
     }
 }

@@ -92,7 +92,7 @@ public final class EtcdCheck extends NamedCheck {
                 findings.add(error(
                         host.name(),
                         "etcd has members that are not in the definition but count for the quorum: " + unknown.values(),
-                        member.membership(seen).wayOut(fleet.cluster(), EtcdInstructions.STRANGERS)));
+                        member.membership(seen).wayOut(fleet.cluster(), EtcdInstructions.strangers(fleet.cluster()))));
             }
             var health = seen.get(member.healthRead());
             var status = EtcdStatus.of(seen.get(member.statusRead()));

@@ -6,6 +6,7 @@ import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.ResetScope;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
@@ -73,14 +74,19 @@ public record EtcdDataChecked(boolean restoring) implements MaintenanceStep {
                         ? new Decision.Refused(
                                 name,
                                 what + ": an interrupted apply has removed it, or a restore left it out",
-                                "after a restore, save the host's data if you may need it: kha.backup takes the name of a member as its last argument. Then let the host leave, which resets it: apply a definition that has it only in .leaving(..). After that, add it again")
+                                "after a restore, save the host's data if you may need it: "
+                                        + Remedy.BACKUP_FROM_ANY.in(fleet)
+                                        + " takes the name of a member as its last argument. Then let the host leave, which resets it: apply a definition that has it only in "
+                                        + Remedy.LEAVING.in(fleet) + ". After that, add it again")
                         : new Decision.Refused(
                                 name,
                                 what + ", and has members that are not in the definition: "
                                         + String.join(", ", list.forgotten(cluster)),
                                 "if an apply was interrupted, apply its definition again. If one of these members is this host, give it its former name and address again. Otherwise, "
                                         + list.wayOut(
-                                                cluster, "add them to the definition, or name them in .leaving(..)")));
+                                                cluster,
+                                                "add them to the definition, or name them in "
+                                                        + Remedy.LEAVING.in(fleet))));
     }
 
     /** The restored data would lie under the mount point, and the next boot would bring the old data back. */

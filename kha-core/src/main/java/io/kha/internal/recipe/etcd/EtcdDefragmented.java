@@ -1,6 +1,8 @@
 package io.kha.internal.recipe.etcd;
 
+import io.kha.Wording;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
@@ -39,8 +41,9 @@ public final class EtcdDefragmented extends NamedStep implements MaintenanceStep
             return Decision.satisfied();
         }
         var healthy = Etcdctl.of(cluster, fleet.inventory()).awaitHealthy(FullEtcd.members(fleet));
-        var setting = "Etcd." + (cluster.etcd().isStacked() ? "stacked" : "external") + "().extraArgs(Map.of(\""
-                + FullEtcd.QUOTA + "\", \"BYTES\"))";
+        // In one form, because a saved plan holds for every caller.
+        var setting = Remedy.ETCD_FLAG.in(
+                Wording.JAVA, cluster.etcd().isStacked() ? "stacked" : "external", FullEtcd.QUOTA, "BYTES");
         return Decision.change(
                 "etcd has reached its quota (alarm NOSPACE), and accepts no writes",
                 healthy,

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.etcd;
 import io.kha.Host;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
@@ -50,7 +51,7 @@ public final class EtcdUndivided extends NamedStep {
         return otherIds(fleet)
                 .or(() -> unlisted.isEmpty()
                         ? Optional.empty()
-                        : Optional.of(refused("other members do not count " + unlisted + " as theirs")));
+                        : Optional.of(refused(fleet, "other members do not count " + unlisted + " as theirs")));
     }
 
     /** Compares only the cluster IDs, which also holds while members come and go. */
@@ -64,15 +65,19 @@ public final class EtcdUndivided extends NamedStep {
         byId.remove("");
         return byId.size() < 2
                 ? Optional.empty()
-                : Optional.of(
-                        refused(byId.values().stream().map(Object::toString).collect(Collectors.joining(" and "))
+                : Optional.of(refused(
+                        fleet,
+                        byId.values().stream().map(Object::toString).collect(Collectors.joining(" and "))
                                 + " have different cluster IDs"));
     }
 
-    private static Decision.Refused refused(String how) {
+    private static Decision.Refused refused(Fleet fleet, String how) {
         return new Decision.Refused(
                 "etcd",
                 "the members belong to different etcds, each with data of its own: " + how,
-                "find out which data you want to keep; after a restore, that of the hosts which the restore named. Save the other data if you may need it: kha.backup takes the name of a member as its last argument. Then name the other hosts in .leaving(..), apply that, and add them again");
+                "find out which data you want to keep; after a restore, that of the hosts which the restore named. Save the other data if you may need it: "
+                        + Remedy.BACKUP_FROM_ANY.in(fleet)
+                        + " takes the name of a member as its last argument. Then name the other hosts in "
+                        + Remedy.LEAVING.in(fleet) + ", apply that, and add them again");
     }
 }

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.etcd;
 import io.kha.Host;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
@@ -47,7 +48,7 @@ public final class LeavingMembersRemoved extends NamedStep implements Maintenanc
             return Decision.refused(
                     "etcd",
                     "a member is to be removed while members that stay do not answer",
-                    "make these members reachable, or name dead ones in .leaving(..)");
+                    "make these members reachable, or name dead ones in " + Remedy.LEAVING.in(fleet));
         }
         var etcdctl = Etcdctl.of(cluster, fleet.inventory());
         var ops = new ArrayList<Op>();

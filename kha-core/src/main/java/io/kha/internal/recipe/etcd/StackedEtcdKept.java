@@ -10,6 +10,7 @@ import io.kha.internal.recipe.etcdmember.StackedFlags;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
@@ -51,11 +52,12 @@ public final class StackedEtcdKept extends NamedStep implements MaintenanceStep 
                     : Decision.refused(
                             seen.host().name(),
                             "the cluster has an existing etcd, but the definition has not",
-                            "define Etcd.existing(..); only after kha.resetCluster can the hosts get another kind of etcd");
+                            "define " + Remedy.EXISTING_ETCD.in(fleet) + "; only after " + Remedy.RESET.in(fleet)
+                                    + " can the hosts get another kind of etcd");
         }
         if (etcd.existing().isPresent()) {
             return Roles.isMaster(seen) || seen.file(Notes.ETCD_FORMED).exists()
-                    ? otherKind(seen, seen.get(StackedEtcd.MANIFEST).exists() ? "stacked" : "external")
+                    ? otherKind(seen, fleet, seen.get(StackedEtcd.MANIFEST).exists() ? "stacked" : "external")
                     : Decision.satisfied();
         }
         if (!seen.get(StackedEtcd.MANIFEST).exists()) {
@@ -63,11 +65,11 @@ public final class StackedEtcdKept extends NamedStep implements MaintenanceStep 
             var servers = EtcdServersCheck.servers(seen);
             var own = Etcdctl.url(EtcdMember.loopback(seen.host()), fleet.cluster());
             return etcd.isStacked() && !servers.isEmpty() && !servers.contains(own)
-                    ? otherKind(seen, "external")
+                    ? otherKind(seen, fleet, "external")
                     : Decision.satisfied();
         }
         if (!etcd.isStacked()) {
-            return otherKind(seen, "stacked");
+            return otherKind(seen, fleet, "stacked");
         }
         var pod = StaticPod.of(seen, "etcd");
         var folder = pod.hostPath(etcd.dataDir()).orElse(etcd.dataDir());
@@ -106,11 +108,11 @@ public final class StackedEtcdKept extends NamedStep implements MaintenanceStep 
         return (folder + "/").replaceAll("/+", "/");
     }
 
-    private static Decision otherKind(Seen seen, String has) {
+    private static Decision otherKind(Seen seen, Fleet fleet, String has) {
         return Decision.refused(
                 seen.host().name(),
                 "the cluster's etcd is " + has + ", but the definition's is not",
-                "define Etcd." + has
-                        + "(); kha does not convert a running etcd. If that is not your cluster, take the host out of the definition");
+                (has.equals("stacked") ? Remedy.DEFINE_STACKED : Remedy.DEFINE_EXTERNAL).in(fleet)
+                        + "; kha does not convert a running etcd. If that is not your cluster, take the host out of the definition");
     }
 }

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.etcdmember;
 import io.kha.Cluster;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.identity.ClusterIdentity;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.shell.Words;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -104,7 +105,9 @@ public final class EtcdData {
                         !host.equals(seen.host()) && (!fleet.answers(host) || isWhole(fleet.seen(host), cluster)))
                 .toList();
         if (others.isEmpty()) {
-            return "restore a backup by kha.restore(cluster, backup); kha.snapshots(cluster) lists what the masters have kept. Without any, only a new cluster is left, after kha.resetCluster(cluster)";
+            return "restore a backup by " + Remedy.RESTORE.in(fleet) + "; " + Remedy.SNAPSHOTS.in(fleet)
+                    + " lists what the masters have kept. Without any, only a new cluster is left, after "
+                    + Remedy.RESET.in(fleet);
         }
         return EtcdMember.healthyAmong(others, fleet).size()
                         > cluster.etcdMembers().size() / 2

@@ -2,7 +2,9 @@ package io.kha.internal.recipe.etcdmember;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.Wording;
 import io.kha.internal.recipe.state.Machine;
+import io.kha.internal.remedy.Remedy;
 import io.kha.step.Decision;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
@@ -19,7 +21,7 @@ import org.semver4j.Semver;
  */
 public final class EtcdImage {
 
-    private static final String EXAMPLE = ".etcd(Etcd.external(e -> e.image(\"quay.io/coreos/etcd:v3.5.36\")))";
+    private static final String EXAMPLE = "quay.io/coreos/etcd:v3.5.36";
 
     /** Images that do not start on arm64. Kubernetes' own etcd images of these versions do. */
     private static final Pattern OLD = Pattern.compile("quay\\.io/coreos/etcd:v3\\.[0-4]\\..*");
@@ -55,7 +57,7 @@ public final class EtcdImage {
                         seen.host().name(),
                         "etcd up to 3.4 (" + cluster.etcd().image(cluster.kubernetes())
                                 + ") does not start on arm64, the architecture of this host",
-                        "use an image of etcd 3.5 for all members: " + EXAMPLE))
+                        "use an image of etcd 3.5 for all members: " + Remedy.ETCD_IMAGE.in(cluster, EXAMPLE)))
                 : Optional.empty();
     }
 
@@ -77,7 +79,7 @@ public final class EtcdImage {
      *
      * @param down whether the member does not serve; then one step back is the way out, as for programs
      */
-    static Optional<Decision> refusal(Host host, String was, String is, boolean down) {
+    static Optional<Decision> refusal(Host host, String was, String is, boolean down, Wording wording) {
         if (was.equals(is)) {
             return Optional.empty();
         }
@@ -89,7 +91,8 @@ public final class EtcdImage {
                     host.name(),
                     has
                             + "; the new tag must show the same or the next minor version, because others cannot use the data",
-                    "keep the current image, or use one whose tag has the same or the next minor version: " + EXAMPLE));
+                    "keep the current image, or use one whose tag has the same or the next minor version: "
+                            + Remedy.ETCD_IMAGE.in(wording, EXAMPLE)));
         }
         return needed(then.get())
                 .filter(any -> now.get().getMinor() > then.get().getMinor())

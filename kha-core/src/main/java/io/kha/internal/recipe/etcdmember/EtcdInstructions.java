@@ -1,21 +1,15 @@
 package io.kha.internal.recipe.etcdmember;
 
+import io.kha.Cluster;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.shell.Words;
 import java.util.List;
 
 /** Instructions for operators: the commands for repairs that kha does not do. */
 public record EtcdInstructions(EtcdMember member) {
-
-    /** What to do about members that the definition does not have. */
-    public static final String STRANGERS =
-            "add them to the definition; or name them in .leaving(..), and apply that before other changes of etcd";
-
-    /** What to do about a host that the definition keeps, but without a role that it has in the cluster. */
-    public static final String OTHER_ROLE =
-            "a host cannot give up only one of its roles: keep the role; or first apply a definition that has the host only in .leaving(..), and then add it again";
 
     /** What to do about a database that has reached its quota. */
     public static final String FULL =
@@ -31,5 +25,17 @@ public record EtcdInstructions(EtcdMember member) {
         }
         return "on " + member.host() + " run `" + member.stopping() + "; rm -rf " + member.data() + " "
                 + EtcdUnit.ENVIRONMENT + " " + Notes.ETCD_FORMED + "`, and apply a plan: the member joins anew";
+    }
+
+    /** What to do about members that the definition does not have. */
+    public static String strangers(Cluster cluster) {
+        return "add them to the definition; or name them in " + Remedy.LEAVING.in(cluster)
+                + ", and apply that before other changes of etcd";
+    }
+
+    /** What to do about a host that the definition keeps, but without a role that it has in the cluster. */
+    public static String otherRole(Cluster cluster) {
+        return "a host cannot give up only one of its roles: keep the role; or first apply a definition that has the host only in "
+                + Remedy.LEAVING.in(cluster) + ", and then add it again";
     }
 }

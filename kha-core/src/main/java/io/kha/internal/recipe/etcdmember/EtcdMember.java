@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Machine;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.EtcdUser;
@@ -116,7 +117,7 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
                         "etcd",
                         "the unit " + EtcdUnit.NAME,
                         "a container",
-                        ".etcd(Etcd.external(e -> e.unit()))"))
+                        Remedy.SET_ETCD_MODE.in(cluster, "unit")))
                 : Optional.empty();
     }
 
@@ -293,7 +294,7 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
                         host.name(),
                         "etcd has members that are not in the definition: " + strangers.values()
                                 + "; they count for the quorum, which this change could break",
-                        membership(seen).wayOut(cluster, EtcdInstructions.STRANGERS)));
+                        membership(seen).wayOut(cluster, EtcdInstructions.strangers(cluster))));
     }
 
     /** Refuses to restart a member with another address or port, because etcd keeps the URLs that the member was added with. */
@@ -303,7 +304,8 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
                         host.name(),
                         "the other etcd members expect this member at " + urls + ", but the definition says "
                                 + EtcdMembership.peer(host, cluster),
-                        "restore the old address and .peerPort(..); kha does not move etcd members"));
+                        "restore the old address and " + Remedy.ETCD_PEER_PORT.in(cluster)
+                                + "; kha does not move etcd members"));
     }
 
     /** Waits until the member answers. A learner does so once it has got etcd's data, which may take minutes. */

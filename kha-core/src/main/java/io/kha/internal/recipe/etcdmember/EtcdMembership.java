@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -103,7 +104,7 @@ public record EtcdMembership(
     public String wayOut(Cluster cluster, String usual) {
         var stays = cluster.hosts().stream()
                 .anyMatch(host -> strangers.containsKey(peers.getOrDefault(peer(host, cluster), "")));
-        return stays ? EtcdInstructions.OTHER_ROLE : usual;
+        return stays ? EtcdInstructions.otherRole(cluster) : usual;
     }
 
     /** Refuses to add a member beside members that the definition has forgotten. etcd takes one learner at a time. */
@@ -113,7 +114,7 @@ public record EtcdMembership(
                     "etcd",
                     "a member is to be added, but etcd has members that are not in the definition: "
                             + String.join(", ", forgotten(cluster)),
-                    wayOut(cluster, "add them to the definition, or name them in .leaving(..)")));
+                    wayOut(cluster, "add them to the definition, or name them in " + Remedy.LEAVING.in(cluster))));
         }
         var named = Stream.concat(cluster.etcdMembers().stream(), cluster.leaving().stream())
                 .map(host -> peer(host, cluster))
@@ -130,7 +131,8 @@ public record EtcdMembership(
                         "etcd",
                         "a member is to be added, but the join of " + url
                                 + " has never ended, and etcd takes only one such learner",
-                        "name that host in .leaving(..), which removes its learner; or add it to the members again"));
+                        "name that host in " + Remedy.LEAVING.in(cluster)
+                                + ", which removes its learner; or add it to the members again"));
     }
 
     /** The peer URL of a member according to the definition. */

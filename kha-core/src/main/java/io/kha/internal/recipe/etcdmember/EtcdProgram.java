@@ -7,6 +7,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
@@ -166,7 +167,7 @@ public final class EtcdProgram extends NamedStep {
                     seen.host().name(),
                     "the host has no etcd, and the repositories of "
                             + distribution.ids().get(0) + " have none",
-                    "send etcd: .etcd(Etcd.external(e -> e.programs(folder)))" + orAnImage(fleet.cluster()));
+                    "send etcd: " + Remedy.ETCD_PROGRAMS.in(fleet) + orAnImage(fleet.cluster()));
         }
         var version = version(seen, fleet);
         var newer = newer(version, fleet.cluster());
@@ -176,7 +177,7 @@ public final class EtcdProgram extends NamedStep {
                     "etcd " + version + (packages.contains("etcd-server") ? " from the host's distribution" : "")
                             + " is too old for Kubernetes " + fleet.cluster().kubernetes()
                             + ", which needs " + newer.get() + " or later",
-                    "send a newer etcd: .etcd(Etcd.external(e -> e.programs(folder)))" + orAnImage(fleet.cluster()));
+                    "send a newer etcd: " + Remedy.ETCD_PROGRAMS.in(fleet) + orAnImage(fleet.cluster()));
         }
         if (replacesEtcd(seen, fleet)) {
             if (!sent(fleet.inventory(), "etcd")) {
@@ -184,7 +185,7 @@ public final class EtcdProgram extends NamedStep {
                         seen.host().name(),
                         "the host has etcd data, and kha would install the distribution's etcd for it; only the same or the next minor version can use the data",
                         "send the etcd that the members have, or a newer one (" + EtcdImage.PATCH_RULES
-                                + "): .etcd(Etcd.external(e -> e.programs(folder)))"
+                                + "): " + Remedy.ETCD_PROGRAMS.in(fleet)
                                 + (Artifacts.existFor(fleet.cluster().kubernetes())
                                         ? "; or let kha download it: `downloads: {}`"
                                         : ""));
@@ -201,8 +202,8 @@ public final class EtcdProgram extends NamedStep {
                         seen.host().name(),
                         "another etcd runs on this host (" + PACKAGE_UNIT.name() + ") and uses the ports of a member",
                         "if nobody needs that etcd, run `systemctl disable --now " + PACKAGE_UNIT.name()
-                                + "`; otherwise let kha send its own etcd, with other ports: .etcd(Etcd.external(e ->"
-                                + " e.programs(folder)))");
+                                + "`; otherwise let kha send its own etcd, with other ports: "
+                                + Remedy.ETCD_PROGRAMS.in(fleet));
             }
             if (!unit.enabled().equals("masked")) {
                 ops.add(new Op.Unit(PACKAGE_UNIT.name(), Op.Unit.Action.MASK));
@@ -217,7 +218,7 @@ public final class EtcdProgram extends NamedStep {
     /** Only Docker runs an external etcd from an image. */
     private static String orAnImage(Cluster cluster) {
         return cluster.runtime().engine() == Engine.DOCKER
-                ? ", or run etcd from an image: .etcd(Etcd.external(e -> e.container()))"
+                ? ", or run etcd from an image: " + Remedy.SET_ETCD_MODE.in(cluster, "container")
                 : "";
     }
 }

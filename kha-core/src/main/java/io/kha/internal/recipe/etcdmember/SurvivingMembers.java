@@ -5,6 +5,7 @@ import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.internal.recipe.base.Expiry;
 import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
 import io.kha.step.Fleet;
 import io.kha.transport.Read;
@@ -36,24 +37,23 @@ public final class SurvivingMembers {
     public static String remedy(Fleet fleet) {
         var survivors = of(fleet);
         if (survivors.isEmpty()) {
-            return "bring more than half of etcd's members back with their data; or restore a backup, or a snapshot of kha.snapshots(cluster)";
+            return "bring more than half of etcd's members back with their data; or restore a backup, or a snapshot of "
+                    + Remedy.SNAPSHOTS.in(fleet);
         }
         var expired = survivors.stream().anyMatch(host -> Expiry.passed(Stream.of(CERTIFICATE), fleet.seen(host), fleet)
                 .isPresent());
         return (expired
-                        ? "etcd's certificates have expired. If more than half of its members have their data, first apply the unchanged definition, which renews them; name dead hosts as absent: kha.plan(cluster, name)"
+                        ? "etcd's certificates have expired. If more than half of its members have their data, first apply the unchanged definition, which renews them; name dead hosts as absent: "
+                                + Remedy.PLAN_ABSENT.in(fleet)
                         : "if more than half of etcd's members can come back with their data, start them")
                 + ". If not, save the data of the surviving member "
-                + survivors.get(0) + " with " + call(survivors.get(0))
+                + survivors.get(0) + " with " + Remedy.BACKUP_FROM.in(fleet, survivors.get(0))
                 + (survivors.size() > 1
                         ? ", which tells if one of " + survivors.subList(1, survivors.size()) + " has newer data"
                         : "")
-                + ", then apply the plan of kha.restore(cluster, backup). For the restore, define bare hosts in place of the lost ones or leave them out,"
+                + ", then " + Remedy.RESTORE.applied(fleet.cluster())
+                + ". For the restore, define bare hosts in place of the lost ones or leave them out,"
                 + " name none in leaving, and keep lost hosts switched off";
-    }
-
-    private static String call(Host survivor) {
-        return "kha.backup(cluster, backup, \"" + survivor.name() + "\")";
     }
 
     /** The member of that name, if it has this cluster's data and no other member of its etcd that answers has newer data. */
@@ -77,14 +77,15 @@ public final class SurvivingMembers {
                                     + EtcdData.member(cluster).path()
                             : " does not answer")
                     + ": "
-                    + best.map(other ->
-                                    "take the surviving member " + other.getKey() + ", with " + call(other.getKey()))
+                    + best.map(other -> "take the surviving member " + other.getKey() + ", with "
+                                    + Remedy.BACKUP_FROM.in(fleet, other.getKey()))
                             .orElse("bring back a member with its data, or restore a backup"));
         }
         if (EtcdLog.NEWER.compare(best.get().getValue(), own) > 0) {
             var newer = best.get().getKey();
             throw new KhaException("no backup was made, because the surviving member " + newer + " has newer data than "
-                    + name + ": call " + call(newer) + ". If that data turns out to be damaged, move "
+                    + name + ": call " + Remedy.BACKUP_FROM.in(fleet, newer)
+                    + ". If that data turns out to be damaged, move "
                     + EtcdData.member(cluster).path() + " aside on " + newer + ", and take " + name);
         }
         return named;

@@ -12,6 +12,7 @@ import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.etcd.EtcdServersCheck;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
@@ -88,7 +89,7 @@ public final class EtcdFilesPlaced extends NamedStep implements Disruptive {
                         "etcd.existing",
                         "the definition has no credentials for etcd, and no master that answers has "
                                 + String.join(", ", paths),
-                        "give them: Etcd.existing(e -> e.credentials(authority, certificate, key)); or put the files on one master");
+                        "give them: " + Remedy.ETCD_CREDENTIALS.in(fleet) + "; or put the files on one master");
             }
             // A certificate comes together with its key.
             int first = seen.file(paths.get(0)).exists() ? 1 : 0;

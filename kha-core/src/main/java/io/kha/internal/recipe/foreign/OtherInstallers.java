@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.endpoint.EndpointReached;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Trait;
 import io.kha.step.Fleet;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ public final class OtherInstallers {
                     "programs",
                     "kha would install Kubernetes' programs in /usr/bin, but another installer's unit starts the kubelet on "
                             + moved,
-                    "keep Programs.present(); or first " + NodeFiles.HAND_OVER));
+                    "keep " + Remedy.PROGRAMS_PRESENT.in(fleet) + "; or first " + NodeFiles.HAND_OVER));
         }
         var deaf = hosts(fleet, steps, Trait.SETS_KUBELET, host -> new NodeFiles(fleet.seen(host)).ignoresKubeadm());
         if (!deaf.isEmpty()) {
@@ -61,7 +62,7 @@ public final class OtherInstallers {
             problems.add(Problem.error(
                     "endpoint",
                     endpoint + ", and these hosts cannot join without one: " + without,
-                    "first apply the definition with .endpoint(Endpoint.nodeProxy()) and without these hosts"));
+                    "first apply the definition with " + Remedy.SET_NODE_PROXY.in(fleet) + " and without these hosts"));
         }
         if (Trait.DELETES_NODES.isAmong(steps)) {
             problems.add(Problem.warning(

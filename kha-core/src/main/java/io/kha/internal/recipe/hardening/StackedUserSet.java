@@ -77,7 +77,7 @@ public final class StackedUserSet extends NamedStep implements MaintenanceStep, 
                             + ", one master at a time");
         }
         if (!ControlPlane.allAnswer(fleet)) {
-            return ControlPlane.needsAll("a restart of etcd as another user");
+            return ControlPlane.needsAll(fleet, "a restart of etcd as another user");
         }
         // etcd's own list, because members that the definition lacks count for the quorum too.
         var healthy = new Op.Await(

@@ -8,6 +8,7 @@ import io.kha.Problem;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
@@ -71,7 +72,7 @@ public final class FlagFiles {
                 problems.add(Problem.error(
                         seen.host().name(),
                         file.words() + ", but its pod does not see that file of the host",
-                        "mount the file into the pod with .kubeadm(k -> k.extraVolumes(..))"));
+                        "mount the file into the pod with " + Remedy.EXTRA_VOLUMES.in(cluster)));
             } else if (path != null && !seen.get(Read.file(path)).exists() && !coming.test(path)) {
                 problems.add(Problem.error(
                         seen.host().name(),

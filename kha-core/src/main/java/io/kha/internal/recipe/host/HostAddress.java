@@ -7,6 +7,7 @@ import io.kha.internal.model.Ip;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.HostAddresses;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
@@ -71,7 +72,11 @@ public final class HostAddress extends NamedStep {
                         + name.map(" of "::concat).orElse("") + "; found: "
                         + (others.isEmpty() ? "none" : String.join(", ", others)),
                 "define the host with its own address: "
-                        + example(host, name.orElse(host.address()), others.isEmpty() ? "10.0.0.11" : others.get(0)));
+                        + example(
+                                fleet,
+                                host,
+                                name.orElse(host.address()),
+                                others.isEmpty() ? "10.0.0.11" : others.get(0)));
     }
 
     private static Decision lacks(Host host, String second, HostAddresses addresses) {
@@ -102,8 +107,7 @@ public final class HostAddress extends NamedStep {
                 .orElseGet(Decision::satisfied);
     }
 
-    private static String example(Host host, String reached, String own) {
-        return "Host.of(\"" + host.name() + "\", \"" + own + "\"), and tell Ssh where to reach it: .reachedAt(\"" + own
-                + "\", \"" + reached + "\")";
+    private static String example(Fleet fleet, Host host, String reached, String own) {
+        return Remedy.HOST.in(fleet, host.name(), own) + ", and " + Remedy.REACHED_AT.in(fleet, own, reached);
     }
 }

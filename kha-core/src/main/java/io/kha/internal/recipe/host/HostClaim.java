@@ -8,6 +8,7 @@ import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -63,7 +64,9 @@ public record HostClaim(boolean restoring) implements Step {
                             + seen.text(Notes.CLUSTER).strip() + "\"",
                     "if this is that cluster, write its name in the definition: "
                             + seen.text(Notes.CLUSTER).strip()
-                            + "; otherwise use another host, or take this one out with that cluster's definition: by .leaving(..), resetHosts or resetCluster");
+                            + "; otherwise use another host, or take this one out with that cluster's definition: by "
+                            + Remedy.LEAVING.in(fleet) + ", " + Remedy.RESET_HOSTS.in(fleet) + " or "
+                            + Remedy.RESET_CLUSTER.in(fleet));
         }
         var other = mark.isFile() ? otherOfTheName(seen.host(), fleet) : Optional.<Decision.Refused>empty();
         if (other.isPresent()) {
@@ -75,14 +78,15 @@ public record HostClaim(boolean restoring) implements Step {
             return Decision.refused(
                     seen.host().name(),
                     "the host belongs to a Kubernetes cluster that kha did not make",
-                    "use another host; or plan with the definition that kha.adopt(master) reads; or, to destroy everything on this one, etcd's data too, run `kubeadm reset`"
+                    "use another host; or plan with the definition that " + Remedy.ADOPT.in(fleet)
+                            + " reads; or, to destroy everything on this one, etcd's data too, run `kubeadm reset`"
                             + (member ? " and remove etcd's data in " + data : ""));
         }
         if (member && foreign(seen, fleet, mark.isFile())) {
             return Decision.refused(
                     seen.host().name(),
                     "the host has etcd data in " + data + " that may belong to another cluster",
-                    "give etcd another folder: .etcd(Etcd.external(e -> e.dataDir(..))); or, if nobody needs the data,"
+                    "give etcd another folder: " + Remedy.ETCD_DATA.in(fleet) + "; or, if nobody needs the data,"
                             + " remove what is in " + data);
         }
         var leftovers = Leftovers.refusal(seen, fleet, mark.isFile());

@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
@@ -73,7 +74,7 @@ public final class HostFacts extends NamedStep {
         var name = seen.host().name();
         if (!CommandOutput.of(seen, USER).strip().equals("0")) {
             return Decision.refused(
-                    name, "commands do not run as root", "connect as root or with sudo: Ssh.as(user).sudo()");
+                    name, "commands do not run as root", "connect as root or with sudo: " + Remedy.SUDO.in(fleet));
         }
         var unfit = HostMachine.refusal(seen, fleet)
                 .or(() -> HostMachine.mixedTooEarly(seen, fleet))
@@ -99,7 +100,8 @@ public final class HostFacts extends NamedStep {
                         "the host has no network interface " + vip.get().interfaceName()
                                 + ", which the definition sets for the VIP "
                                 + vip.get().address(),
-                        "remove .on(name), and kha finds each master's interface; or set an interface that all masters have (see `ip link`)")
+                        "remove " + Remedy.INTERFACE.in(fleet)
+                                + ", and kha finds each master's interface; or set an interface that all masters have (see `ip link`)")
                 : space(seen).or(() -> NodeRequirements.refusal(seen, fleet)).orElseGet(Decision::satisfied);
     }
 

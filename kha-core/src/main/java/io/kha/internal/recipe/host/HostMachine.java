@@ -10,6 +10,7 @@ import io.kha.internal.model.Release;
 import io.kha.internal.model.ReleaseFile;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Machine;
+import io.kha.internal.remedy.Remedy;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -51,8 +52,8 @@ final class HostMachine {
             return Optional.of(Decision.refused(
                     seen.host().name(),
                     "the host is " + machine + ", but the bundle has nothing for " + lacking.get(),
-                    "name a new file in downloads.bundle, and write it with " + lacking.get()
-                            + " in .architectures(..)"));
+                    "name a new file in downloads.bundle, and write it with " + lacking.get() + " in "
+                            + Remedy.BUNDLE_ARCHITECTURES.in(fleet)));
         }
         var first = others.firstEntry();
         return Optional.of(Decision.refused(

@@ -6,6 +6,7 @@ import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -62,9 +63,8 @@ public final class NodeRequirements {
                 ? refused(
                         seen,
                         "the host has cgroups of version 1, with which the kubelet does not start from 1.35 on",
-                        "boot the host with systemd.unified_cgroup_hierarchy=1 on the kernel's command line; or allow version 1:"
-                                + " .kubeadm(k -> k.kubelet(Map.of(\"failCgroupV1\", false))"
-                                + ".ignorePreflight(\"SystemVerification\"))")
+                        "boot the host with systemd.unified_cgroup_hierarchy=1 on the kernel's command line; or allow version 1: "
+                                + Remedy.CGROUPS_V1.in(cluster))
                 : Optional.empty();
     }
 
@@ -78,8 +78,8 @@ public final class NodeRequirements {
                         seen,
                         "the host has Linux " + release + ", but kubeadm " + cluster.kubernetes()
                                 + " needs 4.19 or later",
-                        "use Kubernetes 1.34 or later, or 1.31; or skip kubeadm's check:"
-                                + " .kubeadm(k -> k.ignorePreflight(\"SystemVerification\"))")
+                        "use Kubernetes 1.34 or later, or 1.31; or skip kubeadm's check: "
+                                + Remedy.IGNORE_PREFLIGHT.in(cluster, "SystemVerification"))
                 : Optional.empty();
     }
 
@@ -88,7 +88,7 @@ public final class NodeRequirements {
                 ? refused(
                         seen,
                         "the host has one processor, but kubeadm needs two on a master",
-                        "add a processor, or allow one: .kubeadm(k -> k.ignorePreflight(\"NumCPU\"))")
+                        "add a processor, or allow one: " + Remedy.IGNORE_PREFLIGHT.in(cluster, "NumCPU"))
                 : Optional.empty();
     }
 
@@ -102,7 +102,7 @@ public final class NodeRequirements {
                         seen,
                         "the host has " + Long.parseLong(total.group(1)) / 1024 + " MiB of memory, but kubeadm needs "
                                 + MASTER_MEMORY + " on a master",
-                        "add memory, or allow less: .kubeadm(k -> k.ignorePreflight(\"Mem\"))")
+                        "add memory, or allow less: " + Remedy.IGNORE_PREFLIGHT.in(cluster, "Mem"))
                 : Optional.empty();
     }
 

@@ -4,6 +4,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
@@ -62,8 +63,10 @@ public final class FoundingAllowed extends NamedStep {
                         ? (existing
                                         ? "put your copy of " + PkiFiles.FOLDER
                                                 + " on one master, and plan again: etcd still has the cluster"
-                                        : "bring the cluster back by kha.restore(cluster, backup), which keeps the pods running")
-                                + ". If nobody needs the cluster any more, kha.resetCluster(cluster) removes it from the hosts"
+                                        : "bring the cluster back by " + Remedy.RESTORE.in(fleet)
+                                                + ", which keeps the pods running")
+                                + ". If nobody needs the cluster any more, " + Remedy.RESET.in(fleet)
+                                + " removes it from the hosts"
                         : "first solve the problems that are listed for these hosts");
     }
 }

@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.HostsFile;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.FleetCache;
@@ -134,14 +135,14 @@ public final class Ownership {
         var unknown = undefined(others);
         return unknown.isEmpty() || (!strictly && unknown.size() < others.size())
                 ? Optional.empty()
-                : Optional.of(
-                        new Decision.Refused(
-                                masters.get(0).name(),
-                                "only " + masters
-                                        + " of the definition's masters have a cluster, and that has hosts which the definition lacks: "
-                                        + String.join(", ", unknown) + ". It may be another cluster of the name "
-                                        + cluster.name(),
-                                "if the definition is out of date, take the host out of it. If this is the cluster that you mean, add those hosts to the definition, or name them in .leaving(..)"));
+                : Optional.of(new Decision.Refused(
+                        masters.get(0).name(),
+                        "only " + masters
+                                + " of the definition's masters have a cluster, and that has hosts which the definition lacks: "
+                                + String.join(", ", unknown) + ". It may be another cluster of the name "
+                                + cluster.name(),
+                        "if the definition is out of date, take the host out of it. If this is the cluster that you mean, add those hosts to the definition, or name them in "
+                                + Remedy.LEAVING.in(cluster)));
     }
 
     /** The addresses of the hosts that the last definition of a host's cluster had. A worker among many knows only some. */
@@ -213,7 +214,9 @@ public final class Ownership {
                                                 "the host belongs to another cluster of the name " + cluster.name()
                                                         + " (" + of(host) + ") than the masters (" + ours + ")",
                                                 isLeftOver(host)
-                                                        ? "that cluster has no master any more. To reset the host, name it in .leaving(..); afterwards it can join this cluster"
+                                                        ? "that cluster has no master any more. To reset the host, name it in "
+                                                                + Remedy.LEAVING.in(cluster)
+                                                                + "; afterwards it can join this cluster"
                                                         : "the definition may be out of date: take the host out of it. To give the host to this cluster, first remove it from the other one, with that cluster's definition; if that cluster no longer exists, install the host anew")));
     }
 
@@ -240,11 +243,12 @@ public final class Ownership {
         }
         return unknown.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new Decision.Refused(
-                                host.name(),
-                                what + " with hosts that the definition lacks: " + String.join(", ", unknown),
-                                "the definition may be out of date: use that cluster's own definition, or take the host out of this one. If those hosts are gone for good, restore a backup; resetCluster takes this host only with those in .leaving(..)"));
+                : Optional.of(new Decision.Refused(
+                        host.name(),
+                        what + " with hosts that the definition lacks: " + String.join(", ", unknown),
+                        "the definition may be out of date: use that cluster's own definition, or take the host out of this one. If those hosts are gone for good, restore a backup; "
+                                + Remedy.RESET_CLUSTER.in(cluster) + " takes this host only with those in "
+                                + Remedy.LEAVING.in(cluster)));
     }
 
     /** Fails unless the masters say which cluster is meant, so that nobody gets the keys of another. */
@@ -292,7 +296,7 @@ public final class Ownership {
                         cluster.name(),
                         "the cluster has hosts that the definition lacks, and these go on running: "
                                 + String.join(", ", unknown),
-                        "add them to the definition, or name them in .leaving(..)"));
+                        "add them to the definition, or name them in " + Remedy.LEAVING.in(cluster)));
     }
 
     /** Steps that depend on the answers have made their own problem of an unknown one. */

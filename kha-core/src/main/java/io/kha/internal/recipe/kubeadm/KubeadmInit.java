@@ -155,7 +155,10 @@ public final class KubeadmInit extends NamedStep {
         var wanted = fleet.cluster().endpoint().hostPort();
         return server.find() && !server.group(1).equals(wanted) && !SettingNotes.isNoted(SettingGroup.ENDPOINT, seen)
                 ? Optional.of(KubeadmRun.settingsRefusal(
-                        seen, List.of("endpoint (" + server.group(1) + " -> " + wanted + ")"), Roles.ADMIN.path()))
+                        seen,
+                        fleet.cluster(),
+                        List.of("endpoint (" + server.group(1) + " -> " + wanted + ")"),
+                        Roles.ADMIN.path()))
                 : Optional.empty();
     }
 

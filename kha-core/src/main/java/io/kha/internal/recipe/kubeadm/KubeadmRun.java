@@ -10,6 +10,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.OlderDocuments;
 import io.kha.internal.step.PlannedFleet;
@@ -62,12 +63,14 @@ public record KubeadmRun(String verb, String mark) {
     Optional<Decision> otherSettings(Seen seen, Cluster cluster) {
         var changed = KubeadmSettings.changed(seen.text(config()), cluster, seen.host());
         return KubeadmSettings.nodeName(seen.text(config()))
-                .flatMap(name -> Roles.renamed(seen.host(), name))
-                .or(() -> changed.isEmpty() ? Optional.empty() : Optional.of(settingsRefusal(seen, changed, config())));
+                .flatMap(name -> Roles.renamed(seen.host(), name, cluster))
+                .or(() -> changed.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(settingsRefusal(seen, cluster, changed, config())));
     }
 
     /** The refusal to change settings of a node. */
-    public static Decision settingsRefusal(Seen seen, List<String> changed, String said) {
+    public static Decision settingsRefusal(Seen seen, Cluster cluster, List<String> changed, String said) {
 
         return Decision.refused(
                 seen.host().name(),
@@ -77,7 +80,10 @@ public record KubeadmRun(String verb, String mark) {
                         + (changed.stream().anyMatch(name -> name.matches(".*[eE]ndpoint.*"))
                                 ? ""
                                 : changed.stream().anyMatch(name -> name.startsWith("cloudProvider.providerId"))
-                                        ? "; or let the host join anew: a worker after resetHosts, a master after an apply that has it in .leaving(..)"
+                                        ? "; or let the host join anew: a worker after "
+                                                + Remedy.RESET_HOSTS.in(cluster)
+                                                + ", a master after an apply that has it in "
+                                                + Remedy.LEAVING.in(cluster)
                                         : "; or change them by hand on all hosts, as in Kubernetes' documentation, and then in "
                                                 + said));
     }
@@ -111,7 +117,8 @@ public record KubeadmRun(String verb, String mark) {
                                         .seen(seen.host())
                                         .file(Notes.ETCD_FORMED)
                                         .exists()
-                        ? "keep the host's role; or first apply a definition that names the host in .leaving(..), and then this one"
+                        ? "keep the host's role; or first apply a definition that names the host in "
+                                + Remedy.LEAVING.in(fleet) + ", and then this one"
                         : "keep the host's role; or drain the node, run `kubectl delete node " + seen.host()
                                 + "`, and on the host "
                                 + (master ? "" : "stop and disable keepalived and the load balancer, and ") + "run `"

@@ -17,6 +17,7 @@ import io.kha.internal.recipe.node.PoolFieldsPlaced;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
@@ -96,7 +97,7 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep {
                     host.name(),
                     "the node was not made by kha, and the definition does not agree with it: "
                             + String.join("; ", against),
-                    "apply the definition that kha.adopt(master) reads, and change it afterwards");
+                    "apply the definition that " + Remedy.ADOPT.in(fleet) + " reads, and change it afterwards");
         }
         var ops = new ArrayList<>(PoolFieldsPlaced.ops(seen, cluster));
         ops.addAll(new NodeFiles(seen).withPoolFlags(cluster));
@@ -132,7 +133,7 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep {
             return List.of(Problem.warning(
                     fleet.cluster().name(),
                     "the nodes may have settings that the definition lacks: " + u.getMessage(),
-                    "read the warnings of kha.adopt(master)"));
+                    "read the warnings of " + Remedy.ADOPT.in(fleet)));
         }
     }
 }

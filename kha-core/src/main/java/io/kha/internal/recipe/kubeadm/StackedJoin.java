@@ -2,6 +2,7 @@ package io.kha.internal.recipe.kubeadm;
 
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
@@ -36,7 +37,7 @@ public final class StackedJoin extends NamedStep implements MaintenanceStep {
                 : Decision.refused(
                         "etcd",
                         "a member is to be added while others do not answer",
-                        "make these members reachable, or name dead ones in .leaving(..)");
+                        "make these members reachable, or name dead ones in " + Remedy.LEAVING.in(fleet));
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Service;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.identity.Leaving;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.BridgeCni;
 import io.kha.internal.render.PodRoutes;
 import io.kha.internal.render.PodSubnets;
@@ -145,7 +146,8 @@ public final class BridgeNetwork extends NamedStep {
                 return Decision.refused(
                         seen.host().name(),
                         "the pod network " + routes.family().podSubnet() + " has no free subnet for this host",
-                        "define fewer nodes; existing nodes keep their subnets, also with another .nodePrefix(..)");
+                        "define fewer nodes; existing nodes keep their subnets, also with another "
+                                + Remedy.NODE_PREFIX.in(fleet));
             }
             own.add(share);
         }

@@ -10,6 +10,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.HardenedFiles;
 import io.kha.internal.render.KubeletUnit;
 import io.kha.internal.render.UnitFiles;
@@ -117,8 +118,8 @@ public final class KubernetesFiles extends NamedStep {
                     seen.host().name(),
                     "the host has no crictl, which kubeadm " + fleet.cluster().kubernetes() + " needs, and "
                             + fleet.cluster().programs() + " has none to send",
-                    "install crictl on the host (Debian's package cri-tools), or let kha send it: .programs(Programs.folder(..)) with a folder that"
-                            + " has crictl next to kubeadm");
+                    "install crictl on the host (Debian's package cri-tools), or let kha send it: "
+                            + Remedy.PROGRAMS_FOLDER.in(fleet) + " with a folder that" + " has crictl next to kubeadm");
         }
         var ops = new ArrayList<Op>();
         places(fleet.inventory()).forEach((name, path) -> {

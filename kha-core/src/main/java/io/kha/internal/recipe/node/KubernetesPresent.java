@@ -6,6 +6,7 @@ import io.kha.internal.model.Artifacts;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -71,8 +72,8 @@ public final class KubernetesPresent extends NamedStep {
             return Decision.satisfied();
         }
         var cluster = fleet.cluster();
-        var sources = ".programs(Programs.folder(..))"
-                + (Artifacts.existFor(cluster.kubernetes()) ? " or .programs(Programs.apt())" : "");
+        var sources = Remedy.PROGRAMS_FOLDER.in(fleet)
+                + (Artifacts.existFor(cluster.kubernetes()) ? " or " + Remedy.PROGRAMS_APT.in(fleet) : "");
         for (var read : List.of(KUBEADM, KUBELET)) {
             var answer = seen.get(read);
             if (answer.ok() && fits(read, version(answer), cluster.kubernetes())) {

@@ -17,6 +17,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.host.RepositoriesPlaced;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -147,7 +148,8 @@ public final class SigningKeys extends NamedCheck {
                 .map(key -> Decision.refused(
                         seen.host().name(),
                         key.what(fleet.now()) + ", so the Kubernetes packages that the host needs cannot be verified",
-                        key.remedy() + "; if there is no renewed key yet, install from Programs.archive(..)"));
+                        key.remedy() + "; if there is no renewed key yet, install from "
+                                + Remedy.PROGRAMS_ARCHIVE.in(fleet)));
     }
 
     /** The keys that the host's administrator has put there for repositories of the definition. */

@@ -4,9 +4,11 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Problem;
 import io.kha.Version;
+import io.kha.Wording;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.remedy.Remedy;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import java.util.ArrayList;
@@ -73,9 +75,10 @@ public final class WorkersBehind {
 
     private static String rejoin(Host worker, Cluster cluster) {
         return cluster.etcdMembers().contains(worker)
-                ? "apply a definition that has the host only in .leaving(..), which drains and resets it, and then this one"
-                : "apply resetHosts(cluster, \"" + worker
-                        + "\"), which drains and resets it, and then a new plan, which joins it again";
+                ? "apply a definition that has the host only in " + Remedy.LEAVING.in(cluster)
+                        + ", which drains and resets it, and then this one"
+                : (cluster.wording() == Wording.JAVA ? "apply " : "run ") + Remedy.RESET_HOST.in(cluster, worker)
+                        + ", which drains and resets it, and then a new plan, which joins it again";
     }
 
     private static Optional<Integer> minor(String version) {

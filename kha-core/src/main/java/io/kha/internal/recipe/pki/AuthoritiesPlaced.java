@@ -5,6 +5,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
@@ -56,7 +57,7 @@ public final class AuthoritiesPlaced extends NamedStep {
                             "pki",
                             "the given CA is not the cluster's " + ca.certificate(),
                             "if the definition is from before a rotation, give it the cluster's present CA, or none; to go over to the given CA,"
-                                    + " use kha.rotate; a restore needs the backup's CA or none");
+                                    + " use " + Remedy.ROTATE.in(fleet) + "; a restore needs the backup's CA or none");
                 }
                 return Decision.refused(
                         seen.host().name(),
@@ -68,7 +69,7 @@ public final class AuthoritiesPlaced extends NamedStep {
                 return Decision.refused(
                         seen.host().name(),
                         "no master that answers has " + ca.key(),
-                        "restore the key on one master, or give the CA: .pki(p -> p.clusterCa(..))");
+                        "restore the key on one master, or give the CA: " + Remedy.CLUSTER_CA.in(fleet));
             }
             var lost = lost(fleet, ca);
             if (lost.isPresent()) {

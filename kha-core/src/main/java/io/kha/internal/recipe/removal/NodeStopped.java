@@ -18,6 +18,7 @@ import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.recipe.upgrade.DrainingStep;
 import io.kha.internal.recipe.workloads.DrainsPaced;
 import io.kha.internal.recipe.workloads.Workloads;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.StepId;
@@ -71,7 +72,8 @@ public record NodeStopped(StepId stepId) implements StepWithId, MaintenanceStep,
             return Decision.refused(
                     host.name(),
                     "the host is a member of etcd",
-                    "take the host out of the definition and name it in .leaving(..), which keeps etcd's quorum");
+                    "take the host out of the definition and name it in " + Remedy.LEAVING.in(fleet)
+                            + ", which keeps etcd's quorum");
         }
         if (!cluster.leaving().contains(host)) {
             RotationNote.of(fleet); // for the plan's warning

@@ -10,6 +10,7 @@ import io.kha.internal.recipe.etcdmember.EtcdInstructions;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.host.HostNames;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Keepalived;
 import io.kha.internal.step.Trait;
 import io.kha.step.Fleet;
@@ -28,7 +29,6 @@ import java.util.stream.Stream;
  * keepalived. Uses what other steps have read, and reads nothing itself.
  */
 public final class RemovedHosts {
-    private static final String WAY_OUT = "add them to the definition, or name them in .leaving(..)";
 
     private RemovedHosts() {}
 
@@ -105,7 +105,7 @@ public final class RemovedHosts {
                                 fleet.cluster().name(),
                                 "these etcd members are not in the definition but count for the quorum: "
                                         + String.join(", ", strangers),
-                                list.wayOut(fleet.cluster(), WAY_OUT)));
+                                list.wayOut(fleet.cluster(), addOrLeave(fleet.cluster()))));
             });
             if (!found.isEmpty()) {
                 return found;
@@ -139,8 +139,8 @@ public final class RemovedHosts {
     /** For hosts by their names or addresses. */
     private static String wayOut(Cluster cluster, Collection<String> hosts) {
         return cluster.hosts().stream().anyMatch(host -> hosts.contains(host.name()) || hosts.contains(host.address()))
-                ? EtcdInstructions.OTHER_ROLE
-                : WAY_OUT;
+                ? EtcdInstructions.otherRole(cluster)
+                : addOrLeave(cluster);
     }
 
     /** Gives no warnings if the answers they need are unknown. */
@@ -150,5 +150,9 @@ public final class RemovedHosts {
         } catch (UnknownRead u) {
             return List.of();
         }
+    }
+
+    private static String addOrLeave(Cluster cluster) {
+        return "add them to the definition, or name them in " + Remedy.LEAVING.in(cluster);
     }
 }

@@ -5,6 +5,7 @@ import io.kha.Finding;
 import io.kha.Host;
 import io.kha.Plan;
 import io.kha.Problem;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
@@ -66,9 +67,10 @@ public final class RestoreFinished extends NamedStep implements MaintenanceStep,
             return Optional.of(Problem.error(
                     "etcd",
                     COMMITTED,
-                    "apply a new plan of kha.plan(cluster), which finishes the work"
+                    "apply " + Remedy.NEW_PLAN.in(fleet) + ", which finishes the work"
                             + (kind == Restore.Kind.RESTORE
-                                    ? "; or go back to the data from before the restore by kha.undoRestore(cluster)"
+                                    ? "; or go back to the data from before the restore by "
+                                            + Remedy.UNDO_RESTORE.in(fleet)
                                     : "")));
         }
         if (progress.members().stream()
@@ -79,17 +81,17 @@ public final class RestoreFinished extends NamedStep implements MaintenanceStep,
             return Optional.of(Problem.error(
                     "etcd",
                     "undoing a restore was begun and has not ended",
-                    "apply the plan of kha.undoRestore(cluster) again"));
+                    Remedy.UNDO_RESTORE.applied(fleet.cluster()) + " again"));
         }
         var swapped = progress.members().stream()
                 .anyMatch(seen -> RestoreProgress.reached(progress.latest().orElse(""), Restore.Stage.SWAPPED, seen));
         return Optional.of(Problem.error(
                 "etcd",
                 "a restore was begun and has not ended",
-                "to go on, apply the plan of kha.restore(cluster, backup) again; "
+                "to go on, " + Remedy.RESTORE.applied(fleet.cluster()) + " again; "
                         + (swapped
                                 ? "to go back to the data from before the restore"
                                 : "to give the restore up and keep the cluster's own data")
-                        + ", apply the plan of kha.undoRestore(cluster)"));
+                        + ", " + Remedy.UNDO_RESTORE.applied(fleet.cluster())));
     }
 }

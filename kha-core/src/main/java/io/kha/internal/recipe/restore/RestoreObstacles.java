@@ -8,6 +8,7 @@ import io.kha.internal.recipe.host.HostFacts;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.remedy.Remedy;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.transport.Content;
@@ -17,8 +18,6 @@ import java.util.Optional;
 
 /** Why a backup cannot be restored: first what the definition or the file lacks, then what is in the way on the hosts. */
 record RestoreObstacles(Restore restore, Fleet fleet) {
-    private static final String RESET = "make a backup, then resetCluster, and restore onto the bare hosts"
-            + " (a reset deletes kept snapshots, so first save those that you need with kha.copy)";
 
     /** All reasons at once; empty if there is none. */
     Optional<Decision> refusal() {
@@ -140,7 +139,7 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
             reasons.addWiping(
                     "the masters have other keys than the backup (" + String.join(", ", others)
                             + "), so the backup is of another cluster, or a rotation has changed them",
-                    "take this cluster's backup, or " + RESET);
+                    "take this cluster's backup, or " + reset());
         }
     }
 
@@ -156,7 +155,7 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
         if (!later.isEmpty()) {
             reasons.addWiping(
                     "the masters run Kubernetes " + later.get(0) + ", which cannot go back to " + cluster.kubernetes(),
-                    RESET);
+                    reset());
         }
         // Only a new control plane writes its endpoint into the restored objects.
         if (running.stream().anyMatch(cluster.masters()::contains)
@@ -164,11 +163,11 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
             reasons.addWiping(
                     "only bare masters can get another endpoint (" + contents.endpoint() + " -> "
                             + cluster.endpoint().hostPort() + ")",
-                    "give the cluster the backup's endpoint first, or " + RESET);
+                    "give the cluster the backup's endpoint first, or " + reset());
         }
         RotationNote.of(fleet)
                 .ifPresent(note -> reasons.addWiping(
-                        note.state(), "if etcd has lost its data, so that the rotation cannot end, " + RESET));
+                        note.state(), "if etcd has lost its data, so that the rotation cannot end, " + reset()));
         var joined = running.stream()
                 .filter(host -> !contents.nodes().contains(host.name()))
                 .toList();
@@ -176,14 +175,19 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
             reasons.addWiping(
                     "these nodes have joined after the backup, and would come back without their roles and subnets: "
                             + joined,
-                    "switch these hosts off, and define bare hosts in their place; or make them bare: a worker by resetHosts, a master by installing it anew; or "
-                            + RESET);
+                    "switch these hosts off, and define bare hosts in their place; or make them bare: a worker by "
+                            + Remedy.RESET_HOSTS.in(cluster) + ", a master by installing it anew; or " + reset());
         }
         if (cluster.etcd().isStacked()) {
             fleet.answering(cluster.masters()).stream()
                     .map(fleet::seen)
                     .filter(master -> !restore.reached(Restore.Stage.PREPARED, master))
-                    .forEach(master -> StackedRestore.refuseHalfMade(master, reasons, RESET));
+                    .forEach(master -> StackedRestore.refuseHalfMade(master, reasons, reset()));
         }
+    }
+
+    private String reset() {
+        return "make a backup, then " + Remedy.RESET_CLUSTER.in(fleet) + ", and restore onto the bare hosts"
+                + " (a reset deletes kept snapshots, so first save those that you need with kha.copy)";
     }
 }

@@ -21,6 +21,7 @@ import io.kha.internal.recipe.settings.SettingsStep;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.Destructive;
@@ -145,7 +146,7 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
             return Optional.of(Decision.refused(
                     "restore",
                     "the plan is out of date: a later restore has begun, this one was undone or has gone on, or a member has lost its data",
-                    "make a new plan; kha.plan(cluster) tells which"));
+                    "make a new plan; " + Remedy.PLAN.in(fleet) + " tells which"));
         }
         return disks.or(() -> committed
                         || restore.kind() == Restore.Kind.RESTORE

@@ -5,6 +5,7 @@ import io.kha.Problem;
 import io.kha.internal.recipe.backup.SavedEtcd;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.etcd.FullEtcd;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -24,10 +25,10 @@ public final class RestoreWarnings {
                 new RestoreProgress(fleet).latest().isEmpty()
                         ? "no member has a note of a restore, so there is nothing to undo"
                         : "the last restore is undone or given up already",
-                "to go back to another time, use kha.restore(cluster, backup)"
+                "to go back to another time, use " + Remedy.RESTORE.in(fleet)
                         + (new RestoreProgress(fleet).hasFormerAside()
                                 ? "; to undo the restore before that one too, remove " + Restore.NOTE.path()
-                                        + " on all members, and call undoRestore again"
+                                        + " on all members, and " + Remedy.UNDO_AGAIN.in(fleet)
                                 : ""));
     }
 
@@ -66,7 +67,8 @@ public final class RestoreWarnings {
                 && progress.hasSwapped()) {
             warn.accept(
                     "an earlier restore has not ended, and this plan begins anew: the backup or the members differ, or a member has lost its part",
-                    "if the API has served since, make a backup first; kha.undoRestore(cluster) goes back to the data from before that restore");
+                    "if the API has served since, make a backup first; " + Remedy.UNDO_RESTORE.in(fleet)
+                            + " goes back to the data from before that restore");
         }
         restore.backup().ifPresent(backup -> ofEtcd(backup, fleet.cluster(), warn));
         var others = RestoredKeys.files(restore, fleet.cluster()).keySet().stream()
@@ -91,9 +93,10 @@ public final class RestoreWarnings {
                                 + (folder.equals(Names.BEFORE_RESTORE)
                                         ? "from before the last restore"
                                         : "that an earlier undoRestore took back"),
-                        "copy the folder elsewhere if you need it and kha.snapshots(cluster) has no snapshot of that time"
+                        "copy the folder elsewhere if you need it and " + Remedy.SNAPSHOTS.in(fleet)
+                                + " has no snapshot of that time"
                                 + (folder.equals(Names.BEFORE_RESTORE)
-                                        ? "; or go back to that data first, by kha.undoRestore(cluster)"
+                                        ? "; or go back to that data first, by " + Remedy.UNDO_RESTORE.in(fleet)
                                         : ""));
             }
         }

@@ -4,6 +4,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.etcdmember.EtcdMembership;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -15,8 +16,6 @@ import java.util.TreeSet;
 
 /** Why the data from before a restore cannot be used again. */
 final class UndoObstacles {
-    private static final String OTHER_WAY =
-            "go on with the restore, or restore another backup, by kha.restore(cluster, backup)";
 
     private UndoObstacles() {}
 
@@ -42,7 +41,7 @@ final class UndoObstacles {
                     "no member has " + FormerCluster.READ.path()
                             + ", which an earlier version of kha did not write, so kha cannot tell whether the data in "
                             + Names.BEFORE_RESTORE + " fits",
-                    OTHER_WAY));
+                    otherWay(fleet)));
         }
         var defined = cluster.etcdMembers().stream()
                 .map(host -> EtcdMembership.peer(host, cluster))
@@ -59,13 +58,13 @@ final class UndoObstacles {
         if (!unnamed.isEmpty()) {
             reasons.add(
                     "the former etcd has members that the definition lacks: " + String.join(", ", unnamed),
-                    "add these hosts to the definition, or name dead ones in .leaving(..)");
+                    "add these hosts to the definition, or name dead ones in " + Remedy.LEAVING.in(fleet));
         }
         if (having.size() <= peers.size() / 2) {
             reasons.add(
                     (having.isEmpty() ? "no member has" : "only " + having + " of " + peers.size() + " members have")
                             + " the data from before the restore, and etcd needs more than half of its members",
-                    OTHER_WAY);
+                    otherWay(fleet));
         }
         if (!undoes) {
             having.forEach(host -> EtcdData.trouble(fleet.seen(host), fleet)
@@ -80,12 +79,13 @@ final class UndoObstacles {
             if (!masters.isEmpty() && later.containsAll(masters)) { // without them, no host would have the keys
                 reasons.add(
                         "all masters are new since the restore began, and the former data does not know them",
-                        OTHER_WAY);
+                        otherWay(fleet));
             } else if (!later.isEmpty()) {
                 reasons.addWiping(
                         "these hosts have joined since the restore began, or are masters without the former data: "
                                 + later,
-                        "make these hosts bare first: a worker by resetHosts, a master by installing it anew; or switch such a worker off, and take it out of the definition");
+                        "make these hosts bare first: a worker by " + Remedy.RESET_HOSTS.in(fleet)
+                                + ", a master by installing it anew; or switch such a worker off, and take it out of the definition");
             }
         }
         return reasons.refusal("restore", undoes ? "the restore cannot be undone" : "the restore cannot be given up");
@@ -111,14 +111,14 @@ final class UndoObstacles {
             }
         }
         if (!changed.isEmpty()) {
-            reasons.add("these keys have changed since the restore: " + String.join(", ", changed), OTHER_WAY);
+            reasons.add("these keys have changed since the restore: " + String.join(", ", changed), otherWay(fleet));
         }
         var version = former.all("kubernetes");
         if (!version.containsAll(FormerCluster.versions(fleet))) {
             reasons.add(
                     "the former data is of Kubernetes " + String.join("", version) + ", but the masters run "
                             + String.join(" and ", FormerCluster.versions(fleet)),
-                    OTHER_WAY);
+                    otherWay(fleet));
         } else if (!version.contains(cluster.kubernetes().toString())) {
             reasons.add(
                     "the former data is of Kubernetes " + String.join("", version) + ", but the definition has "
@@ -131,5 +131,9 @@ final class UndoObstacles {
                             + ", but the definition has " + cluster.endpoint().hostPort(),
                     "define the former endpoint; if the cluster has moved since, apply that definition first");
         }
+    }
+
+    private static String otherWay(Fleet fleet) {
+        return "go on with the restore, or restore another backup, by " + Remedy.RESTORE.in(fleet);
     }
 }

@@ -17,6 +17,7 @@ import io.kha.internal.recipe.settings.ControlPlaneSet;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
@@ -110,7 +111,7 @@ record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements Mainte
                     WHERE,
                     note.get().state() + ", but this call names " + new TreeSet<>(keys),
                     "all keys of a rotation go through its stages together: "
-                            + note.get().remedy());
+                            + note.get().remedy(fleet.cluster()));
         }
         if (note.isPresent() && note.get().stage() == stage) {
             return Decision.satisfied();
@@ -119,7 +120,7 @@ record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements Mainte
             return Decision.refused(
                     WHERE,
                     note.get().state() + ", so " + stage + " is out of turn",
-                    note.get().remedy());
+                    note.get().remedy(fleet.cluster()));
         }
         return note.map(last -> new RotationProven(last.stage()).decide(seen, fleet))
                 .orElseGet(() -> beginning(seen, fleet));
@@ -146,7 +147,8 @@ record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements Mainte
             return Decision.refused(
                     WHERE,
                     "no rotation is under way",
-                    "to begin one, name at least one key in kha.rotate(cluster, Rotation.TRUST_BOTH, keys). If you have applied DISTRUST_OLD, that rotation has ended, and nothing is left to do");
+                    "to begin one, name at least one key in " + Remedy.ROTATE_KEYS.in(fleet, Rotation.TRUST_BOTH)
+                            + ". If you have applied DISTRUST_OLD, that rotation has ended, and nothing is left to do");
         }
         if (!release.isMaintained() || (keys.contains(Rotation.Key.SERVICE_ACCOUNTS) && !release.bindsTokens())) {
             return Decision.refused(
@@ -165,7 +167,8 @@ record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements Mainte
             return Decision.refused(
                     WHERE,
                     "kha does not rotate the authority of an existing etcd",
-                    "leave ETCD_CA out; to change the apiservers' credentials, give new ones to Etcd.existing(..) and apply a plan");
+                    "leave ETCD_CA out; to change the apiservers' credentials, give new ones to "
+                            + Remedy.EXISTING_ETCD.in(fleet) + " and apply a plan");
         }
         if (Pending.upgrade(fleet)
                 || seen.get(Read.text(Notes.RESTORE_BEGUN)).exists()

@@ -29,7 +29,7 @@ public final class RotationCheck extends NamedCheck {
     @Override
     public List<Finding> findings(Fleet fleet) {
         return RotationNote.of(fleet).stream()
-                .map(note -> warning(fleet.cluster().name(), note.state(), note.remedy()))
+                .map(note -> warning(fleet.cluster().name(), note.state(), note.remedy(fleet.cluster())))
                 .toList();
     }
 }

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.runtime;
 import io.kha.Cluster;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.NginxConfig;
 import io.kha.step.Decision;
@@ -44,12 +45,12 @@ public final class StoppedDocker {
         var first = !unit.exists()
                 ? "install Docker again, "
                 : NeededOps.masked(unit) ? "run `systemctl unmask docker`, " : "";
-        return Optional.of(
-                Decision.refused(
-                        seen.host().name(),
-                        "Docker does not run, so kha cannot see the containers that it has made there",
-                        first
-                                + "run `systemctl start docker` on the host, then plan again. If Docker cannot be mended, switch the host off and name it in .leaving(..), or as absent for resetCluster"));
+        return Optional.of(Decision.refused(
+                seen.host().name(),
+                "Docker does not run, so kha cannot see the containers that it has made there",
+                first
+                        + "run `systemctl start docker` on the host, then plan again. If Docker cannot be mended, switch the host off and name it in "
+                        + Remedy.LEAVING.in(cluster) + ", or as absent for " + Remedy.RESET_CLUSTER.in(cluster)));
     }
 
     private static boolean hasNginx(Seen seen) {

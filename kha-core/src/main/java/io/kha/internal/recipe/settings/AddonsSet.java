@@ -12,6 +12,7 @@ import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Patches;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
@@ -89,7 +90,7 @@ public final class AddonsSet extends SettingsStep {
                 .map(node -> Decision.refused(
                         node.name(),
                         "the restart of kube-proxy would stop at this node, which does not answer",
-                        "make the host reachable, or name it in .leaving(..)"));
+                        "make the host reachable, or name it in " + Remedy.LEAVING.in(fleet)));
     }
 
     @Override

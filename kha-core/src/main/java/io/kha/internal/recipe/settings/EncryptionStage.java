@@ -91,7 +91,7 @@ public enum EncryptionStage implements MaintenanceStep, Disruptive {
                                         : List.of());
                 };
         return decision instanceof Decision.Change && !ControlPlane.allAnswer(fleet)
-                ? ControlPlane.needsAll("a change of encryption keys")
+                ? ControlPlane.needsAll(fleet, "a change of encryption keys")
                 : decision;
     }
 

@@ -10,6 +10,7 @@ import io.kha.internal.recipe.components.ServingCertificate;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.step.MaintenanceStep;
@@ -60,7 +61,7 @@ public final class KubeletsKnown extends NamedStep implements MaintenanceStep {
         if (!absent.isEmpty()) {
             return refused(
                     WOULD_FAIL + "on these hosts, which do not answer and so get none: " + String.join(", ", absent),
-                    "make these hosts reachable, or name dead ones in .leaving(..)");
+                    "make these hosts reachable, or name dead ones in " + Remedy.LEAVING.in(planned));
         }
         // The kubelets restart before the endpoint moves.
         var endpoint = SettingNotes.wanted(planned).lines(SettingGroup.ENDPOINT);
@@ -99,7 +100,8 @@ public final class KubeletsKnown extends NamedStep implements MaintenanceStep {
                         WOULD_FAIL
                                 + "on these nodes, which are neither masters nor workers of the definition and so get none: "
                                 + String.join(", ", others.keySet()),
-                        "remove these nodes first: by an apply that has them in .leaving(..), or by `kubectl drain`, `kubeadm reset` and `kubectl delete node`."
+                        "remove these nodes first: by an apply that has them in " + Remedy.LEAVING.in(fleet)
+                                + ", or by `kubectl drain`, `kubeadm reset` and `kubectl delete node`."
                                 + " They can come back as workers of the definition");
     }
 

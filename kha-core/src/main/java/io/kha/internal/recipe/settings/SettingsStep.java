@@ -133,7 +133,7 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
                     "keep these flags and fields as they were");
         }
         if (!ControlPlane.allAnswer(fleet)) {
-            return ControlPlane.needsAll("a change of settings");
+            return ControlPlane.needsAll(fleet, "a change of settings");
         }
         if (Pending.upgrade(fleet)) {
             return Decision.refused(

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.state;
 import io.kha.Host;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.remedy.Remedy;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.transport.Read;
@@ -11,8 +12,6 @@ import java.util.Optional;
 
 /** Finds the masters that have a control plane, and the master that makes the first. */
 public final class ControlPlane {
-
-    public static final Decision UPGRADE_NEEDS_ALL = ControlPlane.needsAll("an upgrade");
 
     private ControlPlane() {}
 
@@ -50,10 +49,10 @@ public final class ControlPlane {
     }
 
     /** The refusal of work that would leave a master behind. */
-    public static Decision needsAll(String work) {
+    public static Decision needsAll(Fleet fleet, String work) {
         return Decision.refused(
                 "control plane",
                 work + " needs all masters, and some do not answer",
-                "make these masters reachable, or name dead ones in .leaving(..)");
+                "make these masters reachable, or name dead ones in " + Remedy.LEAVING.in(fleet));
     }
 }

@@ -1,9 +1,11 @@
 package io.kha.internal.recipe.state;
 
+import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.step.Decision;
 import io.kha.step.Seen;
@@ -58,14 +60,14 @@ public final class Roles {
     }
 
     /** Refuses a host whose node has joined under another name than the definition's. */
-    public static Optional<Decision> renamed(Host host, String node) {
+    public static Optional<Decision> renamed(Host host, String node, Cluster cluster) {
         return node.equals(host.name())
                 ? Optional.empty()
-                : Optional.of(
-                        Decision.refused(
-                                host.name(),
-                                "the host is already the node " + node + ", and a node cannot be renamed",
-                                "keep the name: Host.of(\"" + node + "\", \"" + host.address()
-                                        + "\"); or first apply a definition that has that host only in .leaving(..), and then this one"));
+                : Optional.of(Decision.refused(
+                        host.name(),
+                        "the host is already the node " + node + ", and a node cannot be renamed",
+                        "keep the name: " + Remedy.HOST.in(cluster, node, host.address())
+                                + "; or first apply a definition that has that host only in "
+                                + Remedy.LEAVING.in(cluster) + ", and then this one"));
     }
 }

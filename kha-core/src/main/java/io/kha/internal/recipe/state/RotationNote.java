@@ -7,6 +7,7 @@ import io.kha.Problem;
 import io.kha.Rotation;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.Trait;
 import io.kha.step.Fleet;
@@ -83,8 +84,8 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
         return "the rotation of " + keys + " has " + (done ? "ended" : "begun") + " the stage " + stage;
     }
 
-    public String remedy() {
-        return "apply the plan of kha.rotate(cluster, Rotation." + next() + ")";
+    public String remedy(Cluster cluster) {
+        return Remedy.ROTATE_STAGE.applied(cluster, next());
     }
 
     /** A further remedy for work that cannot wait: the replacement of a dead master, without which no stage runs. A restore names its own, after it has checked the backup. */
@@ -96,7 +97,8 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
         }
         return cluster.etcd().isStacked()
                 ? "; if a master is dead, first let a second master leave with it, and add both places again after the rotation"
-                : "; if a master is dead, first name the new host only in Etcd.external().members(..), and as a master after the rotation";
+                : "; if a master is dead, first name the new host only in " + Remedy.ETCD_MEMBERS.in(cluster)
+                        + ", and as a master after the rotation";
     }
 
     /** What other plans say during a rotation. */
@@ -109,12 +111,12 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
         try {
             return of(fleet)
                     .map(note -> postponed.isEmpty()
-                            ? Problem.warning("rotation", note.state(), note.remedy())
+                            ? Problem.warning("rotation", note.state(), note.remedy(fleet.cluster()))
                             : Problem.error(
                                     "rotation",
                                     note.state() + ", and these steps have to wait for its end: "
                                             + String.join(", ", postponed),
-                                    note.remedy() + otherWay(postponed, fleet.cluster())))
+                                    note.remedy(fleet.cluster()) + otherWay(postponed, fleet.cluster())))
                     .stream()
                     .toList();
         } catch (UnknownRead u) {

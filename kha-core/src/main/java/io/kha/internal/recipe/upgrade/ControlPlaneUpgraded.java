@@ -105,7 +105,7 @@ public final class ControlPlaneUpgraded extends NamedStep implements Maintenance
     private static Optional<Decision> refusal(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         if (!ControlPlane.allAnswer(fleet)) {
-            return Optional.of(ControlPlane.UPGRADE_NEEDS_ALL);
+            return Optional.of(ControlPlane.needsAll(fleet, "an upgrade"));
         }
         if (StaticPods.newKubelet(seen, fleet).isEmpty()) {
             var programs = KubernetesPresent.version(seen.get(KubernetesPresent.KUBELET));

@@ -10,6 +10,7 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.workloads.Budgets;
 import io.kha.internal.recipe.workloads.Webhooks;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
@@ -49,7 +50,7 @@ public final class MaintenanceAllowed extends NamedStep implements MaintenanceSt
             return Decision.refused(
                     "masters",
                     "no master with a control plane would be left",
-                    "leave a master out; resetCluster destroys the whole cluster");
+                    "leave a master out; " + Remedy.RESET_CLUSTER.in(fleet) + " destroys the whole cluster");
         }
         if (!fleet.answers(Fleet.API)) {
             return Decision.satisfied(); // the same plan may bring the API back
@@ -82,15 +83,16 @@ public final class MaintenanceAllowed extends NamedStep implements MaintenanceSt
                 .map(ApiLists::name)
                 .filter(name -> !known.contains(name))
                 .findFirst()
-                .map(
-                        name -> Decision.refused(
-                                name,
-                                work + " needs all masters, and this master would stay behind",
-                                fleet.cluster().leaving().stream()
-                                                .anyMatch(host -> host.name().equals(name))
-                                        ? "a master that answers cannot leave during " + work
-                                                + ": keep it among the masters until that is finished. If it has not begun, you can also let the master leave first, in an apply that changes nothing else"
-                                        : "add all masters to the definition. If this one is to go, apply the definition with it in .leaving(..) first; a dead master can leave in the same apply"));
+                .map(name -> Decision.refused(
+                        name,
+                        work + " needs all masters, and this master would stay behind",
+                        fleet.cluster().leaving().stream()
+                                        .anyMatch(host -> host.name().equals(name))
+                                ? "a master that answers cannot leave during " + work
+                                        + ": keep it among the masters until that is finished. If it has not begun, you can also let the master leave first, in an apply that changes nothing else"
+                                : "add all masters to the definition. If this one is to go, apply the definition with it in "
+                                        + Remedy.LEAVING.in(fleet)
+                                        + " first; a dead master can leave in the same apply"));
     }
 
     private static Optional<Decision> wrongHost(Fleet fleet) {
@@ -105,12 +107,11 @@ public final class MaintenanceAllowed extends NamedStep implements MaintenanceSt
                                     "make the host reachable; or switch the host off, and plan again when the node is not Ready, after a minute"));
                 }
                 if (ApiLists.addresses(node).contains(host.address()) != name.equals(host.name())) {
-                    return Optional.of(
-                            Decision.refused(
-                                    "leaving",
-                                    "the node " + name + " has the addresses " + ApiLists.addresses(node)
-                                            + ", but the leaving host is " + host + " at " + host.address(),
-                                    "give the leaving host its node's name and address: Host.of(name, address), in YAML {name: .., address: ..}"));
+                    return Optional.of(Decision.refused(
+                            "leaving",
+                            "the node " + name + " has the addresses " + ApiLists.addresses(node)
+                                    + ", but the leaving host is " + host + " at " + host.address(),
+                            "give the leaving host its node's name and address: " + Remedy.ANY_HOST.in(fleet)));
                 }
             }
         }

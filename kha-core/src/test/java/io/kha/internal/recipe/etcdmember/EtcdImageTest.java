@@ -3,6 +3,7 @@ package io.kha.internal.recipe.etcdmember;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kha.Host;
+import io.kha.Wording;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,14 +23,14 @@ class EtcdImageTest {
         "quay.io/coreos/etcd:latest, quay.io/coreos/etcd:v3.5.33, false"
     })
     void theNextMinorVersionFollowsSomePatchesOnly(String was, String is, boolean may) {
-        var refusal = EtcdImage.refusal(Host.of("m1", "10.0.0.1"), was, is, false);
+        var refusal = EtcdImage.refusal(Host.of("m1", "10.0.0.1"), was, is, false, Wording.JAVA);
         assertEquals(may, refusal.isEmpty(), refusal::toString);
     }
 
     @ParameterizedTest
     @CsvSource({"etcd:v3.6.14, etcd:v3.5.33, true", "etcd:v3.7.1, etcd:v3.5.33, false"})
     void aMemberThatIsDownMayGoOneStepBack(String was, String is, boolean may) {
-        var refusal = EtcdImage.refusal(Host.of("m1", "10.0.0.1"), was, is, true);
+        var refusal = EtcdImage.refusal(Host.of("m1", "10.0.0.1"), was, is, true, Wording.JAVA);
         assertEquals(may, refusal.isEmpty(), refusal::toString);
     }
 }

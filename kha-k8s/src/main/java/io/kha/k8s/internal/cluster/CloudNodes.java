@@ -1,6 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
+import io.kha.internal.remedy.Remedy;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.List;
@@ -43,7 +44,8 @@ final class CloudNodes extends ApiCheck {
                         host.name(),
                         "the node has " + (has.isEmpty() ? "no provider id" : "the provider id " + has)
                                 + ", but the definition has " + wanted,
-                        "correct the definition; or if it is right, reset the host with resetHosts and apply, because a node keeps its id");
+                        "correct the definition; or if it is right, reset the host with " + Remedy.RESET_HOSTS.in(fleet)
+                                + " and apply, because a node keeps its id");
             }
         });
     }

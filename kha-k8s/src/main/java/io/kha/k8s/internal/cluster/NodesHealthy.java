@@ -2,6 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.Cni;
+import io.kha.internal.remedy.Remedy;
 import io.kha.k8s.internal.client.Wait;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.step.Fleet;
@@ -65,7 +66,8 @@ final class NodesHealthy extends ApiCheck {
             findings.warning(
                     "",
                     "the definition does not name these nodes of the cluster: " + String.join(", ", others),
-                    "add them to the definition, or name them in .leaving(..); nodes that joined by a command need nothing");
+                    "add them to the definition, or name them in " + Remedy.LEAVING.in(fleet)
+                            + "; nodes that joined by a command need nothing");
         }
     }
 }

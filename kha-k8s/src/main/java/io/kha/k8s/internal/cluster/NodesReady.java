@@ -2,6 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.Doc;
@@ -63,7 +64,7 @@ public final class NodesReady extends AwaitReady {
         ready.values().forEach(node -> NodesAsDefined.addresses(node).forEach(at -> byAddress.putIfAbsent(at, node)));
         for (var host : fleet.answering(nodes(fleet.cluster()))) {
             var own = ready.get(host.name());
-            var refusal = own == null ? otherName(host, byAddress) : otherVersion(host, own, fleet.cluster());
+            var refusal = own == null ? otherName(host, byAddress, fleet) : otherVersion(host, own, fleet.cluster());
             if (refusal.isPresent()) {
                 return refusal.get();
             }
@@ -78,13 +79,13 @@ public final class NodesReady extends AwaitReady {
                 : Optional.of(Decision.refused(host.name(), otherVersion(version, cluster), KEEP));
     }
 
-    private static Optional<Decision> otherName(Host host, Map<String, Doc> byAddress) {
+    private static Optional<Decision> otherName(Host host, Map<String, Doc> byAddress, Fleet fleet) {
         return Optional.ofNullable(byAddress.get(host.address()))
                 .map(n -> Decision.refused(
                         host.name(),
                         "the node at " + host.address() + " has the name " + n.name(),
-                        "use that name in the definition: Host.of(\"" + n.name() + "\", \"" + host.address()
-                                + "\"); or if the node no longer exists: kubectl delete node " + n.name()));
+                        "use that name in the definition: " + Remedy.HOST.in(fleet, n.name(), host.address())
+                                + "; or if the node no longer exists: kubectl delete node " + n.name()));
     }
 
     /** The message about a kubelet that is not of the cluster's version. The steps that install programs use the same words. */
