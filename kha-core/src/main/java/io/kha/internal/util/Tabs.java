@@ -50,11 +50,12 @@ public final class Tabs {
         while (!tokens.checkToken(Token.ID.StreamEnd)) {
             if (tokens.getToken() instanceof ScalarToken scalar && keeps.test(scalar)) {
                 int start = scalar.getStartMark().getIndex();
-                boolean block = "|>".indexOf(text.charAt(start)) >= 0;
-                for (int i = block ? text.indexOf('\n', start) : start;
-                        i >= 0 && i < scalar.getEndMark().getIndex();
-                        i++) {
-                    result.setCharAt(i, text.charAt(i));
+                boolean header = "|>".indexOf(text.charAt(start)) >= 0; // the first line of a block
+                for (int i = start; i < scalar.getEndMark().getIndex(); i++) {
+                    header &= text.charAt(i) != '\n' && text.charAt(i) != '\r';
+                    if (!header) {
+                        result.setCharAt(i, text.charAt(i));
+                    }
                 }
             }
         }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
 import org.yaml.snakeyaml.Yaml;
 
 /** The expected values are those of {@code kubectl label --local -o json} 1.34. In the tables, | ends a line and → is a tab. */
@@ -72,6 +73,11 @@ class YamlDocumentsTest {
                 .getMessage();
 
         assertTrue(message.startsWith(start) && !message.contains("hidden"), message);
+    }
+
+    @Test
+    void aBlockKeepsItsTabsWhereLinesEndWithACarriageReturn() {
+        assertEquals(List.of(Map.of("v", "a\tb\n")), YamlDocuments.read("v: |\t# c\r  a\tb\r"));
     }
 
     @Test
@@ -146,7 +152,8 @@ class YamlDocumentsTest {
         var options = new DumperOptions();
         options.setDefaultFlowStyle(
                 random.nextBoolean() ? DumperOptions.FlowStyle.BLOCK : DumperOptions.FlowStyle.FLOW);
-        options.setDefaultScalarStyle(DumperOptions.ScalarStyle.values()[random.nextInt(3)]); // in quotes, or a block
+        var styles = List.of(ScalarStyle.DOUBLE_QUOTED, ScalarStyle.SINGLE_QUOTED, ScalarStyle.LITERAL);
+        options.setDefaultScalarStyle(styles.get(random.nextInt(styles.size())));
         return new Yaml(options).dump(document);
     }
 
