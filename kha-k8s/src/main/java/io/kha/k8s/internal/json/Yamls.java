@@ -1,18 +1,15 @@
 package io.kha.k8s.internal.json;
 
+import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
-import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import com.google.gson.JsonSerializer;
 import com.google.gson.ToNumberPolicy;
 import io.kha.internal.util.YamlDocuments;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.DumperOptions.FlowStyle;
 import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
@@ -21,6 +18,13 @@ import org.yaml.snakeyaml.error.YAMLException;
 
 /** YAML texts as documents and back: plain data only, never types that a text names. */
 public final class Yamls {
+    private static final JsonSerializer<Number> DECIMAL = (number, type, context) -> decimal(number.doubleValue());
+    private static final Gson SENT = new GsonBuilder()
+            .serializeNulls()
+            .registerTypeAdapter(Double.class, DECIMAL)
+            .registerTypeAdapter(BigInteger.class, DECIMAL)
+            .create();
+
     private Yamls() {}
 
     /**
@@ -47,34 +51,14 @@ public final class Yamls {
 
     /** A document of {@link YamlDocuments} as the JSON that kubectl sends. */
     public static Doc doc(Object document) {
-        return new Doc(json(document));
+        return new Doc(SENT.toJsonTree(document));
     }
 
-    private static JsonElement json(@Nullable Object value) {
-        if (value instanceof Map<?, ?> map) {
-            var object = new JsonObject();
-            map.forEach((key, each) -> object.add((String) key, json(each)));
-            return object;
-        }
-        if (value instanceof List<?> list) {
-            var array = new JsonArray();
-            list.forEach(each -> array.add(json(each)));
-            return array;
-        }
-        if (value instanceof Double || value instanceof BigInteger) {
-            double decimal = ((Number) value).doubleValue();
-            // kubectl sends 2.0 as 2, which the API takes for a field of whole numbers
-            return decimal == Math.rint(decimal) && Math.abs(decimal) < 1e21
-                    ? new JsonPrimitive(BigDecimal.valueOf(decimal).toBigInteger())
-                    : new JsonPrimitive(decimal);
-        }
-        if (value instanceof Number number) {
-            return new JsonPrimitive(number);
-        }
-        if (value instanceof Boolean truth) {
-            return new JsonPrimitive(truth);
-        }
-        return value == null ? JsonNull.INSTANCE : new JsonPrimitive((String) value);
+    /** kubectl sends 2.0 as 2, which the API takes for a field of whole numbers. */
+    private static JsonPrimitive decimal(double value) {
+        return value == Math.rint(value) && Math.abs(value) < 1e21
+                ? new JsonPrimitive(BigDecimal.valueOf(value).toBigInteger())
+                : new JsonPrimitive(value);
     }
 
     /** A document in block style. */
