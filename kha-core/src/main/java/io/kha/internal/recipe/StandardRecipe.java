@@ -9,6 +9,7 @@ import io.kha.Host;
 import io.kha.internal.model.Balancer;
 import io.kha.internal.model.KubeletServing;
 import io.kha.internal.model.Release;
+import io.kha.internal.recipe.Sequence.Done;
 import io.kha.internal.recipe.addons.AddonRecipe;
 import io.kha.internal.recipe.backup.SnapshotBefore;
 import io.kha.internal.recipe.backup.SnapshotOccasion;
@@ -173,7 +174,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The order of work for a highly available cluster, as one list. Each host takes the steps from top to bottom, and waits for other hosts
+ * The order of work for a highly available cluster, in the phases that {@link #phases} lists. Each host takes the steps from top to bottom, and waits for other hosts
  * only where a step says so. A step that a cluster does not need has no hosts there.
  */
 public final class StandardRecipe {
@@ -199,227 +200,322 @@ public final class StandardRecipe {
     private static final DrainingStep HOST_UPDATE = new RollingHostUpdate();
     private static final List<DrainingStep> DRAINS = List.of(RUNTIME, CONTAINERD, KUBELET, DOCKER_PROXY, HOST_UPDATE);
 
-    // spotless:off
-    /** After these steps etcd is healthy and accepts writes. */
-    private static final String[] ETCD = {StepId.ETCD_FLAGS.id(), StepId.ETCD_HEALTHY.id(), StepId.STACKED_FLAGS.id(), StepId.ETCD_SHRUNK.id(), StepId.ETCD_DEFRAGMENTED.id(), StepId.ETCD_WRITABLE.id(), StepId.STACKED_FLAGS_STORED.id(), StepId.EXISTING_ETCD_DATA.id()};
-    /** The steps that change settings or certificates. */
-    private static final String[] SETTINGS = {StepId.KUBELET_REPORTS.id(), StepId.KUBEADM_RENEWED.id(), StepId.SETTINGS_CONTROL_PLANE.id(), StepId.SETTINGS_ENDPOINT.id(), StepId.SETTINGS_ADDRESS.id(), StepId.SETTINGS_KUBELET.id(), StepId.SETTINGS_KUBELET_CERTIFICATE.id(), StepId.KUBELET_CERTIFICATE_READ.id(), StepId.ENCRYPTION_KEYS.id(), StepId.ENCRYPTION_FIRST.id()};
-    /** After these steps the control plane is as defined, and hosts can join it. */
-    private static final String[] CONTROL_PLANE = and(SETTINGS, StepId.KUBEADM_INIT.id(), StepId.KUBEADM_ETCD_SERVERS.id(), StepId.KUBEADM_ETCD_SERVERS_STORED.id(), StepId.UPGRADE_CONTROL_PLANE.id());
-    /** After these steps the nodes that were there are as defined. */
-    private static final String[] NODES_CHANGED = {StepId.UPGRADE_CONTAINERD.id(), StepId.UPGRADE_KUBELET.id(), StepId.BINARIES_NODE_SET.id(), StepId.RUNTIME_DOCKER_PROXY.id(), StepId.UPGRADE_HOST.id()};
+    private record Checked(Done claimed, Done mended) {}
 
-    private StandardRecipe() {}
+    private record Keys(Done authorities, Done files) {}
+
+    /** After {@code writable} etcd is healthy and accepts writes. */
+    private record Etcd(Done writable, Done configured, Done stackedFlags) {}
+
+    private record Endpoint(Done vip, Done proxies) {}
+
+    private record Started(Done init, Done controlPlaneUnits, Done nodeUnits) {}
+
+    /** After {@code controlPlane} hosts can join; after {@code nodes} those that were there are as defined. */
+    private record Changed(Done settings, Done controlPlane, Done nodes, Done deadMembers, Done runtime, Done version, Done secrets) {}
+
+    private record Joined(Done nodes, Done members, Done healthy) {}
+
+    private record Left(Done nodes, Done hosts) {}
+
+    private final Sequence steps = new Sequence();
+    private final @Nullable ClusterApi api;
+    private final Function<Cluster, List<Host>> theApi;
+
+    private StandardRecipe(@Nullable ClusterApi api) {
+        this.api = api;
+        this.theApi = cluster -> api == null ? List.of() : List.of(Fleet.API);
+    }
 
     /** The given provider adds the steps on the API. */
     public static List<Placement> placements(@Nullable ClusterApi api) {
-        var theApi = Where.when(cluster -> api != null, cluster -> List.of(Fleet.API));
+        return new StandardRecipe(api).phases();
+    }
+
+    /** Each phase takes what it waits for, and gives what later ones wait for. */
+    private List<Placement> phases() {
+        var adopted = adoption();
+        var checked = checks(adopted);
+        var flagsKnown = identityAndSources(checked);
+        hostsAndRuntime(flagsKnown);
+        var keys = keys();
+        var images = kubeletsAndImages(keys);
+        var etcd = etcd();
+        flanneld(etcd);
+        var endpoint = endpoint(etcd);
+        var started = firstStart(etcd, endpoint);
+        var changed = changesOfNodes(checked, keys, images, etcd, endpoint, started);
+        var joined = newNodes(changed);
+        var marked = labelsAndTaints(started, changed, joined);
+        var left = leavingHosts(started, changed, joined, marked);
+        var hardened = hardening(etcd, changed, joined, left);
+        var addonsSet = addonSettings(changed, joined, left, hardened);
+        var timer = filesAndTimer(etcd, started, changed);
+        var addons = apiAndAddons(started, changed, hardened, addonsSet);
+        lastWaits(changed, joined, left, timer, addons);
+        return steps.placements();
+    }
+
+    // spotless:off
+    /** An adoption comes first: all other steps would take its nodes for bare hosts. */
+    private Done adoption() {
+        var kubeProxy = steps.on(Where.adoptable(theApi), new KubeProxyAdopted());
+        var nodes = steps.on(Where.adoptable(NODES), new NodeAdopted()).after(kubeProxy);
+        steps.on(KUBEADM_MASTERS, new StackedEtcdKept()).after(nodes);
+        return nodes;
+    }
+
+    /** What forbids the work is found while the cluster is as it was. */
+    private Checked checks(Done adopted) {
+        steps.on(Where.whileLeaving(MASTERS), new ClusterStays());
+        steps.on(MEMBERS, new RestoreFinished());
+        steps.on(theApi, allowed(DRAINS));
+        steps.on(Where.when(AddonsSpared::applies, theApi), new AddonsSpared());
+        var deadMasters = steps.on(theApi, new DeadMastersDeleted());
+        var settings = steps.on(SettingNotes.on(Where.when(cluster -> api != null, NODES)), new SettingsRecovered());
+        steps.on(Where.when(KubeletServing::isAdded, MASTERS), new KubeletsKnown());
+        var facts = steps.on(HOSTS, new HostFacts());
+        steps.on(HOSTS, new HostAddress());
+        steps.on(MASTERS, new FoundingAllowed());
+        steps.on(MEMBERS, new EtcdDataChecked(false));
+        var claimed = steps.on(HOSTS, new HostClaim(false)).after(facts, adopted);
+        steps.on(STACKED_MASTERS, new StackedEtcdFollows());
+        steps.on(MEMBERS, new EtcdQuorum());
+        return new Checked(claimed, Done.all(deadMasters, settings));
+    }
+
+    /** The identity comes after the snapshot, whose plan could not know a new one. */
+    private Done identityAndSources(Checked checked) {
+        SnapshotBefore.placements(new SnapshotOccasion.BeforeUpgrade(), checked.claimed().ids().toArray(String[]::new)).forEach(steps::add);
+        steps.on(HOSTS, new HostIdentity(ClusterIdentity.NONE));
+        steps.on(HostFilesPlaced::hosts, new HostFilesPlaced());
+        steps.on(HOSTS, new ProxyPlaced());
+        steps.on(HOSTS, new RepositoriesPlaced());
+        steps.on(Where.when(OutsideAuthority::outside, HOSTS), new SignedCertificatesChecked());
+        var programs = steps.on(BINARIES_NODES, new ProgramsPlaced());
+        return Done.all(Stream.of(UnitProgram.values())
+                .map(program -> steps.on(program::hosts, new FlagsKnown(program)).after(programs))
+                .toArray(Done[]::new));
+    }
+
+    private void hostsAndRuntime(Done flagsKnown) {
+        steps.on(HOSTS, new NewHostUpdated()).after(flagsKnown);
+        steps.on(NODES, new KernelModules());
+        steps.on(NODES, new KernelSettings());
+        steps.on(NODES, new Swap());
+        steps.on(HOSTS, new HostNames());
+        steps.on(HOSTS, new HostPackages());
+        steps.on(HostHardened::hosts, new HostHardened());
+        steps.on(BINARIES_NODES, new ModesReleased());
+        steps.on(HOSTS, new TimeKept());
+        steps.on(HOSTS, new Selinux());
+        steps.on(Where::withLeaving, new Firewall());
+        steps.on(NODES, new NetworkManager());
+        steps.on(Where::runtimes, new ImageMirrors());
+        steps.on(DockerIpc::nodes, new DockerIpc());
+        steps.on(ContainerdNeed::hosts, new ContainerdPlaced());
+        steps.on(Where::runtimes, new RuntimeReady());
+        steps.oneAtATime(MirrorsUsed::hosts, new MirrorsUsed());
+        steps.on(Where::runtimes, new RuntimeAccessSet(false));
+        steps.oneAtATime(Where::runtimes, new RuntimeAccessSet(true));
+    }
+
+    /** The keys of service accounts come before the authorities, for which etcd waits: if etcd exists, every master has them. */
+    private Keys keys() {
+        steps.on(CertificatesLinked::nodes, new CertificatesLinked());
+        var accounts = steps.on(MASTERS, new ServiceAccountKeysPlaced());
+        var authorities = steps.on(Where.when(cluster -> !OutsideAuthority.outside(cluster), MASTERS), new AuthoritiesPlaced());
+        steps.on(Where.when(cluster -> cluster.binaries().isPresent(), HOSTS), new TrustPlaced()).after(accounts, authorities);
+        steps.on(BINARIES_NODES, new UnitsExpired());
+        steps.on(BINARIES_NODES, new UnitCertificatesIssued());
+        var files = steps.on(MASTERS, new ApiserverFilesPlaced());
+        steps.on(Where.ownEtcd(Where.unlessStacked(MASTERS)), new EtcdClientCertificate());
+        steps.on(EXTERNAL_MEMBERS, new EtcdCertificates()).after(authorities);
+        return new Keys(authorities, files);
+    }
+
+    private Done kubeletsAndImages(Keys keys) {
+        steps.on(KUBEADM_NODES, new KubernetesFiles());
+        steps.on(KUBEADM_NODES, new KubernetesPackages());
+        steps.on(KUBEADM_NODES, new KubernetesPresent());
+        steps.on(Where.when(cluster -> !Pending.upgradableMasters(cluster).isEmpty(), NODES), new KubeletAsked());
+        steps.on(KUBEADM_NODES, new KubeletDriver());
+        steps.on(Where.kubeadm(PoolFieldsPlaced::nodes), new PoolFieldsPlaced());
+        steps.on(Where.kubeadm(KubeletFlags::nodes), new KubeletFlags());
+        steps.on(KubeadmRenewed::masters, new KubeadmExpired());
+        steps.on(ServingCertificate::nodes, new ServingCertificateIssued()).after(keys.authorities());
+        steps.on(KubeletExpired::nodes, new KubeletExpired()).after(keys.authorities());
+        steps.on(KUBEADM_NODES, new KubeletRuns());
+        var registered = steps.on(Where.when(cluster -> api != null && Release.of(cluster).isMaintained(), NODES), new NodeRegistered());
+        steps.on(Where.kubeadm(theApi), new MasterRoles()).after(registered);
+        return steps.on(Where::runtimes, new ImagesLoaded());
+    }
+
+    /** etcd is formed, gets its new members, and then its new certificates and settings. */
+    private Etcd etcd() {
+        steps.on(EXTERNAL_MEMBERS, new NextEtcdSent());
+        steps.on(EXTERNAL_MEMBERS, new EtcdProgram());
+        var flags = steps.on(EtcdFlagsKnown::hosts, new EtcdFlagsKnown());
+        steps.on(MEMBERS, new EtcdGuarded());
+        steps.oneAtATime(EXTERNAL_MEMBERS, new EtcdMovedToUnit());
+        var formed = steps.on(EXTERNAL_MEMBERS, new EtcdFormed());
+        var joined = steps.oneAtATime(EXTERNAL_MEMBERS, new EtcdJoined()).after(formed);
+        steps.on(EXTERNAL_MEMBERS, new EtcdRenewed()).after(formed, joined).rolling(StepId.ETCD_HEALTHY);
+        steps.on(EXTERNAL_MEMBERS, new EtcdMembersKnown()).after(formed);
+        var configured = steps.on(EXTERNAL_MEMBERS, new EtcdConfigured()).after(formed).rolling(StepId.ETCD_HEALTHY);
+        var healthy = steps.on(EXTERNAL_MEMBERS, new EtcdHealthy()).after(formed);
+        // An etcd that kha does not run is only asked.
+        steps.oneAtATime(Where.existingEtcd(MASTERS), new EtcdFilesPlaced());
+        var ours = steps.on(Where.existingEtcd(MASTERS), new EtcdDataOurs());
+        // A stacked etcd gets its flags, members give unused space back, and an etcd that has reached its quota accepts writes again.
+        var turn = steps.inTurn(flags, healthy);
+        var stackedFlags = turn.oneAtATime(STACKED_MASTERS, new StackedFlagsSet());
+        var writable = Done.all(flags, healthy, ours, stackedFlags,
+                turn.on(MEMBERS, new EtcdShrunk()),
+                turn.oneAtATime(MEMBERS, new EtcdDefragmented()),
+                turn.on(MEMBERS, new EtcdAlarmLifted()),
+                turn.on(Where.stacked(theApi), new StackedFlagsStored()));
+        steps.on(Where.unlessStacked(MASTERS), new EtcdUndivided()).after(writable);
+        steps.on(EXTERNAL_MEMBERS, new EtcdDataMarked(StepId.ETCD_IDENTITY));
+        return new Etcd(writable, configured, stackedFlags);
+    }
+
+    /** flanneld comes before the load balancer, which may be one of Docker's containers. Version 0.18 misses leases that are made at the same moment. */
+    private void flanneld(Etcd etcd) {
+        var programs = List.of(UnitProgram.FLANNELD);
+        var network = steps.on(Where.when(Flanneld::isUsed, MEMBERS), new FlannelNetworkStored()).after(etcd.writable());
+        var runs = steps.oneAtATime(FLANNELD_NODES, new UnitsStarted(StepId.BINARIES_FLANNELD, "flanneld runs", programs)).after(network);
+        var set = steps.oneAtATime(FLANNELD_NODES, new UnitsRestarted(StepId.BINARIES_FLANNELD_SET, "flanneld has its settings", programs)).after(runs);
+        steps.oneAtATime(FLANNELD_NODES, new DockerBridge()).after(runs, set);
+    }
+
+    private Endpoint endpoint(Etcd etcd) {
+        var givenUp = steps.on(LEAVING, new VipGivenUp()).after(etcd.writable());
+        var noted = steps.on(Where.when(Balancer::onEveryNode, MASTERS), new AbsentProxiesNoted()).after(givenUp);
+        steps.on(ProxyCheck::nodes, NginxRuns.asProxy()).after(noted);
+        var proxies = steps.on(ProxyCheck::nodes, ReadyApiserversListed.forProxy());
+        steps.on(UNLESS_PROXIES, NginxRuns.behindVip()).after(givenUp).rolling(StepId.ENDPOINT_KEEPALIVED);
+        steps.on(UNLESS_PROXIES, ReadyApiserversListed.behindVip());
+        return new Endpoint(steps.on(MASTERS, KeepalivedRuns.keepingPeers()), proxies);
+    }
+
+    /** The bridge network and kubeadm's first control plane, or all units. All apiservers have the definition's version before a kubelet starts with it. */
+    private Started firstStart(Etcd etcd, Endpoint endpoint) {
+        steps.on(NODES, new BridgeNetwork());
+        var init = steps.on(KUBEADM_MASTERS, new KubeadmInit()).after(etcd.writable(), endpoint.vip());
+        steps.on(BINARIES_NODES, new SettingsKept()).after(etcd.writable(), endpoint.vip());
+        steps.on(BINARIES_NODES, new KubeconfigsWritten());
+        var runs = steps.on(BINARIES_MASTERS, new UnitsStarted(StepId.BINARIES_CONTROL_PLANE, "the control plane runs", UnitProgram.CONTROL_PLANE));
+        var set = steps.oneAtATime(BINARIES_MASTERS, new UnitsRestarted(StepId.BINARIES_CONTROL_PLANE_SET, "the control plane has its settings", UnitProgram.CONTROL_PLANE)).after(runs);
+        var nodes = steps.on(BINARIES_NODES, new UnitsStarted(StepId.BINARIES_NODE, "the kubelet and kube-proxy run", UnitProgram.NODE)).after(runs, set);
+        return new Started(init, set, nodes);
+    }
+
+    /** Changes of the nodes that exist, each on all hosts before the next. */
+    private Changed changesOfNodes(Checked checked, Keys keys, Done images, Etcd etcd, Endpoint endpoint, Started started) {
+        var paced = api == null ? null : StepId.DRAINS_PACED;
+        var turn = steps.inTurn(checked.mended(), keys.files(), images, etcd.writable(), endpoint.vip(), endpoint.proxies(), started.nodeUnits());
+        var back = turn.on(KubeletExpired::nodes, new NodeBack()); // all at once: a stacked etcd needs the other masters
+        var deadMembers = turn.oneAtATime(STACKED_MASTERS, new DeadMembersRemoved());
+        var etcdServers = Done.all(
+                turn.oneAtATime(Where.unlessStacked(KUBEADM_MASTERS), new EtcdServersListed()),
+                turn.oneAtATime(Where.unlessStacked(KUBEADM_MASTERS), new EtcdServersStored()));
+        var set = Done.all(
+                turn.oneAtATime(ServingCertificate::nodes, new KubeletServes()),
+                turn.oneAtATime(SettingNotes.on(MASTERS), new ControlPlaneSet()),
+                turn.oneAtATime(SettingNotes.on(NODES), new EndpointMoved()),
+                turn.on(KubeletMoved::nodes, new KubeletMoved()),
+                turn.oneAtATime(SettingNotes.on(NODES), new KubeletSet()),
+                turn.oneAtATime(ServingCertificate::nodes, new ServingCertificateRead()));
+        var runtime = turn.on(DrainingStep::hosts, RUNTIME).rolling(paced);
+        var containerd = turn.on(DrainingStep::hosts, CONTAINERD).rolling(paced);
+        var upgraded = turn.oneAtATime(Pending::upgradableMasters, new ControlPlaneUpgraded());
+        var settings = Done.all(back, set,
+                turn.oneAtATime(KubeadmRenewed::masters, new KubeadmRenewed()),
+                turn.oneAtATime(EncryptionStage::masters, EncryptionStage.KEYS),
+                turn.oneAtATime(EncryptionStage::masters, EncryptionStage.FIRST));
+        var rewritten = turn.oneAtATime(EncryptionStage::masters, EncryptionStage.REWRITTEN);
+        var addons = turn.oneAtATime(Pending::upgradableMasters, new AddonsUpgraded());
+        var nodes = Done.all(containerd,
+                turn.on(DrainingStep::hosts, KUBELET).rolling(paced),
+                turn.oneAtATime(BINARIES_NODES, new UnitsRestarted(StepId.BINARIES_NODE_SET, "the kubelet and kube-proxy have their settings", UnitProgram.NODE)),
+                turn.on(DrainingStep::hosts, DOCKER_PROXY).rolling(paced),
+                turn.on(DrainingStep::hosts, HOST_UPDATE).rolling(paced));
+        turn.on(theApi, paced(DRAINS));
+        var controlPlane = Done.all(settings, started.init(), etcdServers, upgraded);
+        return new Changed(settings, controlPlane, nodes, deadMembers, runtime, Done.all(upgraded, addons), rewritten);
+    }
+
+    /** New hosts join, with the new version. A stacked etcd takes one new member at a time. */
+    private Joined newNodes(Changed changed) {
+        steps.on(SettingNotes.on(NODES), new SettingsNoted()).after(changed.controlPlane());
+        var members = steps.oneAtATime(STACKED_MASTERS, new StackedJoin()).after(changed.controlPlane(), changed.deadMembers());
+        var healthy = steps.on(STACKED_MASTERS, new StackedEtcdHealthy()).after(members);
+        steps.on(STACKED_MASTERS, new EtcdDataMarked(StepId.STACKED_IDENTITY));
+        var masters = steps.on(KUBEADM_MASTERS, KubeadmJoin.master()).after(changed.controlPlane());
+        steps.on(MASTERS, new KubectlUsers());
+        var workers = steps.on(Where.kubeadm(Cluster::workers), KubeadmJoin.worker()).after(changed.controlPlane());
+        return new Joined(Done.all(masters, workers), members, healthy);
+    }
+
+    /** Labels and taints come before hosts leave: their pods may need the masters or another pool. */
+    private Done labelsAndTaints(Started started, Changed changed, Joined joined) {
         var maintainedApi = Where.when(cluster -> Release.of(cluster).isMaintained(), theApi);
-        var paced = api == null ? "" : StepId.DRAINS_PACED.id();
-        var flagChecks = Stream.of(UnitProgram.values()).map(program -> on(program::hosts, new FlagsKnown(program)).after(StepId.BINARIES_PROGRAMS.id())).toList();
-        return Stream.of(
-            // An adoption comes first: all other steps would take its nodes for bare hosts.
-            List.of(
-                on(Where.adoptable(theApi), new KubeProxyAdopted()),
-                on(Where.adoptable(NODES), new NodeAdopted()).after(StepId.ADOPT_KUBE_PROXY.id()),
-                on(KUBEADM_MASTERS, new StackedEtcdKept()).after(StepId.ADOPT_NODE.id())),
-            // What forbids the work is found while the cluster is as it was.
-            List.of(
-                on(Where.whileLeaving(MASTERS), new ClusterStays()),
-                on(MEMBERS, new RestoreFinished()),
-                on(theApi, allowed(DRAINS)),
-                on(Where.when(AddonsSpared::applies, theApi), new AddonsSpared()),
-                on(theApi, new DeadMastersDeleted()),
-                on(SettingNotes.on(Where.when(cluster -> api != null, NODES)), new SettingsRecovered()),
-                on(Where.when(KubeletServing::isAdded, MASTERS), new KubeletsKnown()),
-                on(HOSTS, new HostFacts()),
-                on(HOSTS, new HostAddress()),
-                on(MASTERS, new FoundingAllowed()),
-                on(MEMBERS, new EtcdDataChecked(false)),
-                on(HOSTS, new HostClaim(false)).after(StepId.HOST_FACTS.id(), StepId.ADOPT_NODE.id()),
-                on(STACKED_MASTERS, new StackedEtcdFollows()),
-                on(MEMBERS, new EtcdQuorum())),
-            SnapshotBefore.placements(new SnapshotOccasion.BeforeUpgrade(), StepId.HOST_CLAIM.id()),
-            // The identity comes after the snapshot, whose plan could not know a new one.
-            List.of(
-                on(HOSTS, new HostIdentity(ClusterIdentity.NONE)),
-                on(HostFilesPlaced::hosts, new HostFilesPlaced()),
-                on(HOSTS, new ProxyPlaced()),
-                on(HOSTS, new RepositoriesPlaced()),
-                on(Where.when(OutsideAuthority::outside, HOSTS), new SignedCertificatesChecked()),
-                on(BINARIES_NODES, new ProgramsPlaced())),
-            flagChecks,
-            // The operating system and the container runtime.
-            List.of(
-                on(HOSTS, new NewHostUpdated()).after(flagChecks.stream().map(check -> check.step().id()).toArray(String[]::new)),
-                on(NODES, new KernelModules()),
-                on(NODES, new KernelSettings()),
-                on(NODES, new Swap()),
-                on(HOSTS, new HostNames()),
-                on(HOSTS, new HostPackages()),
-                on(HostHardened::hosts, new HostHardened()),
-                on(BINARIES_NODES, new ModesReleased()),
-                on(HOSTS, new TimeKept()),
-                on(HOSTS, new Selinux()),
-                on(Where::withLeaving, new Firewall()),
-                on(NODES, new NetworkManager()),
-                on(Where::runtimes, new ImageMirrors()),
-                on(DockerIpc::nodes, new DockerIpc()),
-                on(ContainerdNeed::hosts, new ContainerdPlaced()),
-                on(Where::runtimes, new RuntimeReady()),
-                oneAtATime(MirrorsUsed::hosts, new MirrorsUsed()),
-                on(Where::runtimes, new RuntimeAccessSet(false)),
-                oneAtATime(Where::runtimes, new RuntimeAccessSet(true))),
-            // Keys and certificates. The keys of service accounts come before the authorities, for which etcd waits: if etcd exists, every master has them.
-            List.of(
-                on(CertificatesLinked::nodes, new CertificatesLinked()),
-                on(MASTERS, new ServiceAccountKeysPlaced()),
-                on(Where.when(cluster -> !OutsideAuthority.outside(cluster), MASTERS), new AuthoritiesPlaced()),
-                on(Where.when(cluster -> cluster.binaries().isPresent(), HOSTS), new TrustPlaced()).after(StepId.PKI_SERVICE_ACCOUNTS.id(), StepId.PKI_AUTHORITIES.id()),
-                on(BINARIES_NODES, new UnitsExpired()),
-                on(BINARIES_NODES, new UnitCertificatesIssued()),
-                on(MASTERS, new ApiserverFilesPlaced()),
-                on(Where.ownEtcd(Where.unlessStacked(MASTERS)), new EtcdClientCertificate()),
-                on(EXTERNAL_MEMBERS, new EtcdCertificates()).after(StepId.PKI_AUTHORITIES.id())),
-            // Kubernetes' programs, the kubelet and images.
-            List.of(
-                on(KUBEADM_NODES, new KubernetesFiles()),
-                on(KUBEADM_NODES, new KubernetesPackages()),
-                on(KUBEADM_NODES, new KubernetesPresent()),
-                on(Where.when(cluster -> !Pending.upgradableMasters(cluster).isEmpty(), NODES), new KubeletAsked()),
-                on(KUBEADM_NODES, new KubeletDriver()),
-                on(Where.kubeadm(PoolFieldsPlaced::nodes), new PoolFieldsPlaced()),
-                on(Where.kubeadm(KubeletFlags::nodes), new KubeletFlags()),
-                on(KubeadmRenewed::masters, new KubeadmExpired()),
-                on(ServingCertificate::nodes, new ServingCertificateIssued()).after(StepId.PKI_AUTHORITIES.id()),
-                on(KubeletExpired::nodes, new KubeletExpired()).after(StepId.PKI_AUTHORITIES.id()),
-                on(KUBEADM_NODES, new KubeletRuns()),
-                on(Where.when(cluster -> api != null && Release.of(cluster).isMaintained(), NODES), new NodeRegistered()),
-                on(Where.kubeadm(theApi), new MasterRoles()).after(StepId.KUBELET_REGISTERED.id()),
-                on(Where::runtimes, new ImagesLoaded())),
-            // etcd is formed, gets its new members, and then its new certificates and settings.
-            List.of(
-                on(EXTERNAL_MEMBERS, new NextEtcdSent()),
-                on(EXTERNAL_MEMBERS, new EtcdProgram()),
-                on(EtcdFlagsKnown::hosts, new EtcdFlagsKnown()),
-                on(MEMBERS, new EtcdGuarded()),
-                oneAtATime(EXTERNAL_MEMBERS, new EtcdMovedToUnit()),
-                on(EXTERNAL_MEMBERS, new EtcdFormed()),
-                oneAtATime(EXTERNAL_MEMBERS, new EtcdJoined()).after(StepId.ETCD_FORMED.id()),
-                on(EXTERNAL_MEMBERS, new EtcdRenewed()).after(StepId.ETCD_FORMED.id(), StepId.ETCD_JOINED.id()).rolling(StepId.ETCD_HEALTHY.id()),
-                on(EXTERNAL_MEMBERS, new EtcdMembersKnown()).after(StepId.ETCD_FORMED.id()),
-                on(EXTERNAL_MEMBERS, new EtcdConfigured()).after(StepId.ETCD_FORMED.id()).rolling(StepId.ETCD_HEALTHY.id()),
-                on(EXTERNAL_MEMBERS, new EtcdHealthy()).after(StepId.ETCD_FORMED.id())),
-            // An etcd that kha does not run is only asked.
-            List.of(
-                oneAtATime(Where.existingEtcd(MASTERS), new EtcdFilesPlaced()),
-                on(Where.existingEtcd(MASTERS), new EtcdDataOurs())),
-            // A stacked etcd gets its flags, members give unused space back, and an etcd that has reached its quota accepts writes again.
-            inTurn(List.of(StepId.ETCD_FLAGS.id(), StepId.ETCD_HEALTHY.id()), List.of(
-                oneAtATime(STACKED_MASTERS, new StackedFlagsSet()),
-                on(MEMBERS, new EtcdShrunk()),
-                oneAtATime(MEMBERS, new EtcdDefragmented()),
-                on(MEMBERS, new EtcdAlarmLifted()),
-                on(Where.stacked(theApi), new StackedFlagsStored()))),
-            List.of(
-                on(Where.unlessStacked(MASTERS), new EtcdUndivided()).after(ETCD),
-                on(EXTERNAL_MEMBERS, new EtcdDataMarked(StepId.ETCD_IDENTITY))),
-            // flanneld comes before the load balancer, which may be one of Docker's containers. Version 0.18 misses leases that are made at the same moment.
-            List.of(
-                on(Where.when(Flanneld::isUsed, MEMBERS), new FlannelNetworkStored()).after(ETCD),
-                oneAtATime(FLANNELD_NODES, new UnitsStarted(StepId.BINARIES_FLANNELD, "flanneld runs", List.of(UnitProgram.FLANNELD))).after(StepId.BINARIES_FLANNEL_NETWORK.id()),
-                oneAtATime(FLANNELD_NODES, new UnitsRestarted(StepId.BINARIES_FLANNELD_SET, "flanneld has its settings", List.of(UnitProgram.FLANNELD))).after(StepId.BINARIES_FLANNELD.id()),
-                oneAtATime(FLANNELD_NODES, new DockerBridge()).after(StepId.BINARIES_FLANNELD.id(), StepId.BINARIES_FLANNELD_SET.id())),
-            // The endpoint, the bridge network, and kubeadm's first control plane.
-            List.of(
-                on(LEAVING, new VipGivenUp()).after(ETCD),
-                on(Where.when(Balancer::onEveryNode, MASTERS), new AbsentProxiesNoted()).after(StepId.LEAVING_VIP.id()),
-                on(ProxyCheck::nodes, NginxRuns.asProxy()).after(StepId.ENDPOINT_ABSENT_PROXIES.id()),
-                on(ProxyCheck::nodes, ReadyApiserversListed.forProxy()),
-                on(UNLESS_PROXIES, NginxRuns.behindVip()).after(StepId.LEAVING_VIP.id()).rolling(StepId.ENDPOINT_KEEPALIVED.id()),
-                on(UNLESS_PROXIES, ReadyApiserversListed.behindVip()),
-                on(MASTERS, KeepalivedRuns.keepingPeers()),
-                on(NODES, new BridgeNetwork()),
-                on(KUBEADM_MASTERS, new KubeadmInit()).after(ETCD).after(StepId.ENDPOINT_KEEPALIVED.id())),
-            // The same from binaries. All apiservers have the definition's version before a kubelet starts with it.
-            List.of(
-                on(BINARIES_NODES, new SettingsKept()).after(ETCD).after(StepId.ENDPOINT_KEEPALIVED.id()),
-                on(BINARIES_NODES, new KubeconfigsWritten()),
-                on(BINARIES_MASTERS, new UnitsStarted(StepId.BINARIES_CONTROL_PLANE, "the control plane runs", UnitProgram.CONTROL_PLANE)),
-                oneAtATime(BINARIES_MASTERS, new UnitsRestarted(StepId.BINARIES_CONTROL_PLANE_SET, "the control plane has its settings", UnitProgram.CONTROL_PLANE)).after(StepId.BINARIES_CONTROL_PLANE.id()),
-                on(BINARIES_NODES, new UnitsStarted(StepId.BINARIES_NODE, "the kubelet and kube-proxy run", UnitProgram.NODE)).after(StepId.BINARIES_CONTROL_PLANE.id(), StepId.BINARIES_CONTROL_PLANE_SET.id())),
-            // Changes of the nodes that exist, each on all hosts before the next.
-            inTurn(List.of(and(ETCD, StepId.UPGRADE_DEAD_NODES.id(), StepId.SETTINGS_RECOVERED.id(), StepId.SETTINGS_FILES.id(), StepId.IMAGES_LOADED.id(), StepId.ENDPOINT_KEEPALIVED.id(), StepId.ENDPOINT_PROXY_APISERVERS.id(), StepId.BINARIES_NODE.id())), List.of(
-                on(KubeletExpired::nodes, new NodeBack()), // all at once: a stacked etcd needs the other masters
-                oneAtATime(STACKED_MASTERS, new DeadMembersRemoved()),
-                oneAtATime(Where.unlessStacked(KUBEADM_MASTERS), new EtcdServersListed()),
-                oneAtATime(Where.unlessStacked(KUBEADM_MASTERS), new EtcdServersStored()),
-                oneAtATime(ServingCertificate::nodes, new KubeletServes()),
-                oneAtATime(SettingNotes.on(MASTERS), new ControlPlaneSet()),
-                oneAtATime(SettingNotes.on(NODES), new EndpointMoved()),
-                on(KubeletMoved::nodes, new KubeletMoved()),
-                oneAtATime(SettingNotes.on(NODES), new KubeletSet()),
-                oneAtATime(ServingCertificate::nodes, new ServingCertificateRead()),
-                on(DrainingStep::hosts, RUNTIME).rolling(paced),
-                on(DrainingStep::hosts, CONTAINERD).rolling(paced),
-                oneAtATime(Pending::upgradableMasters, new ControlPlaneUpgraded()),
-                oneAtATime(KubeadmRenewed::masters, new KubeadmRenewed()),
-                oneAtATime(EncryptionStage::masters, EncryptionStage.KEYS),
-                oneAtATime(EncryptionStage::masters, EncryptionStage.FIRST),
-                oneAtATime(EncryptionStage::masters, EncryptionStage.REWRITTEN),
-                oneAtATime(Pending::upgradableMasters, new AddonsUpgraded()),
-                on(DrainingStep::hosts, KUBELET).rolling(paced),
-                oneAtATime(BINARIES_NODES, new UnitsRestarted(StepId.BINARIES_NODE_SET, "the kubelet and kube-proxy have their settings", UnitProgram.NODE)),
-                on(DrainingStep::hosts, DOCKER_PROXY).rolling(paced),
-                on(DrainingStep::hosts, HOST_UPDATE).rolling(paced),
-                on(theApi, paced(DRAINS)))),
-            // New hosts join, with the new version. A stacked etcd takes one new member at a time.
-            List.of(
-                on(SettingNotes.on(NODES), new SettingsNoted()).after(CONTROL_PLANE),
-                oneAtATime(STACKED_MASTERS, new StackedJoin()).after(CONTROL_PLANE).after(StepId.STACKED_DEAD_MEMBERS.id()),
-                on(STACKED_MASTERS, new StackedEtcdHealthy()).after(StepId.KUBEADM_JOIN_STACKED.id()),
-                on(STACKED_MASTERS, new EtcdDataMarked(StepId.STACKED_IDENTITY)),
-                on(KUBEADM_MASTERS, KubeadmJoin.master()).after(CONTROL_PLANE),
-                on(MASTERS, new KubectlUsers()),
-                on(Where.kubeadm(Cluster::workers), KubeadmJoin.worker()).after(CONTROL_PLANE)),
-            // Labels and taints come before hosts leave: their pods may need the masters or another pool.
-            inTurn(List.of(and(and(CONTROL_PLANE, NODES_CHANGED), StepId.KUBEADM_JOIN_CONTROL_PLANE.id(), StepId.KUBEADM_JOIN.id(), StepId.BINARIES_NODE.id())), List.of(
-                on(maintainedApi, new NodesListed()),
-                on(maintainedApi, new NodesMarked(false)))),
-            // Hosts leave after the new ones have joined.
-            inTurn(List.of(and(NODES_CHANGED, StepId.KUBEADM_JOIN_CONTROL_PLANE.id(), StepId.KUBEADM_JOIN.id(), StepId.BINARIES_NODE.id(), StepId.NODES_MARKS.id())), List.of(
-                on(LEAVING, new NodeStopped(StepId.LEAVING_DRAINED)).rolling(api == null ? "" : StepId.LEAVING_PACED.id()),
-                on(Where.whileLeaving(theApi), NodeStopped.gate(StepId.LEAVING_PACED, LEAVING)),
-                on(Where.whileLeaving(theApi), new NodesDeleted(StepId.LEAVING_NODES, Cluster::leaving)),
-                on(Where.whileLeaving(NODES), new RoutesRemoved()),
-                on(Where.whileLeaving(MEMBERS), new LeavingMembersRemoved()),
-                on(LEAVING, new HostReset(StepId.LEAVING_RESET, "nothing of the cluster is on the host")),
-                on(Where.whileLeaving(HOSTS), new Distrusted()))),
-            // kubeadm has written its manifests by now, and etcd has only the definition's members.
-            inTurn(List.of(and(and(CONTROL_PLANE, NODES_CHANGED), StepId.ETCD_CONFIGURED.id(), StepId.STACKED_HEALTHY.id(), StepId.KUBEADM_JOIN_CONTROL_PLANE.id(), StepId.KUBEADM_JOIN.id(), StepId.LEAVING_RESET.id())), List.of(
-                oneAtATime(STACKED_MASTERS, new StackedUserSet()),
-                on(HOSTS, new HardeningUndone()))),
-            // Add-ons change after lost nodes are deleted, at which the restart of a DaemonSet would stop.
-            inTurn(List.of(and(SETTINGS, StepId.HARDENING_STACKED.id(), StepId.KUBEADM_JOIN_CONTROL_PLANE.id(), StepId.KUBEADM_JOIN.id(), api == null ? StepId.LEAVING_DRAINED.id() : StepId.LEAVING_NODES.id())), List.of(
-                oneAtATime(SettingNotes.on(MASTERS), new AddonsSet()),
-                oneAtATime(MASTERS, new VipReleased()))),
-            List.of(on(HOSTS, new DroppedFilesRemoved()).after(and(and(CONTROL_PLANE, NODES_CHANGED), StepId.STACKED_FLAGS.id(), StepId.BINARIES_CONTROL_PLANE_SET.id()))),
-            // The timer labels its snapshots with the definition, so it changes after the cluster has.
-            List.of(on(Where::mastersAndEtcd, new TimerSet(true)).after(ETCD).after(CONTROL_PLANE).after(StepId.ENCRYPTION_REWRITTEN.id(), StepId.BINARIES_NODE.id())),
-            // Last come the steps on the API, which kha-k8s brings, and the add-ons.
-            AddonRecipe.around(api).stream().map(StandardRecipe::afterHosts).toList(),
-            List.of(on(theApi, ended(DRAINS)).after(NODES_CHANGED).after(RUNTIME.id())),
-            // A snapshot that fails holds up nothing else.
-            List.of(oneAtATime(TimerTried::members, new TimerTried(true)).after(ids(api)).after(NODES_CHANGED).after(StepId.TIMER_SET.id(), StepId.KUBEADM_JOIN_CONTROL_PLANE.id(), StepId.KUBEADM_JOIN_STACKED.id(), StepId.KUBEADM_JOIN.id(), StepId.LEAVING_RESET.id())))
-        .flatMap(List::stream).toList();
+        var turn = steps.inTurn(started.nodeUnits(), changed.controlPlane(), changed.nodes(), joined.nodes());
+        turn.on(maintainedApi, new NodesListed());
+        return turn.on(maintainedApi, new NodesMarked(false));
+    }
+
+    /** Hosts leave after the new ones have joined. */
+    private Left leavingHosts(Started started, Changed changed, Joined joined, Done marked) {
+        var turn = steps.inTurn(started.nodeUnits(), changed.nodes(), joined.nodes(), marked);
+        var drained = turn.on(LEAVING, new NodeStopped(StepId.LEAVING_DRAINED)).rolling(api == null ? null : StepId.LEAVING_PACED);
+        turn.on(Where.whileLeaving(theApi), NodeStopped.gate(StepId.LEAVING_PACED, LEAVING));
+        var deleted = turn.on(Where.whileLeaving(theApi), new NodesDeleted(StepId.LEAVING_NODES, Cluster::leaving));
+        turn.on(Where.whileLeaving(NODES), new RoutesRemoved());
+        turn.on(Where.whileLeaving(MEMBERS), new LeavingMembersRemoved());
+        var reset = turn.on(LEAVING, new HostReset(StepId.LEAVING_RESET, "nothing of the cluster is on the host"));
+        turn.on(Where.whileLeaving(HOSTS), new Distrusted());
+        return new Left(api == null ? drained : deleted, reset);
+    }
+
+    /** kubeadm has written its manifests by now, and etcd has only the definition's members. */
+    private Done hardening(Etcd etcd, Changed changed, Joined joined, Left left) {
+        var turn = steps.inTurn(etcd.configured(), changed.controlPlane(), changed.nodes(), joined.nodes(), joined.healthy(), left.hosts());
+        var user = turn.oneAtATime(STACKED_MASTERS, new StackedUserSet());
+        turn.on(HOSTS, new HardeningUndone());
+        return user;
+    }
+
+    /** Add-ons change after lost nodes are deleted, at which the restart of a DaemonSet would stop. */
+    private Done addonSettings(Changed changed, Joined joined, Left left, Done hardened) {
+        var turn = steps.inTurn(changed.settings(), joined.nodes(), left.nodes(), hardened);
+        return Done.all(
+                turn.oneAtATime(SettingNotes.on(MASTERS), new AddonsSet()),
+                turn.oneAtATime(MASTERS, new VipReleased()));
+    }
+
+    /** The timer labels its snapshots with the definition, so it changes after the cluster has. */
+    private Done filesAndTimer(Etcd etcd, Started started, Changed changed) {
+        steps.on(HOSTS, new DroppedFilesRemoved()).after(etcd.stackedFlags(), started.controlPlaneUnits(), changed.controlPlane(), changed.nodes());
+        return steps.on(Where::mastersAndEtcd, new TimerSet(true)).after(etcd.writable(), started.nodeUnits(), changed.controlPlane(), changed.secrets());
+    }
+
+    /** The steps on the API, which kha-k8s brings, wait for the control plane. One that waits for workers to join also waits for changes of nodes. */
+    private Done apiAndAddons(Started started, Changed changed, Done hardened, Done addonsSet) {
+        var controlPlane = Done.all(started.init(), started.nodeUnits(), changed.settings(), changed.version(), hardened, addonsSet);
+        var withNodes = Done.all(controlPlane, changed.nodes());
+        return Done.all(AddonRecipe.around(api).stream()
+                .map(step -> steps.add(step).after(step.after().contains(StepId.KUBEADM_JOIN.id()) ? withNodes : controlPlane))
+                .toArray(Done[]::new));
+    }
+
+    /** The timer's snapshot is tried last, so that its failure holds up nothing else. */
+    private void lastWaits(Changed changed, Joined joined, Left left, Done timer, Done addons) {
+        steps.on(theApi, ended(DRAINS)).after(changed.nodes(), changed.runtime());
+        steps.oneAtATime(TimerTried::members, new TimerTried(true)).after(changed.nodes(), joined.nodes(), joined.members(), left.hosts(), timer, addons);
     }
     // spotless:on
-
-    private static String[] ids(@Nullable ClusterApi api) {
-        return AddonRecipe.around(api).stream()
-                .map(placement -> placement.step().id())
-                .toArray(String[]::new);
-    }
 
     private static Step allowed(List<DrainingStep> drains) {
         return new MaintenanceAllowed(drains, Cluster::leaving);
@@ -441,22 +537,5 @@ public final class StandardRecipe {
                 .filter(anew -> anew.getClass() == step.getClass() && anew.id().equals(step.id()))
                 .findFirst()
                 .orElse(step);
-    }
-
-    /** A step on the API waits for the control plane; one that waits for nodes to join also waits for changes of nodes. */
-    private static Placement afterHosts(Placement placement) {
-        var placed = placement
-                .after(SETTINGS)
-                .after(StepId.KUBEADM_INIT.id(), StepId.UPGRADE_CONTROL_PLANE.id(), StepId.BINARIES_NODE.id())
-                .after(
-                        StepId.HARDENING_STACKED.id(),
-                        StepId.UPGRADE_ADDONS.id(),
-                        StepId.SETTINGS_ADDONS.id(),
-                        StepId.SETTINGS_FORMER_VIP.id());
-        return placement.after().contains(StepId.KUBEADM_JOIN.id()) ? placed.after(NODES_CHANGED) : placed;
-    }
-
-    private static String[] and(String[] ids, String... more) {
-        return Stream.concat(Stream.of(ids), Stream.of(more)).toArray(String[]::new);
     }
 }
