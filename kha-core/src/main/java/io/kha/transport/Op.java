@@ -1,6 +1,7 @@
 package io.kha.transport;
 
 import io.kha.internal.model.CommandText;
+import io.kha.internal.util.Annotated;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -229,7 +230,7 @@ public sealed interface Op {
             List<String> whole)
             implements Op {
         public Exec {
-            argv = List.copyOf(argv);
+            argv = Annotated.copyOf(argv);
             whole = List.copyOf(whole);
             makes = Map.copyOf(makes);
             if (joins && run == null) {
@@ -306,7 +307,7 @@ public sealed interface Op {
      */
     record Await(String what, List<String> condition, Duration deadline, Duration interval) implements Op {
         public Await {
-            condition = List.copyOf(condition);
+            condition = Annotated.copyOf(condition);
         }
 
         @Override

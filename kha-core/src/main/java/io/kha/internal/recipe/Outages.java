@@ -1,22 +1,19 @@
 package io.kha.internal.recipe;
 
 import io.kha.Host;
-import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.Taint;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.step.Reviewer.Draft;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
-import io.kha.step.Recipe;
 import io.kha.step.Step;
 import io.kha.step.UnknownRead;
-import io.kha.transport.Op;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Warns of the outages that a plan's steps declare, unless other hosts take over meanwhile. */
@@ -24,17 +21,19 @@ public final class Outages {
     private Outages() {}
 
     /** Takes the hosts without the plan's changes: masters that join later do not help while the first restarts. */
-    public static List<Problem> warnings(
-            Recipe recipe, Fleet fleet, List<PlannedStep> steps, Function<PlannedStep, List<Op>> ops) {
+    public static List<Problem> warnings(Draft plan) {
+        var fleet = plan.fleet();
         var cluster = fleet.cluster();
-        var byId = recipe.placements().stream().map(Placement::step).collect(Collectors.toMap(Step::id, step -> step));
+        var byId = plan.recipe().placements().stream()
+                .map(Placement::step)
+                .collect(Collectors.toMap(Step::id, step -> step));
         var hosts =
                 Where.withLeaving(cluster).stream().collect(Collectors.toMap(Host::name, host -> host, (a, b) -> a));
         var felt = EnumSet.noneOf(Outage.class);
-        for (var planned : steps) {
+        for (var planned : plan.steps()) {
             if (byId.get(planned.id()) instanceof Disruptive step) {
                 var host = hosts.getOrDefault(planned.host(), Fleet.API);
-                for (var outage : step.outages(host, cluster, ops.apply(planned))) {
+                for (var outage : step.outages(host, cluster, plan.ops().apply(planned))) {
                     if (!felt.contains(outage) && isFelt(outage, host, fleet)) {
                         felt.add(outage);
                     }

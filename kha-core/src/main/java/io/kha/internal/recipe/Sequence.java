@@ -69,7 +69,9 @@ final class Sequence {
     Added add(Placement placement) {
         var added = new Added(placement);
         if (before != null) {
-            if (all.stream().noneMatch(step -> step.placement.gate().equals(placement.step().id()))) {
+            if (all.stream()
+                    .noneMatch(step ->
+                            step.placement.gate().equals(placement.step().id()))) {
                 added.after(before);
             }
             before = Done.all(before, added);

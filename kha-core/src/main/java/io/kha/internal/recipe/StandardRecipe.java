@@ -1,9 +1,5 @@
 package io.kha.internal.recipe;
 
-import static io.kha.internal.recipe.base.Order.inTurn;
-import static io.kha.internal.recipe.base.Order.oneAtATime;
-import static io.kha.step.Placement.on;
-
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Balancer;
@@ -212,7 +208,8 @@ public final class StandardRecipe {
     private record Started(Done init, Done controlPlaneUnits, Done nodeUnits) {}
 
     /** After {@code controlPlane} hosts can join; after {@code nodes} those that were there are as defined. */
-    private record Changed(Done settings, Done controlPlane, Done nodes, Done deadMembers, Done runtime, Done version, Done secrets) {}
+    private record Changed(
+            Done settings, Done controlPlane, Done nodes, Done deadMembers, Done runtime, Done version, Done secrets) {}
 
     private record Joined(Done nodes, Done members, Done healthy) {}
 

@@ -1,6 +1,7 @@
 package io.kha.internal.step;
 
 import io.kha.PlannedStep;
+import io.kha.step.Recipe;
 import java.util.List;
 
 /** What a step is, for code that has only a plan's ids and must not know the steps of later chapters. {@link StepId} declares them. */
@@ -15,6 +16,12 @@ public enum Trait {
     DELETES_NODES,
     /** Its end tells that all nodes are Ready. */
     AWAITS_NODES,
+    /** Refuses hosts that are unfit. */
+    JUDGES_HOSTS,
+    /** Writes the definition's files that flags of the control plane name. */
+    PLACES_FILES_OF_FLAGS,
+    /** Deletes the data of the add-ons that the definition purges. */
+    PURGES,
     /** Puts Kubernetes' programs into /usr/bin. */
     INSTALLS_PROGRAMS,
     /** Gives the kubelet settings through kubeadm's files. */
@@ -31,6 +38,11 @@ public enum Trait {
 
     public boolean isOf(String id) {
         return StepId.of(id).filter(step -> step.has(this)).isPresent();
+    }
+
+    public boolean isIn(Recipe recipe) {
+        return recipe.placements().stream()
+                .anyMatch(placement -> isOf(placement.step().id()));
     }
 
     public boolean isAmong(List<PlannedStep> planned) {

@@ -7,6 +7,7 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Etcd;
 import io.kha.Programs;
+import io.kha.internal.logs.Awaiting;
 import io.kha.internal.logs.Suspects;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.components.StaticPods;
@@ -27,9 +28,35 @@ class WaitedForTest {
         return WaitedFor.by(script.detached(Duration.ofMinutes(1), Map.of()), cluster);
     }
 
-    private List<String> of(String script, String... arguments) {
-        return WaitedFor.by(HostScript.of(script, arguments).detached(Duration.ofMinutes(1), Map.of()), cluster)
+    private List<String> of(HostScript script) {
+        return WaitedFor.by(script.detached(Duration.ofMinutes(1), Map.of()), cluster)
                 .programs();
+    }
+
+    private List<String> of(Awaiting programs) {
+        return of(HostScript.of("uncordon")
+                .awaiting(programs)
+                .with(List.of("m1"))
+                .restarting(cluster.masters().get(0), cluster));
+    }
+
+    private List<String> ofApiserversRestart() {
+        return WaitedFor.by(
+                        new StaticPods(cluster)
+                                .restartApiserver(cluster.masters().get(0)),
+                        cluster)
+                .programs();
+    }
+
+    @Test
+    void aWaitHasTheProgramsThatItsStepNamesWhateverItsWords() {
+        var second = Duration.ofSeconds(1);
+        var plain = new Op.Await("the kubelet is Ready", List.of("true"), second, second);
+        var named = new Op.Await(plain.what(), Awaiting.ETCD.by(plain.condition()), second, second);
+        assertEquals(Suspects.NONE, WaitedFor.by(plain, cluster));
+        assertEquals(new Suspects(List.of("etcd"), false), WaitedFor.by(named, cluster));
+        assertEquals(plain, named);
+        assertEquals(plain.toString(), named.toString());
     }
 
     @Test
@@ -40,12 +67,13 @@ class WaitedForTest {
 
     @Test
     void aScriptWaitsOnlyForWhatItRestartsOrAsks() {
-        assertEquals(List.of("kube-scheduler", "kubelet", "containerd"), of("set-control-plane", "kube-scheduler"));
-        assertEquals(List.of("kube-apiserver", "kubelet", "containerd"), of("restart-pod", "kube-apiserver"));
-        assertEquals(List.of("kubelet", "containerd", "etcd"), of("etcd-flags"));
-        assertEquals(List.of("kubelet", "containerd"), of("rotate-kubelet"));
-        assertEquals(List.of("kube-apiserver"), of("set-dns"));
-        assertEquals(List.of(), of("pull-images"));
+        assertEquals(
+                List.of("kube-scheduler", "kubelet", "containerd"), of(Awaiting.staticPods(List.of("kube-scheduler"))));
+        assertEquals(List.of("kube-apiserver", "kubelet", "containerd"), ofApiserversRestart());
+        assertEquals(List.of("kubelet", "containerd", "etcd"), of(Awaiting.NODE.and(Awaiting.ETCD)));
+        assertEquals(List.of("kubelet", "containerd"), of(Awaiting.NODE));
+        assertEquals(List.of("kube-apiserver"), of(Awaiting.API));
+        assertEquals(List.of(), of(HostScript.of("pull-images")));
     }
 
     @Test
@@ -64,6 +92,6 @@ class WaitedForTest {
     @Test
     void anApiserverNeedsTheStackedMemberBesideIt() {
         cluster = cluster.with(c -> c.etcd(Etcd.stacked()));
-        assertEquals(List.of("etcd", "kube-apiserver", "kubelet", "containerd"), of("restart-pod", "kube-apiserver"));
+        assertEquals(List.of("etcd", "kube-apiserver", "kubelet", "containerd"), ofApiserversRestart());
     }
 }

@@ -9,6 +9,8 @@ import io.kha.internal.adoption.FoundAddons;
 import io.kha.internal.model.Charts;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reviewer.Draft;
+import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
 import io.kha.step.ClusterApi;
 import io.kha.step.Decision;
@@ -34,10 +36,11 @@ public final class Purge {
     }
 
     /** Warns of names that the cluster does not know. No error, because every name is unknown after its purge. Reads nothing itself. */
-    public static List<Problem> warnings(Fleet fleet) {
+    public static List<Problem> warnings(Draft plan) {
+        var fleet = plan.fleet();
         var cluster = fleet.cluster();
         var warnings = new ArrayList<Problem>();
-        if (reads(cluster).isEmpty() || !fleet.answers(Fleet.API)) {
+        if (!Trait.PURGES.isIn(plan.recipe()) || reads(cluster).isEmpty() || !fleet.answers(Fleet.API)) {
             return warnings;
         }
         try {

@@ -3,7 +3,6 @@ package io.kha.internal.recipe.backup;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.render.ScriptText;
 import io.kha.transport.Read;
-import java.util.List;
 import java.util.Locale;
 
 /** A snapshot of etcd on a host: compressed, and split into pieces that every transport can read. */
@@ -34,6 +33,6 @@ public record SnapshotFolder(String path) {
 
     /** A script that may call the function {@code save}, which fills such a folder. */
     static HostScript script(String name, String... arguments) {
-        return new HostScript(name, List.of(arguments), ScriptText.of("snapshots"));
+        return HostScript.of(name, arguments).using(ScriptText.of("snapshots"));
     }
 }

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.base;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.logs.Awaiting;
 import io.kha.internal.model.Release;
 import io.kha.internal.render.ScriptText;
 import io.kha.internal.shell.Words;
@@ -13,7 +14,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -21,22 +21,15 @@ import org.jspecify.annotations.Nullable;
  * A call of one of kha's scripts. The script is the input of bash, so no file stays on the host and a plan has its digest.
  *
  * @param functions shell functions that the script expects
+ * @param awaiting the programs that the script waits for
  */
-public record HostScript(String name, List<String> arguments, String functions) {
+public record HostScript(String name, List<String> arguments, String functions, Awaiting awaiting) {
     public static HostScript of(String name, String... arguments) {
-        return new HostScript(name, List.of(arguments), "");
-    }
-
-    /** The name of the script that an operation runs; empty for any other program. */
-    public static Optional<String> name(Op.Exec op) {
-        var argv = op.argv();
-        return argv.size() > 2 && argv.subList(0, 2).equals(List.of("bash", "-s"))
-                ? Optional.of(argv.get(2))
-                : Optional.empty();
+        return new HostScript(name, List.of(arguments), "", Awaiting.NOTHING);
     }
 
     public HostScript with(Collection<String> more) {
-        return new HostScript(name, Lists.concat(arguments, more), functions);
+        return new HostScript(name, Lists.concat(arguments, more), functions, awaiting);
     }
 
     /** Gives the script the functions that restart a static pod or the kubelet. */
@@ -52,17 +45,23 @@ public record HostScript(String name, List<String> arguments, String functions) 
                 Release.of(cluster).previous().readiness()));
         var text = new StringBuilder(functions);
         variables.forEach((variable, value) -> text.append(variable + "=" + Words.quote(List.of(value)) + "\n"));
-        return new HostScript(name, arguments, text + ScriptText.of("restarts"));
+        return new HostScript(name, arguments, text + ScriptText.of("restarts"), awaiting);
+    }
+
+    /** Names the programs whose logs explain a failure. A detached script ends early when one of them keeps failing. */
+    public HostScript awaiting(Awaiting programs) {
+        return new HostScript(name, arguments, functions, programs);
     }
 
     /** Gives the script more functions. */
     public HostScript using(String more) {
-        return new HostScript(name, arguments, functions + more);
+        return new HostScript(name, arguments, functions + more, awaiting);
     }
 
     /** Gives the script a command under a short name. */
     public HostScript defining(String function, List<String> command) {
-        return new HostScript(name, arguments, functions + function + "() { " + Words.quote(command) + " \"$@\"; }\n");
+        return new HostScript(
+                name, arguments, functions + function + "() { " + Words.quote(command) + " \"$@\"; }\n", awaiting);
     }
 
     /** Runs the script under the host's lock. kha cannot end it early, so a long wait belongs into an operation before it. */
@@ -89,6 +88,6 @@ public record HostScript(String name, List<String> arguments, String functions) 
     private Op.Exec exec(@Nullable String run, Duration limit, Map<Read<?>, Object> makes) {
         var text = text("\"${@:2}\"");
         var argv = Lists.concat(List.of("bash", "-s", name), arguments);
-        return new Op.Exec(argv, Content.of(text), run, limit, makes);
+        return new Op.Exec(awaiting.by(argv), Content.of(text), run, limit, makes);
     }
 }

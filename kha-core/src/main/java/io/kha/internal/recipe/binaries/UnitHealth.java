@@ -2,6 +2,7 @@ package io.kha.internal.recipe.binaries;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.logs.Awaiting;
 import io.kha.internal.model.Ip;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.Names;
@@ -85,7 +86,7 @@ public record UnitHealth(UnitProgram program, Host host, Cluster cluster) {
     public Op await() {
         return new Op.Await(
                 program + " is healthy on " + host + " (journalctl -u " + program + ")",
-                read().argv(),
+                Awaiting.program(program.toString()).by(read().argv()),
                 Duration.ofMinutes(3),
                 Duration.ofSeconds(1));
     }
@@ -102,7 +103,11 @@ public record UnitHealth(UnitProgram program, Host host, Cluster cluster) {
 
     /** The API keeps what a kubelet said before its restart, until the new process reports. */
     public Op awaitNode() {
-        return new Op.Await(host + " stays Ready", nodeReady(10).argv(), Duration.ofMinutes(3), Duration.ofSeconds(1));
+        return new Op.Await(
+                host + " stays Ready",
+                Awaiting.NODE.by(nodeReady(10).argv()),
+                Duration.ofMinutes(3),
+                Duration.ofSeconds(1));
     }
 
     /** Waits until some master renews the program's lock. */
@@ -115,6 +120,10 @@ public record UnitHealth(UnitProgram program, Host host, Cluster cluster) {
         var argv = Lists.concat(
                 List.of("bash", "-c", RENEWED, "leads"),
                 Apiservers.get(Kubeconfig.ADMIN, Names.apiserver(host, cluster), lock + name));
-        return new Op.Await("a " + program + " leads", argv, Duration.ofMinutes(3), Duration.ofSeconds(1));
+        return new Op.Await(
+                "a " + program + " leads",
+                Awaiting.program(program.toString()).by(argv),
+                Duration.ofMinutes(3),
+                Duration.ofSeconds(1));
     }
 }

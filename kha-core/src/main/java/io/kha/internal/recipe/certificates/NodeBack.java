@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.certificates;
 
+import io.kha.internal.logs.Awaiting;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
@@ -61,7 +62,7 @@ public final class NodeBack extends NamedStep implements MaintenanceStep {
                 "--raw=/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/" + host.name());
         ops.add(new Op.Await(
                 "the kubelet of " + host + " reports to the API (journalctl -u kubelet)",
-                reports,
+                Awaiting.NODE.by(reports),
                 Duration.ofMinutes(8),
                 Duration.ofSeconds(1)));
         ops.add(new Op.Remove(AWAITED.read().path()));

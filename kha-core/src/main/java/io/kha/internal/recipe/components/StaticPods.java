@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Rotation;
+import io.kha.internal.logs.Awaiting;
 import io.kha.internal.model.Artifacts;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.ApiLists;
@@ -37,7 +38,7 @@ import java.util.regex.Pattern;
 /** The programs of kubeadm's control plane, which the kubelet runs. Each script restarts them by {@code replace_pod} of restarts.sh. */
 public record StaticPods(Cluster cluster) implements Components {
     /** Tells the script {@code renew} to wait for nothing. */
-    public static final String AT_ONCE = "at-once";
+    private static final String AT_ONCE = "at-once";
 
     private static final String MANAGER = UnitProgram.CONTROLLER_MANAGER.toString();
     private static final String KUBECONFIGS = "admin.conf controller-manager.conf scheduler.conf";
@@ -45,6 +46,7 @@ public record StaticPods(Cluster cluster) implements Components {
     @Override
     public Op restartApiserver(Host master) {
         return HostScript.of("restart-pod", "kube-apiserver")
+                .awaiting(Awaiting.API.and(Awaiting.NODE))
                 .restarting(master, cluster)
                 .detached(Duration.ofMinutes(10), ApiLists.REPLACED);
     }
@@ -68,7 +70,9 @@ public record StaticPods(Cluster cluster) implements Components {
                 + (cluster.etcd().isStacked()
                         ? " etcd-server etcd-peer etcd-healthcheck-client apiserver-etcd-client"
                         : "");
+        // Expired certificates are renewed without a wait. The kubelet ends again and again until the next step.
         return HostScript.of("renew", expired ? AT_ONCE : "in-turn", names)
+                .awaiting(expired ? Awaiting.NOTHING : Awaiting.MASTER)
                 .with(renewal())
                 .restarting(master, cluster);
     }
@@ -84,9 +88,11 @@ public record StaticPods(Cluster cluster) implements Components {
                 authority ? KUBECONFIGS + (seen.get(Roles.SUPER_ADMIN).exists() ? " super-admin.conf" : "") : "";
         var issued = (authority ? "apiserver apiserver-kubelet-client " + kubeconfigs : "")
                 + (keys.contains(Rotation.Key.FRONT_PROXY_CA) ? " front-proxy-client" : "");
+        var restarted = programs.stream().map(UnitProgram::toString).toList();
         var script = HostScript.of(
                         "rotate-control-plane", keys.stage() == Rotation.ISSUE_NEW ? issued.strip() : "", kubeconfigs)
-                .with(programs.stream().map(UnitProgram::toString).toList())
+                .with(restarted)
+                .awaiting(Awaiting.staticPods(restarted))
                 .restarting(seen.host(), cluster)
                 .defining("renew", renewal());
         if (authority) {
@@ -194,7 +200,9 @@ public record StaticPods(Cluster cluster) implements Components {
                 ops.add(ServingCertificate.issue(seen, fleet));
             }
         }
-        ops.add(keys.script("rotate-kubelet", seen.host(), cluster).detached(Duration.ofMinutes(10), keys.makes()));
+        ops.add(keys.script("rotate-kubelet", seen.host(), cluster)
+                .awaiting(Awaiting.NODE)
+                .detached(Duration.ofMinutes(10), keys.makes()));
         return ops;
     }
 
@@ -247,7 +255,10 @@ public record StaticPods(Cluster cluster) implements Components {
         Patches.folder(cluster)
                 .filter(any -> cluster.masters().contains(node))
                 .ifPresent(folder -> argv.add("--patches=" + folder));
-        var script = HostScript.of("upgrade", version, "kubeadm", "upgrade").with(argv);
+        // kubeadm has to stay: it puts the earlier manifests back, and a stacked etcd's data.
+        var script = HostScript.of("upgrade", version, "kubeadm", "upgrade")
+                .awaiting(Awaiting.KUBEADM.toTheEnd())
+                .with(argv);
         if (cluster.etcd().isStacked() && cluster.masters().contains(node)) {
             script = script.defining(
                     "etcd_size", List.of("du", "-sb", cluster.etcd().dataDir() + "/member"));

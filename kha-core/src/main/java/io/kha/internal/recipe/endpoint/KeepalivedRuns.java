@@ -3,6 +3,7 @@ package io.kha.internal.recipe.endpoint;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Vip;
+import io.kha.internal.logs.Awaiting;
 import io.kha.internal.recipe.base.HostAddresses;
 import io.kha.internal.recipe.base.PackageUnit;
 import io.kha.internal.recipe.base.Service;
@@ -38,7 +39,9 @@ public record KeepalivedRuns(boolean keepsPeers) implements Step {
     /** Enough time for two successful checks, the advertisement of the master with the VIP, and a reserve. */
     private static final Op.Await CAN_TAKE_VIP = new Op.Await(
             "keepalived can take the VIP again: its check passes for five seconds",
-            List.of("bash", "-c", "for turn in 1 2 3 4 5; do " + Keepalived.CHECK + " || exit; sleep 1; done"),
+            Awaiting.only("keepalived")
+                    .by(List.of(
+                            "bash", "-c", "for turn in 1 2 3 4 5; do " + Keepalived.CHECK + " || exit; sleep 1; done")),
             Duration.ofMinutes(1),
             Duration.ofSeconds(1));
 

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.etcd;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.logs.Awaiting;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Outage;
@@ -98,8 +99,11 @@ public final class EtcdShrunk extends NamedStep implements MaintenanceStep, Disr
         if (due.isEmpty()) {
             return Decision.satisfied();
         }
-        var wait =
-                new Op.Await("all members of etcd are healthy", healthy, Duration.ofMinutes(3), Duration.ofSeconds(1));
+        var wait = new Op.Await(
+                "all members of etcd are healthy",
+                Awaiting.ETCD.by(healthy),
+                Duration.ofMinutes(3),
+                Duration.ofSeconds(1));
         var ops = new ArrayList<Op>(List.of(wait));
         for (var each : due) {
             var url = Etcdctl.url(each.getKey().address(), cluster);

@@ -10,6 +10,7 @@ import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -22,7 +23,7 @@ import java.util.Optional;
 import org.semver4j.Semver;
 
 /** Refuses an upgrade of Kubernetes whose etcd would not start with a stacked member's data. kubeadm would notice after the member is down. */
-public final class StackedEtcdFollows extends NamedStep implements MaintenanceStep {
+public final class StackedEtcdFollows extends NamedStep implements MaintenanceStep, Reviewer {
     public StackedEtcdFollows() {
         super(StepId.STACKED_NEXT_ETCD, "kubeadm's next etcd can use the member's data");
     }
@@ -47,8 +48,13 @@ public final class StackedEtcdFollows extends NamedStep implements MaintenanceSt
                         old.getMinor() < StackedEtcd.version(fleet.cluster()).getMinor());
     }
 
+    @Override
+    public Review review() {
+        return new Review(Topic.UPGRADE, plan -> warnings(plan.fleet()));
+    }
+
     /** No refusal: kubeadm chooses the patch release, and its last for 1.33 is older than etcd's guide asks. */
-    public static List<Problem> warnings(Fleet fleet) {
+    private static List<Problem> warnings(Fleet fleet) {
         var cluster = fleet.cluster();
         return fleet.answering(Where.stacked(Cluster::masters).apply(cluster)).stream()
                 .flatMap(master -> replaced(fleet.seen(master), fleet).stream())

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.etcdmember;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.logs.Awaiting;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.ModeChange;
 import io.kha.internal.recipe.base.NeededOps;
@@ -239,7 +240,7 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
     }
 
     private static Op await(String what, List<String> condition) {
-        return new Op.Await(what, condition, Duration.ofMinutes(1), Duration.ofSeconds(1));
+        return new Op.Await(what, Awaiting.ETCD.by(condition), Duration.ofMinutes(1), Duration.ofSeconds(1));
     }
 
     /** Waits until etcd returns its member list. */
@@ -311,14 +312,17 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
     /** Waits until the member answers. A learner does so once it has got etcd's data, which may take minutes. */
     public Op awaitAnswer() {
         return new Op.Await(
-                "etcd answers on " + host, statusRead().argv(), Duration.ofMinutes(9), Duration.ofSeconds(1));
+                "etcd answers on " + host,
+                Awaiting.ETCD.by(statusRead().argv()),
+                Duration.ofMinutes(9),
+                Duration.ofSeconds(1));
     }
 
     /** Waits until the member takes part in a quorum. */
     public Op awaitHealthy() {
         return new Op.Await(
                 "etcd has a quorum and " + host + " takes part",
-                health(),
+                Awaiting.ETCD.by(health()),
                 Duration.ofMinutes(3),
                 Duration.ofMillis(500));
     }

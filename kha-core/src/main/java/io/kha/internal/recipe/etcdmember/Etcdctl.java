@@ -2,6 +2,7 @@ package io.kha.internal.recipe.etcdmember;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.logs.Awaiting;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.render.EtcdArguments;
@@ -124,7 +125,7 @@ public record Etcdctl(Cluster cluster, List<String> program) {
     public Op awaitHealthy(List<Host> members) {
         return new Op.Await(
                 "etcd is healthy on " + members.stream().map(Host::name).collect(Collectors.joining(", ")),
-                EtcdHealth.of(command(endpoints(members), "endpoint", "health")),
+                Awaiting.ETCD.by(EtcdHealth.of(command(endpoints(members), "endpoint", "health"))),
                 Duration.ofMinutes(3),
                 Duration.ofSeconds(1));
     }

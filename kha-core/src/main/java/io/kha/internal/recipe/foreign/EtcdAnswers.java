@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kha.Cluster;
 import io.kha.Kubeadm;
+import io.kha.internal.logs.Awaiting;
 import io.kha.internal.pki.CertificateText;
 import io.kha.internal.recipe.identity.ClusterIdentity;
 import io.kha.internal.render.Templates;
@@ -74,7 +75,8 @@ record EtcdAnswers(Map<String, Data> data, Map<String, String> silent) {
 
     /** Waits until a member answers to the files that have this suffix. */
     static Op await(String what, Cluster cluster, String suffix) {
-        return new Op.Await(what, command(cluster, suffix), Duration.ofSeconds(30), Duration.ofSeconds(2));
+        return new Op.Await(
+                what, Awaiting.ETCD.by(command(cluster, suffix)), Duration.ofSeconds(30), Duration.ofSeconds(2));
     }
 
     static EtcdAnswers of(Seen master, Cluster cluster) {

@@ -2,12 +2,12 @@ package io.kha.internal.recipe.foreign;
 
 import io.kha.Cluster;
 import io.kha.KhaException;
-import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.Rotation;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.shell.Words;
+import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
 import io.kha.step.Decision;
@@ -50,7 +50,9 @@ public final class ExistingEtcdLimits {
     }
 
     /** Warns of what a plan does not do for an existing etcd. */
-    public static List<Problem> warnings(Cluster cluster, List<PlannedStep> steps) {
+    public static List<Problem> warnings(Draft plan) {
+        var cluster = plan.fleet().cluster();
+        var steps = plan.steps();
         if (cluster.etcd().existing().isEmpty()) {
             return List.of();
         }

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.hardening;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.adoption.StaticPod;
+import io.kha.internal.logs.Awaiting;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
@@ -82,7 +83,8 @@ public final class StackedUserSet extends NamedStep implements MaintenanceStep, 
         // etcd's own list, because members that the definition lacks count for the quorum too.
         var healthy = new Op.Await(
                 "all members in etcd's member list are healthy",
-                EtcdHealth.of(EtcdMember.of(seen.host(), fleet).local("endpoint", "health", "--cluster")),
+                Awaiting.ETCD.by(
+                        EtcdHealth.of(EtcdMember.of(seen.host(), fleet).local("endpoint", "health", "--cluster"))),
                 Duration.ofMinutes(3),
                 Duration.ofSeconds(1));
         var user = wanted ? EtcdUser.NAME : "root";

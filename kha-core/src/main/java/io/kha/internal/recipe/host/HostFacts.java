@@ -11,6 +11,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -26,7 +27,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Refuses hosts that are unfit for a cluster, before any host is changed. */
-public final class HostFacts extends NamedStep {
+public final class HostFacts extends NamedStep implements Reviewer {
     private static final Read.Command USER = Read.command("id", "-u");
     static final Read.Command CLOCK = Read.passing("date", "+%s");
     static final Read.Command SPACE = Read.passing("df", "-Pk", "/etc", "/usr", "/var/lib");
@@ -158,5 +159,10 @@ public final class HostFacts extends NamedStep {
             }
         }
         return Optional.empty();
+    }
+
+    @Override
+    public Review review() {
+        return new Review(Topic.FILES_OF_FLAGS, MissingFiles::problems);
     }
 }

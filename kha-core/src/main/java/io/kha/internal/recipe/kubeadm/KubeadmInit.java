@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.kubeadm;
 
 import io.kha.Host;
+import io.kha.internal.logs.Awaiting;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.AddonScripts;
 import io.kha.internal.recipe.base.HostScript;
@@ -125,6 +126,7 @@ public final class KubeadmInit extends NamedStep {
         var options = List.of("--skip-token-print", "--skip-phases=addon,upload-config/kubeadm");
         // The phases of add-ons get no patches, see Patches.without.
         var script = HostScript.of("restore-addons")
+                .awaiting(Awaiting.API)
                 .restarting(seen.host(), cluster)
                 .defining(
                         "documents",

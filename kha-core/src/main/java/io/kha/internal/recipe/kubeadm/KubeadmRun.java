@@ -2,6 +2,7 @@ package io.kha.internal.recipe.kubeadm;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.logs.Awaiting;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.HostScript;
@@ -257,7 +258,11 @@ public record KubeadmRun(String verb, String mark) {
             makes.put(Roles.SUPER_ADMIN, Roles.WRITTEN);
         }
         return equals(JOIN) && release.kubeletAsksOwnApiserver()
-                ? HostScript.of(id()).with(argv).restarting(host, cluster).detached(LIMIT, makes)
-                : new Op.Exec(argv, null, id(), LIMIT, makes);
+                ? HostScript.of(id())
+                        .awaiting(Awaiting.KUBEADM)
+                        .with(argv)
+                        .restarting(host, cluster)
+                        .detached(LIMIT, makes)
+                : new Op.Exec(Awaiting.KUBEADM.by(argv), null, id(), LIMIT, makes);
     }
 }

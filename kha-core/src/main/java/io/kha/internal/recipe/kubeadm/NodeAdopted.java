@@ -21,6 +21,7 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -38,7 +39,7 @@ import java.util.List;
  * Gives a node that somebody made with kubeadm the documents and markers that kha would have left, if the definition agrees with the cluster. The claim comes
  * last, so an interrupted adoption is found again.
  */
-public final class NodeAdopted extends NamedStep implements MaintenanceStep {
+public final class NodeAdopted extends NamedStep implements MaintenanceStep, Reviewer {
     public NodeAdopted() {
         super(StepId.ADOPT_NODE, "kha keeps the node");
     }
@@ -119,8 +120,13 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep {
         return NeededOps.written(path, mode, Content.of(text));
     }
 
+    @Override
+    public Review review() {
+        return new Review(Topic.ADOPTION, plan -> warnings(plan.fleet(), plan.steps()));
+    }
+
     /** Tells the reader of a plan that adopts nodes what the definition lacks. Reads nothing itself. */
-    public static List<Problem> warnings(Fleet fleet, List<PlannedStep> steps) {
+    private static List<Problem> warnings(Fleet fleet, List<PlannedStep> steps) {
         var hosts = steps.stream()
                 .filter(StepId.ADOPT_NODE::is)
                 .map(step -> fleet.cluster().host(step.host()))

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 public final class SettingNotes {
     private SettingNotes() {}
 
-    private static String path(SettingGroup group) {
+    public static String path(SettingGroup group) {
         return Notes.SETTINGS + group;
     }
 

@@ -5,6 +5,7 @@ import io.kha.internal.model.Shown;
 import io.kha.internal.recipe.host.ImageNames;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -21,7 +22,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Loads images that the runtime does not have, from the controller's archives. */
-public final class ImagesLoaded extends NamedStep {
+public final class ImagesLoaded extends NamedStep implements Reviewer {
     public ImagesLoaded() {
         super(StepId.IMAGES_LOADED, "images are preloaded");
     }
@@ -73,5 +74,10 @@ public final class ImagesLoaded extends NamedStep {
             }
         }
         return Decision.of(reason, ops);
+    }
+
+    @Override
+    public Review review() {
+        return new Review(Topic.IMAGES, plan -> SandboxImage.warnings(plan.fleet()));
     }
 }

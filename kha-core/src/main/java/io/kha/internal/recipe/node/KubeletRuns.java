@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.node;
 
+import io.kha.internal.logs.Awaiting;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.Roles;
@@ -21,11 +22,11 @@ public final class KubeletRuns extends NamedStep {
     /** A kubelet with a wrong setting is active for a moment too. Unlike a script's wait for the node, this one ends with the cause. */
     public static final Op.Await STAYS_UP = new Op.Await(
             "the kubelet keeps running",
-            List.of(
+            Awaiting.NODE.by(List.of(
                     "bash",
                     "-c",
                     "for turn in 1 2 3 4; do sleep 1; systemctl is-active kubelet || exit; done",
-                    "stays-up"),
+                    "stays-up")),
             Duration.ofMinutes(5),
             Duration.ofSeconds(1));
 

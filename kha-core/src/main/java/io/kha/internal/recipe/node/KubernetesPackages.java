@@ -12,6 +12,7 @@ import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.base.YumRepository;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -31,7 +32,7 @@ import java.util.TreeMap;
  * changing their versions. If a host with apt already has that repository, kha uses the existing entry with its key, because apt reads no
  * sources at all when two entries disagree on a key.
  */
-public final class KubernetesPackages extends NamedStep {
+public final class KubernetesPackages extends NamedStep implements Reviewer {
     static final String KEY = "/etc/apt/keyrings/kha-kubernetes.asc";
     static final String RPM_KEY = "/etc/pki/rpm-gpg/kha-kubernetes.asc";
     private static final List<String> HELD = List.of("kubeadm", "kubectl", "kubelet");
@@ -176,5 +177,10 @@ public final class KubernetesPackages extends NamedStep {
         return wanted.endsWith("*")
                 ? installed.startsWith(wanted.substring(0, wanted.length() - 1))
                 : installed.equals(wanted);
+    }
+
+    @Override
+    public Review review() {
+        return new Review(Topic.PACKAGES, plan -> SigningKeys.warnings(plan.fleet()));
     }
 }

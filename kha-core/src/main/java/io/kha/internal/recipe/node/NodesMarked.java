@@ -11,6 +11,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
@@ -27,7 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Gives nodes the labels and taints of their pools, lets masters run pods or not, and removes what an earlier definition has set. */
-public final class NodesMarked extends NamedStep implements MaintenanceStep {
+public final class NodesMarked extends NamedStep implements MaintenanceStep, Reviewer {
     private static final String UNKNOWN = "the labels and taints that the node has then";
 
     private final boolean restoring;
@@ -129,8 +130,13 @@ public final class NodesMarked extends NamedStep implements MaintenanceStep {
                 Map.of(ApiLists.NODES, Op.Unsettled.UNSETTLED));
     }
 
+    @Override
+    public Review review() {
+        return new Review(Topic.TAINTS, plan -> warnings(plan.fleet(), plan.steps()));
+    }
+
     /** Warns of new taints that drive running pods away. Reads nothing itself. */
-    public static List<Problem> warnings(Fleet fleet, List<PlannedStep> steps) {
+    private static List<Problem> warnings(Fleet fleet, List<PlannedStep> steps) {
         if (!StepId.NODES_MARKS.isAmong(steps)) {
             return List.of();
         }

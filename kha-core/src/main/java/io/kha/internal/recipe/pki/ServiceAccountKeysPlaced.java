@@ -7,6 +7,7 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.step.Cells.Cell;
 import io.kha.step.Decision;
@@ -19,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Puts the key pair for service-account tokens on every master. The public key is written last and shows that both files exist. */
-public final class ServiceAccountKeysPlaced extends NamedStep {
+public final class ServiceAccountKeysPlaced extends NamedStep implements Reviewer {
     private static final String KEY = PkiFiles.TOKEN_KEY;
     private static final String PUBLIC = PkiFiles.TOKEN_PUBLIC_KEY;
 
@@ -114,5 +115,10 @@ public final class ServiceAccountKeysPlaced extends NamedStep {
             }
             return ServiceAccountKeys.of(key);
         });
+    }
+
+    @Override
+    public Review review() {
+        return new Review(Topic.ROTATION, plan -> RotationNote.problems(plan.fleet(), plan.steps()));
     }
 }

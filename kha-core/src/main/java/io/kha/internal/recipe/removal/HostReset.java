@@ -30,6 +30,7 @@ import io.kha.internal.render.HostsFile;
 import io.kha.internal.render.PodRoutes;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.StepWithId;
 import io.kha.internal.util.Lists;
@@ -49,7 +50,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Removes the cluster from a host. The host's claim goes last, so an interrupted reset is found again. */
-public record HostReset(StepId stepId, String title) implements StepWithId, MaintenanceStep, Destructive, Disruptive {
+public record HostReset(StepId stepId, String title)
+        implements StepWithId, MaintenanceStep, Destructive, Disruptive, Reviewer {
     @Override
     public List<Read<?>> reads(Scope scope) {
         return Lists.concat(
@@ -148,5 +150,10 @@ public record HostReset(StepId stepId, String title) implements StepWithId, Main
                 UnitCertificates.own(host, cluster).stream()
                         .map(leaf -> new Read.Certificates(leaf.certificate()))
                         .toList());
+    }
+
+    @Override
+    public Review review() {
+        return new Review(Topic.RESET, plan -> ResetScope.warnings(plan.fleet(), plan.steps()));
     }
 }

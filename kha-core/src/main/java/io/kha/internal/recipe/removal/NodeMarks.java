@@ -10,7 +10,6 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.node.Marks;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
-import io.kha.step.Recipe;
 import io.kha.step.UnknownRead;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Warns of the labels and taints that are deleted with a node, and that a new join does not bring back. */
-public final class NodeMarks {
+final class NodeMarks {
     /** What kubelets, kubeadm and Kubernetes' controllers put on a node. */
     private static final Pattern AUTOMATIC = Pattern.compile(
             "(beta\\.)?kubernetes\\.io/(hostname|os|arch)|node-role\\.kubernetes\\.io/(control-plane|master)"
@@ -32,16 +31,10 @@ public final class NodeMarks {
     private NodeMarks() {}
 
     /** Uses what {@link NodesDeleted} has read, and reads nothing itself. */
-    public static List<Problem> warnings(Recipe recipe, Fleet fleet) {
-        var warnings = new ArrayList<Problem>();
-        for (var placement : recipe.placements()) {
-            if (placement.step() instanceof NodesDeleted step) {
-                step.hosts().apply(fleet.cluster()).forEach(host -> node(host, fleet)
-                        .flatMap(node -> warning(node, fleet.cluster()))
-                        .ifPresent(warnings::add));
-            }
-        }
-        return warnings;
+    static List<Problem> warnings(List<Host> deleted, Fleet fleet) {
+        return deleted.stream()
+                .flatMap(host -> node(host, fleet).flatMap(node -> warning(node, fleet.cluster())).stream())
+                .toList();
     }
 
     private static Optional<JsonNode> node(Host host, Fleet fleet) {

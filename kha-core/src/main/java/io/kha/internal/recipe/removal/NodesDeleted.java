@@ -7,6 +7,7 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.workloads.Workloads;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.StepWithId;
 import io.kha.step.Decision;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 
 /** Deletes the nodes of hosts that are taken out, also of dead ones. */
 public record NodesDeleted(StepId stepId, Function<Cluster, List<Host>> hosts)
-        implements StepWithId, MaintenanceStep, Destructive {
+        implements StepWithId, MaintenanceStep, Destructive, Reviewer {
     @Override
     public String title() {
         return "the API has no nodes of these hosts";
@@ -70,5 +71,12 @@ public record NodesDeleted(StepId stepId, Function<Cluster, List<Host>> hosts)
                                 Content.of(""),
                                 ApiLists.disturbedAnd(List.of(ApiLists.node(host)))))
                         .toList());
+    }
+
+    @Override
+    public Review review() {
+        return new Review(
+                Topic.DISRUPTION,
+                plan -> NodeMarks.warnings(hosts.apply(plan.fleet().cluster()), plan.fleet()));
     }
 }

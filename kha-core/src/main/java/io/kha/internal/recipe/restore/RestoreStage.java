@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.Loss;
+import io.kha.internal.logs.Awaiting;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.AddonScripts;
 import io.kha.internal.recipe.base.ApiLists;
@@ -126,6 +127,7 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
             case RESTARTED ->
                 ControlPlane.existing(fleet).equals(Optional.of(seen.host()))
                         ? List.of(HostScript.of("restore-watchers", restore.id())
+                                .awaiting(Awaiting.API)
                                 .restarting(seen.host(), fleet.cluster())
                                 .attached(Duration.ofMinutes(20), ApiLists.DISTURBED))
                         : List.of();
@@ -234,7 +236,8 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
         }
         ops.add(Apiservers.awaitReady(seen.host(), cluster));
         if (Release.of(cluster).stacksEtcd() && ControlPlane.existing(fleet).equals(Optional.of(seen.host()))) {
-            ops.add(AddonScripts.of(SettingsStep.script("restore-config", seen, cluster))
+            ops.add(AddonScripts.of(
+                            SettingsStep.script("restore-config", seen, cluster).awaiting(Awaiting.API))
                     .with(List.of(cluster.etcd().isStacked() ? "local" : "external"))
                     .attached(Duration.ofMinutes(6), Map.of()));
         }

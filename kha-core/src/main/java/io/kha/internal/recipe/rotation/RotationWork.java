@@ -2,6 +2,7 @@ package io.kha.internal.recipe.rotation;
 
 import io.kha.Cluster;
 import io.kha.Rotation;
+import io.kha.internal.logs.Awaiting;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.HostScript;
@@ -104,7 +105,10 @@ record RotationWork(Rotation stage, Set<Rotation.Key> keys, Seen seen, Fleet fle
     /** The apiserver beside a stacked member restarts with it. */
     private List<Op> stackedEtcd(EtcdMember member, List<Op> ops) {
         var renew = List.of(Release.of(cluster()).renewCertificate().split(" "));
-        ops.add(script("rotate-etcd").defining("renew", renew).detached(Duration.ofMinutes(10), makes()));
+        ops.add(script("rotate-etcd")
+                .awaiting(stage == Rotation.ISSUE_NEW ? Awaiting.NOTHING : Awaiting.NODE.and(Awaiting.ETCD))
+                .defining("renew", renew)
+                .detached(Duration.ofMinutes(10), makes()));
         ops.add(member.awaitHealthy());
         if (issues()) {
             return ops;
@@ -147,7 +151,7 @@ record RotationWork(Rotation stage, Set<Rotation.Key> keys, Seen seen, Fleet fle
     /** A Secret has one valid token at a time, so these change only when the old key ends. */
     List<Op> tokens() {
         return keys.contains(Rotation.Key.SERVICE_ACCOUNTS)
-                ? List.of(script("rotate-tokens").detached(Duration.ofHours(1), Map.of()))
+                ? List.of(script("rotate-tokens").awaiting(Awaiting.API).detached(Duration.ofHours(1), Map.of()))
                 : List.of();
     }
 

@@ -1,9 +1,9 @@
 package io.kha.internal.recipe.settings;
 
 import io.kha.Host;
-import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.adoption.AddonEdits;
+import io.kha.internal.logs.Awaiting;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.AddonScripts;
 import io.kha.internal.recipe.base.ApiLists;
@@ -17,6 +17,7 @@ import io.kha.internal.render.Patches;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -28,7 +29,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Gives kube-proxy and the cluster's DNS their settings. The first master does the work, and all masters note it. */
-public final class AddonsSet extends SettingsStep {
+public final class AddonsSet extends SettingsStep implements Reviewer {
     private static final Decision KUBE_PROXY_RUNS = Decision.refused(
             "serviceProxy",
             "the cluster runs kube-proxy, and kha does not take it from a running cluster, which breaks connections",
@@ -109,20 +110,28 @@ public final class AddonsSet extends SettingsStep {
                 .filter(group -> ControlPlane.existing(fleet).equals(Optional.of(seen.host())))
                 .filter(group -> group != SettingGroup.KUBE_PROXY
                         || cluster.serviceProxy().isKubeProxy())
-                .<Op>map(group -> AddonScripts.of(script("set-" + group, seen, Patches.without(cluster)))
+                .<Op>map(group -> AddonScripts.of(script("set-" + group, seen, Patches.without(cluster))
+                                .awaiting(Awaiting.API))
                         .with(List.of(String.valueOf(minutes)))
                         .detached(Duration.ofMinutes(minutes + 10), ApiLists.disturbedAnd(AddonScripts.CHANGED)))
                 .toList();
     }
 
+    @Override
+    public Review review() {
+        return new Review(Topic.ADDONS, AddonsSet::warnings);
+    }
+
     /** Names what the user has changed in kube-proxy's DaemonSet, if kubeadm is about to write it anew. Reads nothing itself. */
-    public static List<Problem> warnings(Fleet fleet, List<PlannedStep> steps) {
+    private static List<Problem> warnings(Draft plan) {
+        var fleet = plan.fleet();
         var cluster = fleet.cluster();
         if (Release.of(cluster).printsAddons()
                 || !cluster.serviceProxy().isKubeProxy()
-                || steps.stream()
-                        .noneMatch(step -> step.id().equals(StepId.SETTINGS_ADDONS.id())
-                                && step.reason().contains(SettingGroup.KUBE_PROXY + " ("))) {
+                || plan.steps().stream()
+                        .filter(StepId.SETTINGS_ADDONS::is)
+                        .noneMatch(step ->
+                                changes(SettingGroup.KUBE_PROXY, plan.ops().apply(step)))) {
             return List.of();
         }
         var rewrites = "kubeadm " + cluster.kubernetes()

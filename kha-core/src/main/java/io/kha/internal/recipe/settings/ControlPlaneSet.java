@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.internal.adoption.StaticPod;
+import io.kha.internal.logs.Awaiting;
 import io.kha.internal.model.KubeletServing;
 import io.kha.internal.recipe.base.AddonScripts;
 import io.kha.internal.recipe.base.ApiLists;
@@ -178,8 +179,9 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive {
                 ? flag -> true
                 : StaticPod.of(seen, "kube-apiserver").flags()::containsKey;
         var script = AddonScripts.of(script("set-control-plane", seen, fleet.cluster(), running));
-        Function<List<String>, Op.Exec> call =
-                some -> script.with(some).detached(Duration.ofMinutes(30), ApiLists.REPLACED);
+        Function<List<String>, Op.Exec> call = some -> script.with(some)
+                .awaiting(Awaiting.staticPods(some))
+                .detached(Duration.ofMinutes(30), ApiLists.REPLACED);
         // A run that stopped between the removals of two markers leaves fewer programs than its plan shows.
         ops.add(call.apply(programs)
                 .partOf(call.apply(List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler"))));

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.settings;
 import io.kha.Cluster;
 import io.kha.Endpoint;
 import io.kha.Host;
+import io.kha.internal.logs.Awaiting;
 import io.kha.internal.model.Balancer;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.BatchedStep;
@@ -117,6 +118,7 @@ public final class EndpointMoved extends SettingsStep implements BatchedStep, Di
     List<Op> work(List<SettingGroup> due, Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         return List.of(HostScript.of("set-endpoint", cluster.endpoint().hostPort())
+                .awaiting(Awaiting.API.and(Awaiting.NODE))
                 .restarting(seen.host(), cluster)
                 .detached(Duration.ofMinutes(20), ApiLists.disturbedAnd(List.of(Roles.ADMIN))));
     }

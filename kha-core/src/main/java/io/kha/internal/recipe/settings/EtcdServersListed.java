@@ -3,6 +3,7 @@ package io.kha.internal.recipe.settings;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
+import io.kha.internal.logs.Awaiting;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
@@ -101,7 +102,9 @@ public final class EtcdServersListed extends NamedStep implements MaintenanceSte
 
     /** Gives a master's apiserver a list of members. {@link EtcdServersStored} then tells kubeadm. */
     public static List<Op> change(String servers, Seen master, Cluster cluster) {
-        var script = HostScript.of("etcd-servers", servers).restarting(master.host(), cluster);
+        var script = HostScript.of("etcd-servers", servers)
+                .awaiting(Awaiting.API.and(Awaiting.NODE))
+                .restarting(master.host(), cluster);
         return List.of(
                 EtcdServersStored.DUE.begin(),
                 StaticPods.withFlag(script, master, "kube-apiserver", "etcd-servers", servers)

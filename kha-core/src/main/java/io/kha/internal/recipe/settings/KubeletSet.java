@@ -101,6 +101,8 @@ public final class KubeletSet extends SettingsStep implements BatchedStep {
                 .map(SettingLines::name)
                 .sorted()
                 .collect(Collectors.joining(" "));
+        // It awaits no program: new settings may be what mends a failing kubelet, and it soon tells the kubelet's
+        // errors itself.
         var script = script("set-kubelet", seen, cluster);
         BiFunction<String, List<String>, Op.Exec> call = (fields, flags) ->
                 script.with(List.of(fields, former)).with(flags).detached(Duration.ofMinutes(15), ApiLists.DISTURBED);

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.settings;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Host;
+import io.kha.internal.logs.Awaiting;
 import io.kha.internal.model.Ip;
 import io.kha.internal.model.KubeletServing;
 import io.kha.internal.recipe.base.ApiLists;
@@ -124,7 +125,7 @@ public final class KubeletsKnown extends NamedStep implements MaintenanceStep {
                 .filter(node -> Roles.isNode(fleet.seen(node)))
                 .<Op>map(node -> new Op.Await(
                         "the kubelet of " + node + " answers with a certificate of the cluster's authority",
-                        Apiservers.get(Kubeconfig.ADMIN, server(node, fleet), "/healthz"),
+                        Awaiting.NODE.by(Apiservers.get(Kubeconfig.ADMIN, server(node, fleet), "/healthz")),
                         Duration.ofMinutes(2),
                         Duration.ofSeconds(1)))
                 .toList();

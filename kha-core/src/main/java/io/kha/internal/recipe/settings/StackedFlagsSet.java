@@ -2,6 +2,7 @@ package io.kha.internal.recipe.settings;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.logs.Awaiting;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Disruptive;
@@ -98,14 +99,16 @@ public final class StackedFlagsSet extends NamedStep implements MaintenanceStep,
         // etcd's own list, because members that the definition lacks count for the quorum too.
         var healthy = new Op.Await(
                 "all members in etcd's member list are healthy",
-                EtcdHealth.of(EtcdMember.of(seen.host(), fleet).local("endpoint", "health", "--cluster")),
+                Awaiting.ETCD.by(
+                        EtcdHealth.of(EtcdMember.of(seen.host(), fleet).local("endpoint", "health", "--cluster"))),
                 Duration.ofMinutes(3),
                 Duration.ofSeconds(1));
         var script = patched
                 ? SettingsStep.script("etcd-patches", seen, cluster)
                 : StaticPods.withFlags(
                         HostScript.of("etcd-flags").restarting(seen.host(), cluster), seen, "etcd", changes);
-        var restart = script.detached(Duration.ofMinutes(10), ApiLists.LEASES);
+        var restart =
+                script.awaiting(Awaiting.NODE.and(Awaiting.ETCD)).detached(Duration.ofMinutes(10), ApiLists.LEASES);
         var work = List.<Op>of(restart, healthy);
         var ops = Lists.concat(
                 List.of(healthy),

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.state;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.logs.Awaiting;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.render.Kubeconfig;
@@ -32,10 +33,11 @@ public final class Apiservers {
     public static Op awaitReady(Host master, Cluster cluster) {
         return new Op.Await(
                 "the apiserver of " + master + " is ready",
-                get(
-                        Kubeconfig.ADMIN,
-                        Names.apiserver(master, cluster),
-                        Release.of(cluster).previous().readiness()),
+                Awaiting.program("kube-apiserver")
+                        .by(get(
+                                Kubeconfig.ADMIN,
+                                Names.apiserver(master, cluster),
+                                Release.of(cluster).previous().readiness())),
                 Duration.ofMinutes(6),
                 Duration.ofSeconds(1));
     }

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.upgrade;
 
+import io.kha.internal.logs.Awaiting;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.AddonScripts;
 import io.kha.internal.recipe.base.ApiLists;
@@ -45,6 +46,7 @@ public final class AddonsUpgraded extends NamedStep implements MaintenanceStep {
         var minutes = 5L + Where.nodes(cluster).size();
         var by = Release.of(cluster).upgradeSkipsAddons() ? "kha" : "kubeadm";
         var script = HostScript.of("upgrade-addons", "v" + cluster.kubernetes(), String.valueOf(minutes), by)
+                .awaiting(Awaiting.API)
                 .restarting(seen.host(), cluster)
                 .defining(
                         "documents",

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.upgrade;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Loss;
+import io.kha.internal.logs.Awaiting;
 import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.BatchedStep;
@@ -107,6 +108,7 @@ public abstract class DrainingStep extends NamedStep implements BatchedStep, Des
                             host.name(),
                             endpoint,
                             cluster.runtime().toString())
+                    .awaiting(cluster.binaries().isEmpty() ? Awaiting.MASTER : Awaiting.NODE)
                     .defining("kubelet", List.of("command", kubelet))
                     .detached(Duration.ofMinutes(11), ApiLists.DISTURBED));
             // Not detached: left over from a run that was cut off, it could undo the next run's drain.

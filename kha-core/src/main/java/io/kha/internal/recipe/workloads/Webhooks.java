@@ -1,17 +1,23 @@
 package io.kha.internal.recipe.workloads;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.model.ObjectConditions;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.step.Destructive;
+import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
+import io.kha.step.Placement;
+import io.kha.step.Step;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds admission webhooks that would keep evicted pods from being created again. */
@@ -35,10 +41,19 @@ public final class Webhooks {
         }
     }
 
-    /** The warnings for a plan that drains these nodes. */
-    public static List<Problem> warnings(Fleet fleet, Set<String> drained) {
+    /** The warnings for a plan that drains nodes. */
+    public static List<Problem> warnings(Draft plan) {
+        var draining = plan.recipe().placements().stream()
+                .map(Placement::step)
+                .filter(step -> step instanceof Destructive destructive && destructive.drains())
+                .map(Step::id)
+                .toList();
+        var drained = plan.steps().stream()
+                .filter(step -> draining.contains(step.id()))
+                .map(PlannedStep::host)
+                .collect(Collectors.toSet());
         try {
-            return find(fleet, drained);
+            return find(plan.fleet(), drained);
         } catch (UnknownRead u) {
             return List.of(); // the plan's losses say that the API does not answer
         }

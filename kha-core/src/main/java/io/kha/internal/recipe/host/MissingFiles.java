@@ -1,38 +1,43 @@
-package io.kha.internal.recipe;
+package io.kha.internal.recipe.host;
 
 import io.kha.PlannedStep;
 import io.kha.Problem;
-import io.kha.internal.recipe.host.FlagFiles;
+import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
-import io.kha.step.Fleet;
+import io.kha.internal.step.Trait;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Refuses a plan after which a host lacks a file that a flag names. Only the whole plan tells: any step may bring the file. */
-public final class MissingFiles {
+final class MissingFiles {
     private MissingFiles() {}
 
-    public static List<Problem> problems(Fleet fleet, List<PlannedStep> steps, Function<PlannedStep, List<Op>> ops) {
+    static List<Problem> problems(Draft plan) {
+        if (!Trait.PLACES_FILES_OF_FLAGS.isIn(plan.recipe())) {
+            return List.of(); // the user places them in another way
+        }
+        var fleet = plan.fleet();
         var problems = new ArrayList<Problem>();
         for (var host : fleet.answering(fleet.cluster().hosts())) {
             Supplier<Stream<PlannedStep>> own =
-                    () -> steps.stream().filter(step -> step.host().equals(host.name()));
+                    () -> plan.steps().stream().filter(step -> step.host().equals(host.name()));
             List<Problem> missing;
             try {
                 missing = FlagFiles.missing(fleet.seen(host), fleet.cluster(), path -> own.get()
-                        .flatMap(step -> ops.apply(step).stream())
+                        .flatMap(step -> plan.ops().apply(step).stream())
                         .anyMatch(op -> writes(op, path)));
             } catch (UnknownRead u) {
                 missing = List.of(Problem.warning(
                         host.name(), String.valueOf(u.getMessage()), "check that the files which flags name exist"));
             }
-            var mayCome = !missing.isEmpty() && own.get().anyMatch(step -> isUsersProgram(step, ops.apply(step)));
+            var mayCome = !missing.isEmpty()
+                    && own.get()
+                            .anyMatch(step -> isUsersProgram(step, plan.ops().apply(step)));
             missing.forEach(problem -> problems.add(
                     mayCome ? Problem.warning(problem.where(), problem.what(), problem.remedy()) : problem));
         }

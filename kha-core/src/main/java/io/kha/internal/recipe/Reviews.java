@@ -1,0 +1,65 @@
+package io.kha.internal.recipe;
+
+import io.kha.Problem;
+import io.kha.internal.recipe.addons.Purge;
+import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
+import io.kha.internal.recipe.foreign.OtherInstallers;
+import io.kha.internal.recipe.host.ClosedPorts;
+import io.kha.internal.recipe.node.NoWorkers;
+import io.kha.internal.recipe.node.PulledImages;
+import io.kha.internal.recipe.node.WorkersBehind;
+import io.kha.internal.recipe.removal.RemovedHosts;
+import io.kha.internal.recipe.upgrade.AddonsSpared;
+import io.kha.internal.recipe.upgrade.RemovedApis;
+import io.kha.internal.recipe.workloads.Webhooks;
+import io.kha.internal.step.Reviewer;
+import io.kha.internal.step.Reviewer.Draft;
+import io.kha.internal.step.Reviewer.Review;
+import io.kha.internal.step.Reviewer.Topic;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** The refusals and warnings of a whole plan: those that its recipe's steps bring, and those of every plan. */
+public final class Reviews {
+    /** These belong to no step: they use what any step has read, also in resets, rotations and users' recipes. */
+    private static final List<Review> OF_EVERY_PLAN = List.of(
+            new Review(Topic.FILES_TO_SEND, plan -> NeededFiles.problems(plan.fleet(), plan.steps(), plan.ops())),
+            new Review(Topic.OTHER_INSTALLERS, plan -> OtherInstallers.problems(plan.fleet(), plan.steps())),
+            new Review(Topic.LEFTOVERS, plan -> RemovedHosts.warnings(plan.fleet(), plan.steps())),
+            new Review(Topic.IMAGES, plan -> PulledImages.warnings(plan.fleet())),
+            new Review(Topic.UPGRADE, plan -> RemovedApis.warnings(plan.fleet())),
+            new Review(Topic.ADDONS, plan -> AddonsSpared.warnings(plan.fleet())),
+            new Review(Topic.DISRUPTION, plan -> WorkersBehind.warnings(plan.fleet())),
+            new Review(Topic.DISRUPTION, Outages::warnings),
+            new Review(Topic.DISRUPTION, Webhooks::warnings),
+            new Review(Topic.TAINTS, plan -> NoWorkers.warnings(plan.fleet(), plan.steps())),
+            new Review(Topic.EXISTING_ETCD, ExistingEtcdLimits::warnings),
+            new Review(Topic.PURGE, Purge::warnings),
+            new Review(Topic.PORTS, plan -> ClosedPorts.warnings(plan.fleet())));
+
+    private Reviews() {}
+
+    /** The problems by their topics. {@code refused} tells whether the plan has an error already. */
+    public static List<Problem> of(Draft plan, Review ofOperation, boolean refused) {
+        var reviews = new ArrayList<>(OF_EVERY_PLAN);
+        for (var placement : plan.recipe().placements()) {
+            if (placement.step() instanceof Reviewer step) {
+                reviews.add(step.review());
+            }
+        }
+        reviews.add(ofOperation);
+        reviews.sort(Comparator.comparing(Review::topic));
+        var problems = new ArrayList<Problem>();
+        var errors = refused;
+        for (var review : reviews) {
+            if (!review.topic().yieldsToErrors()) {
+                problems.addAll(review.problems().apply(plan));
+                errors |= problems.stream().anyMatch(problem -> problem.severity() == Problem.Severity.ERROR);
+            } else if (!errors) {
+                problems.addAll(review.problems().apply(plan));
+            }
+        }
+        return problems;
+    }
+}

@@ -1,0 +1,50 @@
+package io.kha.internal.step;
+
+import io.kha.PlannedStep;
+import io.kha.Problem;
+import io.kha.step.Fleet;
+import io.kha.step.Recipe;
+import io.kha.transport.Op;
+import java.util.List;
+import java.util.function.Function;
+
+/** A step that brings refusals or warnings which only the whole plan can tell. It is asked whether or not the plan shows it. */
+public interface Reviewer {
+    Review review();
+
+    record Review(Topic topic, Function<Draft, List<Problem>> problems) {}
+
+    /**
+     * A plan whose steps have all decided.
+     *
+     * @param fleet the hosts without the plan's changes
+     * @param ops the operations of a planned step
+     */
+    record Draft(Recipe recipe, Fleet fleet, List<PlannedStep> steps, Function<PlannedStep, List<Op>> ops) {}
+
+    /** In the order in which a plan lists its problems. */
+    enum Topic {
+        FILES_TO_SEND,
+        ROTATION,
+        FILES_OF_FLAGS,
+        OTHER_INSTALLERS,
+        LEFTOVERS,
+        IMAGES,
+        UPGRADE,
+        ADDONS,
+        DISRUPTION,
+        TAINTS,
+        ADOPTION,
+        RESET,
+        EXISTING_ETCD,
+        PACKAGES,
+        PURGE,
+        OPERATION,
+        PORTS;
+
+        /** Whether a refused plan goes without this topic, because an error may say the same in other words. */
+        public boolean yieldsToErrors() {
+            return compareTo(LEFTOVERS) >= 0 && this != PORTS;
+        }
+    }
+}
