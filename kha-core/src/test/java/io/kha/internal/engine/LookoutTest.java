@@ -11,6 +11,7 @@ import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Secret;
+import io.kha.internal.logs.Awaiting;
 import io.kha.internal.logs.LastErrors;
 import io.kha.internal.logs.Suspects;
 import io.kha.internal.recipe.base.HostScript;
@@ -44,7 +45,7 @@ import org.junit.jupiter.api.Test;
 class LookoutTest implements Transport {
     private static final String AGAIN = ", then apply again; finished steps are not repeated";
     private static final Op INIT =
-            new Op.Exec(List.of("kubeadm", "init"), null, "kubeadm-init", Duration.ofMinutes(10), Map.of());
+            new Op.Exec(Awaiting.KUBEADM.by(List.of("kubeadm", "init")), null, "kubeadm-init", Duration.ofMinutes(10), Map.of());
 
     private final Bench bench = new Bench();
     private final List<String> stopped = new ArrayList<>();
@@ -56,8 +57,7 @@ class LookoutTest implements Transport {
         return Map.of(program, program + " unit " + words + "\n" + program + " unit x.service: Failed with result\n");
     }
 
-    private static Op await(String what) {
-        return new Op.Await(what, List.of("false"), Duration.ofMinutes(3), Duration.ofSeconds(1));
+    private static Op await(String what, Awaiting programs) { return new Op.Await(what, programs.by(List.of("false")), Duration.ofMinutes(3), Duration.ofSeconds(1));
     }
 
     private Failure failure(Op... ops) {
@@ -73,7 +73,7 @@ class LookoutTest implements Transport {
     @Test
     void aWaitEndsSoonWhenItsProgramFailsForGood() {
         logs = ends("etcd", "write wal: no space left on device");
-        var failure = failure(await("etcd has a quorum"));
+        var failure = failure(await("etcd has a quorum", Awaiting.ETCD));
         assertEquals(
                 "kha stopped waiting: a program keeps failing\netcd on m1 ends again and again:\n"
                         + "  write wal: no space left on device",
@@ -85,7 +85,7 @@ class LookoutTest implements Transport {
     @Test
     void anotherProgramThatFailsEndsNoWait() {
         logs = ends("kubelet", "Error: unknown flag");
-        assertFalse(failure(await("etcd has a quorum")).said().contains("unknown flag"));
+        assertFalse(failure(await("etcd has a quorum", Awaiting.ETCD)).said().contains("unknown flag"));
         assertEquals(Duration.ofMinutes(3), waited);
     }
 
@@ -95,7 +95,7 @@ class LookoutTest implements Transport {
         var failure = failure(
                 new Op.WriteFile("/etc/shop", "0600", "root:root", Content.of(Secret.of("correct-horse-battery"))),
                 new Op.Unit("shop.service", Op.Unit.Action.RESTART),
-                await("orders are taken"));
+                new Op.Await("orders are taken", List.of("false"), Duration.ofMinutes(3), Duration.ofSeconds(1)));
         assertTrue(
                 failure.said().contains("shop on m1 ends again and again:\n  cannot log in with ******"),
                 failure::said);
@@ -116,7 +116,7 @@ class LookoutTest implements Transport {
     @Test
     void anUpgradeGoesOn_andTheRemedySaysSo() {
         logs = ends("kubelet", "Error: unknown flag: --nope");
-        var failure = failure(HostScript.of("upgrade").detached(Duration.ofMinutes(25), Map.of()));
+        var failure = failure(HostScript.of("upgrade").awaiting(Awaiting.KUBEADM.toTheEnd()).detached(Duration.ofMinutes(25), Map.of()));
         assertEquals(List.of(), stopped);
         assertEquals(Duration.ofSeconds(35), waited);
         assertTrue(failure.remedy().contains("`systemctl is-active kha-upgrade.service`"), failure::remedy);
@@ -134,7 +134,7 @@ class LookoutTest implements Transport {
     @Test
     void theWaitForADrainedNodeEndsSoonWhenItsRuntimeFailsForGood() {
         logs = ends(Suspects.ofNode(bench.cluster).get(1), "failed to load its configuration");
-        failure(HostScript.of("await-node").detached(Duration.ofMinutes(11), Map.of()));
+        failure(HostScript.of("await-node").awaiting(Awaiting.MASTER).detached(Duration.ofMinutes(11), Map.of()));
         assertEquals(List.of("kha-await-node.service"), stopped);
     }
 

@@ -21,7 +21,7 @@ class ChaptersTest {
     private static final Pattern USE = Pattern.compile("io\\.kha\\.internal\\.recipe\\.(?:([a-z]+)\\.)?[A-Z]\\w*");
 
     /** From the ground floor up. The last is the package of the recipe itself. */
-    private static final List<String> ORDER = List.of(
+    static final List<String> ORDER = List.of(
             "base",
             "state",
             "workloads",
