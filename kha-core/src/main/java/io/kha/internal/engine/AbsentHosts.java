@@ -23,7 +23,7 @@ record AbsentHosts(Cluster cluster, Graph graph, Facts facts, Set<String> accept
             } else if (host.equals(Fleet.API) ? !api : silence != null && accepted.contains(host.name())) {
                 schedule.skip(node);
             } else if (silence != null && !host.equals(Fleet.API)) {
-                failure.of(node, "", silence, facts.remedy(host) + ", then plan again");
+                failure.silent(node, host, silence, facts);
             }
         }
     }

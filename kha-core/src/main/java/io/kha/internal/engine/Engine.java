@@ -11,6 +11,7 @@ import io.kha.Plan;
 import io.kha.Report;
 import io.kha.RunEvent;
 import io.kha.internal.handover.Handover;
+import io.kha.internal.step.Symptom;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
 import io.kha.step.Fleet;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -171,24 +173,34 @@ public final class Engine implements AutoCloseable {
     }
 
     /** Verifies a cluster. The report names the leaders that the parts find. */
-    public Report verify(Cluster cluster, Inventory inventory, List<Check> checks, List<StatusPart> parts)
+    public Report verify(
+            Cluster cluster,
+            Inventory inventory,
+            List<Check> checks,
+            List<StatusPart> parts,
+            UnaryOperator<List<Symptom>> explain)
             throws InterruptedException {
         connections.tasks().begin();
         var facts = facts(cluster);
         return new Verifier(cluster, facts, survey(cluster, facts, inventory), inventory, source.now())
-                .verify(checks, parts.stream().filter(StatusPart::findsLeaders).toList());
+                .verify(checks, parts.stream().filter(StatusPart::findsLeaders).toList(), explain);
     }
 
     /** The findings and the status of the same moment. */
     public record Examined(Report report, ClusterStatus status) {}
 
     /** Verifies a cluster and reads its status, with the executions of a verification. */
-    public Examined examine(Cluster cluster, Inventory inventory, List<Check> checks, List<StatusPart> parts)
+    public Examined examine(
+            Cluster cluster,
+            Inventory inventory,
+            List<Check> checks,
+            List<StatusPart> parts,
+            UnaryOperator<List<Symptom>> explain)
             throws InterruptedException {
         connections.tasks().begin();
         var facts = facts(cluster);
         var report = new Verifier(cluster, facts, survey(cluster, facts, inventory), inventory, source.now())
-                .verify(checks, parts);
+                .verify(checks, parts, explain);
         var reader = new StatusReader(cluster, inventory, parts);
         reader.addReads(new LinkedHashMap<>()); // the verifier has made them
         return new Examined(report, reader.status(view(cluster, facts, inventory), facts));

@@ -3,6 +3,7 @@ package io.kha.internal.engine;
 import io.kha.Cluster;
 import io.kha.Event;
 import io.kha.Failure;
+import io.kha.Host;
 import io.kha.Wording;
 import io.kha.internal.model.ReadName;
 import io.kha.step.Decision;
@@ -22,6 +23,9 @@ final class FirstFailure {
     @Nullable
     private volatile Failure failure;
 
+    /** Whether the failure is that the API does not answer. */
+    private volatile boolean silentApi;
+
     FirstFailure(Consumer<Event> listener, Redactor redactor, Wording wording) {
         this.wording = wording;
         this.redactor = redactor;
@@ -38,9 +42,7 @@ final class FirstFailure {
     @Nullable
     Failure explained(Cluster cluster, Facts facts, Survey survey) throws InterruptedException {
         var first = failure;
-        var cause = first != null && first.remedy().startsWith(Remedies.reach(Fleet.API))
-                ? SilentApi.cause(cluster, facts, survey)
-                : "";
+        var cause = first != null && silentApi ? SilentApi.cause(cluster, facts, survey) : "";
         return first == null || cause.isEmpty()
                 ? first
                 : new Failure(
@@ -89,7 +91,17 @@ final class FirstFailure {
      */
     void unreadable(Graph.Node node, String what, UnknownRead u, @Nullable String silence) {
         var why = silence != null ? silence : u.words().isEmpty() ? ReadName.reason(u.why()) : u.words();
+        silentApi |= none()
+                && u.host().equals(Fleet.API)
+                && u.why() != UnknownRead.Why.TOO_LARGE
+                && u.why() != UnknownRead.Why.UNANSWERED;
         of(node, "", what + ": " + why, Remedies.of(u) + ", then plan again");
+    }
+
+    /** Notes that a host which a step needs does not answer. */
+    void silent(Graph.Node node, Host host, String silence, Facts facts) {
+        silentApi |= none() && host.equals(Fleet.API);
+        of(node, "", silence, facts.remedy(host) + ", then plan again");
     }
 
     void of(Graph.Node node, String operation, String said, String remedy) {

@@ -51,9 +51,6 @@ public interface Job {
      */
     record WorkerAdvice(Remedy call, boolean alsoSilent) {}
 
-    /** Whether an error must not be avoided by leaving out workers. */
-    boolean needsAllWorkers(Problem error);
-
     /** The programs that an operation waits for. */
     Suspects suspects(Op op, Cluster cluster);
 

@@ -248,7 +248,7 @@ final class Planner {
 
     private void plan(Graph.Node node, Decision decision, boolean open, Overlay overlay, ReadDigests digests) {
         if (decision instanceof Decision.Refused r) {
-            problems.add(unfit.about(node.host(), Problem.error(r.where(), r.what(), r.remedy())));
+            problems.add(unfit.refusal(node, Problem.error(r.where(), r.what(), r.remedy())));
         } else if (decision instanceof Decision.Change c) {
             PlacementCheck.in(node, c.ops()).ifPresent(problems::add);
             ungated(node).ifPresent(problems::add);

@@ -253,7 +253,7 @@ final class Runner {
         idle(node.host());
         var silence = facts.silence(asked);
         if (silence != null) {
-            failure.of(node, "", silence, facts.remedy(asked) + ", then plan again");
+            failure.silent(node, asked, silence, facts);
         }
     }
 

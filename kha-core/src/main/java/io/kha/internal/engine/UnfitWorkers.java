@@ -4,6 +4,8 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Plan;
 import io.kha.Problem;
+import io.kha.internal.step.FrozenWords;
+import io.kha.internal.step.Trait;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,9 +23,6 @@ import java.util.stream.Stream;
  * answers is never left out: it goes on serving, with settings, versions and keys that the others would have left behind.
  */
 final class UnfitWorkers {
-    /** How the warning begins. A plan, also a saved one, tells its apply by this warning which workers stay out. */
-    private static final String LEFT_OUT = "the worker answers, but is left out as requested: ";
-
     private static final int NAMED = 5;
 
     private final Map<String, Host> byName = new HashMap<>();
@@ -34,6 +33,9 @@ final class UnfitWorkers {
     private final Facts facts;
     private final Job job;
     private final Map<Problem, Set<Host>> causes = new HashMap<>();
+
+    /** The errors that must not be avoided by leaving out workers. */
+    private final Set<Problem> ofAllWorkers = new HashSet<>();
 
     UnfitWorkers(Cluster cluster, Facts facts, Job job) {
         cluster.hosts().forEach(host -> byName.put(host.name(), host));
@@ -47,9 +49,7 @@ final class UnfitWorkers {
 
     /** The warnings of a plan about the workers that it leaves out. */
     static List<Problem> in(Plan plan) {
-        return plan.problems().stream()
-                .filter(problem -> problem.what().startsWith(LEFT_OUT))
-                .toList();
+        return plan.problems().stream().filter(FrozenWords::leavesWorkerOut).toList();
     }
 
     /** Facts in which the workers that a plan has left out stay out, even if they are fit by now. */
@@ -66,17 +66,25 @@ final class UnfitWorkers {
         return error;
     }
 
+    /** Notes that a step refuses. */
+    Problem refusal(Graph.Node node, Problem error) {
+        if (Trait.NEEDS_ALL_WORKERS.isOf(node.step().id())) {
+            ofAllWorkers.add(error);
+        }
+        return about(node.host(), error);
+    }
+
     /** Leaves out the named workers that cause errors; false if there are none. */
     boolean leaveOut(Collection<Problem> problems) {
-        if (errors(problems).anyMatch(job::needsAllWorkers)) {
+        if (errors(problems).anyMatch(ofAllWorkers::contains)) {
             return false;
         }
         var unfit = new LinkedHashMap<Host, Problem>();
         errors(problems).forEach(error -> hosts(error).stream()
                 .filter(host -> job.absent().contains(host.name()) && mayBeLeftOut(host))
                 .forEach(host -> unfit.putIfAbsent(host, error)));
-        unfit.forEach((host, error) ->
-                facts.leaveOut(host, Problem.warning(host.name(), LEFT_OUT + error.what(), error.remedy())));
+        unfit.forEach((host, error) -> facts.leaveOut(
+                host, Problem.warning(host.name(), FrozenWords.LEFT_OUT + error.what(), error.remedy())));
         return !unfit.isEmpty();
     }
 

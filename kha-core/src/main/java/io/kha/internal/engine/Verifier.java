@@ -7,6 +7,7 @@ import io.kha.Report;
 import io.kha.internal.document.StatusText;
 import io.kha.internal.model.CheckIds;
 import io.kha.internal.model.ReadName;
+import io.kha.internal.step.Symptom;
 import io.kha.step.Check;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -21,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** Runs checks: reads everything they need at once, then asks each for its findings. */
 final class Verifier {
@@ -45,8 +47,10 @@ final class Verifier {
      * Makes the checks.
      *
      * @param parts the parts of a status that find leaders, which the report names
+     * @param explain puts findings down to their causes
      */
-    Report verify(List<Check> checks, List<StatusPart> parts) throws InterruptedException {
+    Report verify(List<Check> checks, List<StatusPart> parts, UnaryOperator<List<Symptom>> explain)
+            throws InterruptedException {
         var wanted = new LinkedHashMap<Host, Set<Read<?>>>();
         cluster.masters().forEach(m -> wanted.computeIfAbsent(m, h -> new LinkedHashSet<>())
                 .add(Survey.ADMIN));
@@ -75,9 +79,12 @@ final class Verifier {
             ask(check, fleet, findings);
         }
         var leaders = StatusText.line(status.status(fleet, facts).leaders());
+        var clean = findings.symptoms().stream()
+                .map(found -> new Symptom(facts.redactor().clean(found.finding()), found.sign()))
+                .toList();
         return new Report(
                 new CheckIds(checks.stream().map(Check::id).toList(), leaders),
-                findings.findings().stream().map(facts.redactor()::clean).toList());
+                explain.apply(clean).stream().map(Symptom::finding).toList());
     }
 
     private Finding silent(Host host, String silence) throws InterruptedException {
@@ -120,7 +127,7 @@ final class Verifier {
         for (int round = 0; round < ROUNDS; round++) {
             try {
                 readFurther(check, fleet);
-                check.findings(fleet).forEach(findings::add);
+                Symptom.in(check.findings(fleet)).forEach(findings::add);
                 return;
             } catch (UnknownRead u) {
                 if (u.why() != UnknownRead.Why.UNASKED) {

@@ -62,7 +62,7 @@ final class DownloadCheck implements Check {
                                 Stream.ofNullable(draft.network()).map(Cni::trouble),
                                 Stream.ofNullable(draft.cloudProvider()).map(CloudProvider::trouble)),
                         draft.addons().all().stream().map(Addon::trouble))
-                .anyMatch(trouble -> trouble.startsWith("cannot download"));
+                .anyMatch(trouble -> trouble.startsWith(GivenManifest.NOT_DOWNLOADED));
     }
 
     private static void address(String where, String address, Findings findings) {

@@ -27,6 +27,10 @@ import org.yaml.snakeyaml.error.YAMLException;
 public record GivenManifest(String source, String text, String trouble) {
     public static final int LIMIT = YamlDocuments.LONGEST;
     private static final String EMPTY = "the manifest is empty";
+
+    /** Begins the trouble of a URL that did not answer. A definition has its troubles only as texts. */
+    static final String NOT_DOWNLOADED = "cannot download ";
+
     private static final int CONNECT = 10_000;
     private static final int READ = 30_000;
 
@@ -136,7 +140,7 @@ public record GivenManifest(String source, String text, String trouble) {
                         : of(source, bytes, "");
             }
         } catch (IOException | IllegalArgumentException e) {
-            return new GivenManifest(source, "", "cannot download " + shown + " (" + Logins.masked(e.toString()) + ")");
+            return new GivenManifest(source, "", NOT_DOWNLOADED + shown + " (" + Logins.masked(e.toString()) + ")");
         }
     }
 

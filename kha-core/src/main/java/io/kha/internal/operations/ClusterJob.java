@@ -11,7 +11,6 @@ import io.kha.internal.logs.Suspects;
 import io.kha.internal.recipe.PlanIdentity;
 import io.kha.internal.recipe.Reviews;
 import io.kha.internal.recipe.WaitedFor;
-import io.kha.internal.recipe.identity.FoundingAllowed;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.removal.ResetRecipe;
 import io.kha.internal.recipe.restore.Restore;
@@ -32,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The jobs of the engine: to apply a definition, to reset, to rotate and to restore. */
@@ -41,9 +41,10 @@ public record ClusterJob(
         Set<String> absent,
         BiFunction<Host, Cluster, String> silentAdvice,
         Optional<WorkerAdvice> workerAdvice,
-        Function<Fleet, Optional<Problem>> warning)
+        Function<Fleet, Optional<Problem>> warning,
+        Consumer<Fleet> observer)
         implements Job {
-    public static Job apply(Recipe recipe, Inventory inventory, Set<String> absent) {
+    public static ClusterJob apply(Recipe recipe, Inventory inventory, Set<String> absent) {
         BiFunction<Host, Cluster, String> advice =
                 (host, cluster) -> ", or plan without it: " + Remedy.PLAN_WITHOUT.in(cluster, List.of(host));
         // For a worker that does not answer, that advice has named the call already.
@@ -53,16 +54,21 @@ public record ClusterJob(
                 absent,
                 advice,
                 workers(recipe, Remedy.PLAN_WITHOUT, false),
-                fleet -> Optional.empty());
+                fleet -> Optional.empty(),
+                fleet -> {});
     }
 
     public static Job resetCluster(Set<String> absent) {
         BiFunction<Host, Cluster, String> advice =
                 (host, cluster) -> ", or leave it as it is: " + Remedy.RESET_WITHOUT.in(cluster, host);
         return new ClusterJob(
-                ResetRecipe.ofCluster(), Inventory.EMPTY, absent, advice, Optional.empty(), fleet -> new Ownership(
-                                fleet)
-                        .leftRunning());
+                ResetRecipe.ofCluster(),
+                Inventory.EMPTY,
+                absent,
+                advice,
+                Optional.empty(),
+                fleet -> new Ownership(fleet).leftRunning(),
+                fleet -> {});
     }
 
     public static Job resetHosts(List<Host> hosts, Set<String> absent) {
@@ -73,7 +79,8 @@ public record ClusterJob(
                 absent,
                 advice,
                 Optional.empty(),
-                ResetRecipe::duringRotation);
+                ResetRecipe::duringRotation,
+                fleet -> {});
     }
 
     /** A stage of a rotation, which needs all hosts. */
@@ -84,7 +91,13 @@ public record ClusterJob(
                 Set.of(),
                 (host, cluster) -> ", then plan again",
                 Optional.empty(),
-                fleet -> Optional.empty());
+                fleet -> Optional.empty(),
+                fleet -> {});
+    }
+
+    /** The same job, which also shows the hosts that its plan has read. */
+    ClusterJob observed(Consumer<Fleet> by) {
+        return new ClusterJob(recipe, inventory, absent, silentAdvice, workerAdvice, warning, by);
     }
 
     /** Adds the steps of a restore to the job that applies the definition. */
@@ -93,7 +106,8 @@ public record ClusterJob(
         BiFunction<Host, Cluster, String> advice = (host, cluster) ->
                 "; or switch the host off, and define a bare host in its place or none; a worker can be left out by its name, as the call's last argument";
         var workers = workers(recipe, Remedy.RESTORE_WITHOUT, true);
-        return new ClusterJob(recipe, apply.inventory(), apply.absent(), advice, workers, fleet -> Optional.empty());
+        return new ClusterJob(
+                recipe, apply.inventory(), apply.absent(), advice, workers, fleet -> Optional.empty(), fleet -> {});
     }
 
     /** Only a recipe with the step that finds hosts unfit gives advice about workers. */
@@ -136,14 +150,10 @@ public record ClusterJob(
     @Override
     public List<Problem> review(
             Fleet fleet, List<PlannedStep> steps, Function<PlannedStep, List<Op>> ops, boolean refused) {
+        observer.accept(fleet);
         var own = new Review(
                 Topic.OPERATION, plan -> warning.apply(fleet).stream().toList());
         return Reviews.of(new Draft(recipe, fleet, steps, ops), own, refused);
-    }
-
-    @Override
-    public boolean needsAllWorkers(Problem error) {
-        return error.where().equals(FoundingAllowed.WHERE); // a worker may be all that shows the earlier cluster
     }
 
     @Override

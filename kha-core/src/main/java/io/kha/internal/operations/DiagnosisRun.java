@@ -59,8 +59,9 @@ public record DiagnosisRun(
 
     private Diagnosis write(Path part, Path file) throws IOException, InterruptedException {
         var missing = new ArrayList<String>();
-        var found = engine.examine(cluster, files(missing), checks, parts);
-        var report = Verification.explained(found.report(), cluster);
+        var found = engine.examine(
+                cluster, files(missing), checks, parts, all -> Verification.explained(all, cluster, checks));
+        var report = found.report();
         var documents = new LinkedHashMap<String, String>();
         documents.put("findings.txt", report.toString());
         documents.put("status.txt", found.status().toString());

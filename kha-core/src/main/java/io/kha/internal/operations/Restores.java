@@ -27,6 +27,7 @@ import java.security.DigestOutputStream;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.bouncycastle.crypto.io.InvalidCipherTextIOException;
 import org.jspecify.annotations.Nullable;
 
@@ -41,9 +42,10 @@ public final class Restores implements AutoCloseable {
     }
 
     /** An ordinary plan. It also finishes a restore whose members have all swapped, at the cost of reading the hosts again. */
-    public Plan ordinary(Cluster cluster, Job apply) throws InterruptedException {
-        var plan = engine.plan(cluster, apply);
-        if (!RestoreFinished.isDue(plan)) {
+    public Plan ordinary(Cluster cluster, ClusterJob apply) throws InterruptedException {
+        var due = new AtomicBoolean();
+        var plan = engine.plan(cluster, apply.observed(fleet -> due.set(RestoreFinished.isDue(fleet))));
+        if (plan.errors().isEmpty() || !due.get()) {
             return plan;
         }
         var members = members(cluster);

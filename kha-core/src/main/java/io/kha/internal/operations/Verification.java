@@ -5,8 +5,11 @@ import io.kha.Finding;
 import io.kha.Report;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.recipe.certificates.ExpiredCertificates;
-import io.kha.internal.recipe.etcd.EtcdCheck;
+import io.kha.internal.step.NeedsControlPlane;
+import io.kha.internal.step.Symptom;
+import io.kha.internal.step.Symptom.Sign;
 import io.kha.step.Check;
+import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.StatusPart;
 import java.util.ArrayList;
@@ -21,15 +24,18 @@ public final class Verification {
     public static Report of(
             Engine engine, Cluster cluster, Inventory inventory, List<Check> checks, List<StatusPart> parts)
             throws InterruptedException {
-        return explained(engine.verify(cluster, inventory, checks, parts), cluster);
+        return engine.verify(cluster, inventory, checks, parts, found -> explained(found, cluster, checks));
     }
 
-    static Report explained(Report report, Cluster cluster) {
-        Predicate<Finding> unbuilt = finding -> finding.remedy().equals(EtcdCheck.UNBUILT);
-        var findings = new ArrayList<>(report.findings());
-        if (findings.stream().anyMatch(unbuilt)) {
-            findings.removeIf(unbuilt.negate().and(ExpiredCertificates::isDependent));
+    static List<Symptom> explained(List<Symptom> found, Cluster cluster, List<Check> checks) {
+        var ids = checks.stream().filter(NeedsControlPlane::is).map(Check::id).toList();
+        Predicate<Finding> dependent =
+                finding -> finding.host().equals(Fleet.API.name()) || ids.contains(finding.check());
+        var symptoms = new ArrayList<>(found);
+        if (found.stream().anyMatch(symptom -> symptom.is(Sign.UNBUILT))) {
+            symptoms.removeIf(symptom -> !symptom.is(Sign.UNBUILT) && dependent.test(symptom.finding()));
         }
-        return new Report(report.checks(), LostQuorum.explain(ExpiredCertificates.explain(findings, cluster)));
+        var expired = new ExpiredCertificates(symptoms, cluster, dependent);
+        return LostQuorum.explain(expired.explain(symptoms), expired);
     }
 }

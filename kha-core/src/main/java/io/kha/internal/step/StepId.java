@@ -10,6 +10,7 @@ import static io.kha.internal.step.Trait.ENDS_RESTORE;
 import static io.kha.internal.step.Trait.INSTALLS_PROGRAMS;
 import static io.kha.internal.step.Trait.JOINS;
 import static io.kha.internal.step.Trait.JUDGES_HOSTS;
+import static io.kha.internal.step.Trait.NEEDS_ALL_WORKERS;
 import static io.kha.internal.step.Trait.NEEDS_ONE_AUTHORITY;
 import static io.kha.internal.step.Trait.NEEDS_PRESENT_DATA;
 import static io.kha.internal.step.Trait.PLACES_FILES_OF_FLAGS;
@@ -51,7 +52,7 @@ public enum StepId {
     CHARTS_HELM, CHARTS_HELM_REMOVED(NEEDS_PRESENT_DATA), CHARTS_REMOVED(NEEDS_PRESENT_DATA),
     CHARTS_SPARED(NEEDS_PRESENT_DATA),
     CLOUD_CONTROLLER, CLOUD_INITIALIZED,
-    CLUSTER_FOUNDING,
+    CLUSTER_FOUNDING(NEEDS_ALL_WORKERS),
     CLUSTER_INFO_ENDPOINT("cluster-info/endpoint"),
     CONTROL_PLANE_READY("control-plane/ready"),
     DESTROY_CLUSTER(RESETS_HOST, DESTROYS_CLUSTER),

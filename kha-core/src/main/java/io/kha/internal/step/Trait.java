@@ -18,6 +18,8 @@ public enum Trait {
     AWAITS_NODES,
     /** Refuses hosts that are unfit. */
     JUDGES_HOSTS,
+    /** Leaving workers out does not lift its refusal: a worker may be all that shows an earlier cluster. */
+    NEEDS_ALL_WORKERS,
     /** Writes the definition's files that flags of the control plane name. */
     PLACES_FILES_OF_FLAGS,
     /** Deletes the data of the add-ons that the definition purges. */

@@ -44,8 +44,8 @@ import org.junit.jupiter.api.Test;
 /** A host on which no wait and no command succeeds, and whose logs may say why. */
 class LookoutTest implements Transport {
     private static final String AGAIN = ", then apply again; finished steps are not repeated";
-    private static final Op INIT =
-            new Op.Exec(Awaiting.KUBEADM.by(List.of("kubeadm", "init")), null, "kubeadm-init", Duration.ofMinutes(10), Map.of());
+    private static final Op INIT = new Op.Exec(
+            Awaiting.KUBEADM.by(List.of("kubeadm", "init")), null, "kubeadm-init", Duration.ofMinutes(10), Map.of());
 
     private final Bench bench = new Bench();
     private final List<String> stopped = new ArrayList<>();
@@ -57,7 +57,8 @@ class LookoutTest implements Transport {
         return Map.of(program, program + " unit " + words + "\n" + program + " unit x.service: Failed with result\n");
     }
 
-    private static Op await(String what, Awaiting programs) { return new Op.Await(what, programs.by(List.of("false")), Duration.ofMinutes(3), Duration.ofSeconds(1));
+    private static Op await(String what, Awaiting programs) {
+        return new Op.Await(what, programs.by(List.of("false")), Duration.ofMinutes(3), Duration.ofSeconds(1));
     }
 
     private Failure failure(Op... ops) {
@@ -116,7 +117,9 @@ class LookoutTest implements Transport {
     @Test
     void anUpgradeGoesOn_andTheRemedySaysSo() {
         logs = ends("kubelet", "Error: unknown flag: --nope");
-        var failure = failure(HostScript.of("upgrade").awaiting(Awaiting.KUBEADM.toTheEnd()).detached(Duration.ofMinutes(25), Map.of()));
+        var failure = failure(HostScript.of("upgrade")
+                .awaiting(Awaiting.KUBEADM.toTheEnd())
+                .detached(Duration.ofMinutes(25), Map.of()));
         assertEquals(List.of(), stopped);
         assertEquals(Duration.ofSeconds(35), waited);
         assertTrue(failure.remedy().contains("`systemctl is-active kha-upgrade.service`"), failure::remedy);

@@ -6,6 +6,8 @@ import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Host;
 import io.kha.Kha;
+import io.kha.internal.step.Symptom;
+import io.kha.internal.step.Symptom.Sign;
 import io.kha.step.Check;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;
@@ -151,7 +153,11 @@ class VerifierTest {
                     }));
             var refused = new Finding(
                     Finding.Severity.ERROR, "own/asks-" + name, "", "GET /" + name + " answered 403", "log in");
-            checks.add(new Given(refused.check(), Cluster::hosts, scope -> List.of(), fleet -> List.of(refused)));
+            checks.add(new Given(
+                    refused.check(),
+                    Cluster::hosts,
+                    scope -> List.of(),
+                    fleet -> Symptom.findings(List.of(new Symptom(refused, Sign.NONE, "status 403")))));
         }
         try (var kha = Kha.over(bench.fleet, o -> {
             o.executor(Runnable::run).recipe(Recipe.of(List.of()));

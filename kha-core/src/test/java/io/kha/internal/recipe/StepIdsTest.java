@@ -47,7 +47,8 @@ class StepIdsTest {
             Stream.of(Rotation.values()).map(step::in).forEach(ids::add);
         }
         var found = new TreeSet<String>();
-        sources().forEach((file, text) -> LITERAL.matcher(text).results()
+        sources().forEach((file, text) -> LITERAL.matcher(text)
+                .results()
                 .filter(literal -> ids.contains(literal.group(1)) && !file.endsWith("StepId.java"))
                 .forEach(literal -> found.add(file.getFileName() + " has " + literal.group())));
         assertEquals(Set.of(), found, "use the constant of StepId");
@@ -56,14 +57,17 @@ class StepIdsTest {
     @Test
     void nothingTakesAnIdApart() throws IOException {
         var found = new TreeSet<String>();
-        sources().forEach((file, text) -> GUESS.matcher(text).results().forEach(guess -> found.add(file.getFileName().toString())));
+        sources().forEach((file, text) -> GUESS.matcher(text)
+                .results()
+                .forEach(guess -> found.add(file.getFileName().toString())));
         // A plan's summary groups ids by their first part, and the id of a release's file is no step's.
-assertEquals(Set.of("Plan.java", "ReleaseFile.java"), found, "give the step a Trait");
+        assertEquals(Set.of("Plan.java", "ReleaseFile.java"), found, "give the step a Trait");
     }
 
     @Test
     void everyStepOfTheStandardRecipeHasAConstant() {
-        StandardRecipe.placements(null).stream().map(placement -> placement.step().id())
+        StandardRecipe.placements(null).stream()
+                .map(placement -> placement.step().id())
                 .forEach(id -> assertTrue(StepId.of(id).isPresent(), id));
     }
 
@@ -74,16 +78,21 @@ assertEquals(Set.of("Plan.java", "ReleaseFile.java"), found, "give the step a Tr
             var chapter = placement.step().getClass().getPackageName().replaceFirst(".*\\.", "");
             chapters.put(StepId.of(placement.step().id()).orElseThrow(), chapter);
         }
-        var ofOtherRecipes = Map.of("RESET", "removal", "DESTROY", "removal", "STAGE", "rotation", "RESTORE", "restore");
-        Stream.of(StepId.values()).forEach(step -> chapters.putIfAbsent(step, ofOtherRecipes.getOrDefault(step.name().replaceFirst("_.*", ""), "base")));
+        var ofOtherRecipes =
+                Map.of("RESET", "removal", "DESTROY", "removal", "STAGE", "rotation", "RESTORE", "restore");
+        Stream.of(StepId.values())
+                .forEach(step -> chapters.putIfAbsent(
+                        step, ofOtherRecipes.getOrDefault(step.name().replaceFirst("_.*", ""), "base")));
         var named = Pattern.compile("\\b(?:StepId\\.|case )([A-Z_]+)\\b");
         var byName = new HashMap<String, String>();
         chapters.forEach((step, chapter) -> byName.put(step.name(), chapter));
         var upward = new TreeSet<String>();
         sources().forEach((file, text) -> {
             if (file.getParent().getParent().endsWith("internal/recipe")) {
-                int own = ChaptersTest.ORDER.indexOf(file.getParent().getFileName().toString());
-                named.matcher(text).results()
+                int own = ChaptersTest.ORDER.indexOf(
+                        file.getParent().getFileName().toString());
+                named.matcher(text)
+                        .results()
                         .filter(use -> ChaptersTest.ORDER.indexOf(byName.getOrDefault(use.group(1), "base")) > own)
                         .forEach(use -> upward.add(file.getFileName() + " names " + use.group(1)));
             }

@@ -9,6 +9,9 @@ import io.kha.Host;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.render.SnapshotUnits;
+import io.kha.internal.step.NeedsControlPlane;
+import io.kha.internal.step.Symptom;
+import io.kha.internal.step.Symptom.Sign;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
@@ -19,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Checks that each member's timer runs and has a recent snapshot, and tells why one has failed. */
-public final class TimerCheck extends NamedCheck {
+public final class TimerCheck extends NamedCheck implements NeedsControlPlane {
     /** The program's last words. Those of systemd about the unit have another identifier. */
     private static final Read.Command SAID = Read.passing(
             "journalctl",
@@ -54,21 +57,34 @@ public final class TimerCheck extends NamedCheck {
 
     @Override
     public List<Finding> findings(Fleet fleet) {
-        return fleet.answering(TimerTried.members(fleet.cluster())).stream()
+        return Symptom.findings(fleet.answering(TimerTried.members(fleet.cluster())).stream()
                 .map(fleet::seen)
                 .filter(seen -> seen.file(Notes.ETCD_FORMED).exists()) // etcd's own check tells of the others
-                .flatMap(seen -> finding(seen, fleet).stream())
-                .toList();
+                .flatMap(seen -> finding(seen, fleet).stream().map(finding -> new Symptom(finding, sign(seen, fleet))))
+                .toList());
+    }
+
+    /** Asks what the timer's program has printed on the host. */
+    private static Sign sign(Seen seen, Fleet fleet) {
+        return runs(seen, fleet.cluster())
+                        && seen.unit(SERVICE).active().equals("failed")
+                        && seen.get(SAID).out().contains(" has no quorum")
+                ? Sign.NEEDS_QUORUM
+                : Sign.NONE;
+    }
+
+    private static boolean runs(Seen seen, Cluster cluster) {
+        var timer = seen.unit(TIMER);
+        return timer.isActive()
+                && timer.enabled().equals("enabled")
+                && TimerFiles.folders(seen).contains(TimerFiles.folder(seen.host(), cluster));
     }
 
     private Optional<Finding> finding(Seen seen, Fleet fleet) {
         var host = seen.host().name();
         var cluster = fleet.cluster();
         var folder = TimerFiles.folder(seen.host(), cluster);
-        var timer = seen.unit(TIMER);
-        if (!timer.isActive()
-                || !timer.enabled().equals("enabled")
-                || !TimerFiles.folders(seen).contains(folder)) {
+        if (!runs(seen, cluster)) {
             return Optional.of(error(
                     host,
                     "the definition's timer for snapshots does not run, or would not after a reboot",

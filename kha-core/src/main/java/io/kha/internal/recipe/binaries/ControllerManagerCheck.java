@@ -10,6 +10,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.NeedsControlPlane;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
@@ -18,7 +19,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Checks on each master that the controller-manager's own rights are small, that its controllers have theirs, and who gets its metrics. */
-public final class ControllerManagerCheck extends NamedCheck {
+public final class ControllerManagerCheck extends NamedCheck implements NeedsControlPlane {
     private static final UnitProgram MANAGER = UnitProgram.CONTROLLER_MANAGER;
     private static final List<String> FIRST_LINE = List.of("bash", "-c", "\"$@\" 2>&1 | head -n 1", "first-line");
     private static final String BINDINGS = "look for changed roles in `kubectl get clusterrolebindings -o wide`";

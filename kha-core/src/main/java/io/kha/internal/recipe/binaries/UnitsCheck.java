@@ -5,6 +5,9 @@ import io.kha.Finding;
 import io.kha.Host;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.NeedsControlPlane;
+import io.kha.internal.step.Symptom;
+import io.kha.internal.step.Symptom.Sign;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
@@ -13,7 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Checks that every program of a cluster from binaries runs, says that it is well, and starts at boot. */
-public final class UnitsCheck extends NamedCheck {
+public final class UnitsCheck extends NamedCheck implements NeedsControlPlane {
     public UnitsCheck() {
         super("binaries/units");
     }
@@ -33,22 +36,28 @@ public final class UnitsCheck extends NamedCheck {
 
     @Override
     public List<Finding> findings(Fleet fleet) {
-        var findings = new ArrayList<Finding>();
+        var findings = new ArrayList<Symptom>();
         for (var host : fleet.answering(hosts(fleet.cluster()))) {
             for (var program : HostUnit.programs(host, fleet.cluster())) {
                 var unit = fleet.seen(host).unit(program.unit());
                 var health = fleet.seen(host).get(new UnitHealth(program, host, fleet.cluster()).read());
                 if (!unit.isActive() || !health.ok()) {
                     var state = unit.isActive() ? "not healthy: " + health.err().strip() : unit.active();
-                    findings.add(error(
-                            host.name(),
-                            program + " is " + state,
-                            "read `journalctl -u " + program + "` on the host; an apply starts a stopped unit"));
+                    // A unit that keeps failing is activating; one that is inactive was stopped.
+                    var follows = (UnitProgram.CONTROL_PLANE.contains(program) || program == UnitProgram.FLANNELD)
+                            && (unit.isActive() || unit.active().equals("activating"));
+                    findings.add(new Symptom(
+                            error(
+                                    host.name(),
+                                    program + " is " + state,
+                                    "read `journalctl -u " + program + "` on the host; an apply starts a stopped unit"),
+                            follows ? Sign.NEEDS_QUORUM : Sign.NONE));
                 } else if (!unit.enabled().equals("enabled")) {
-                    findings.add(warning(host.name(), program + " would not start at boot", "apply a plan"));
+                    findings.add(new Symptom(
+                            warning(host.name(), program + " would not start at boot", "apply a plan"), Sign.NONE));
                 }
             }
         }
-        return findings;
+        return Symptom.findings(findings);
     }
 }

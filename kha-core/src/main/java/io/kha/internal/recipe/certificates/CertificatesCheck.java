@@ -17,6 +17,8 @@ import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.step.Symptom;
+import io.kha.internal.step.Symptom.Sign;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
@@ -111,7 +113,7 @@ public final class CertificatesCheck extends NamedCheck {
 
     @Override
     public List<Finding> findings(Fleet fleet) {
-        var findings = new ArrayList<Finding>();
+        var findings = new ArrayList<Symptom>();
         for (var host : fleet.answering(fleet.cluster().hosts())) {
             for (var path : paths(host, fleet.cluster())) {
                 var pem = fleet.seen(host).get(new Read.Certificates(path));
@@ -120,36 +122,41 @@ public final class CertificatesCheck extends NamedCheck {
                 }
             }
         }
-        return findings;
+        return Symptom.findings(findings);
     }
 
-    private Optional<Finding> find(Host host, String path, String pem, Fleet fleet) {
+    private Optional<Symptom> find(Host host, String path, String pem, Fleet fleet) {
         Lifetime life;
         try {
             life = Lifetimes.first(pem);
         } catch (BadPemException e) {
-            return Optional.of(warning(
-                    host.name(),
-                    "the certificate in " + path + " cannot be read: " + e.getMessage(),
-                    "check the file on the host"));
+            return Optional.of(new Symptom(
+                    warning(
+                            host.name(),
+                            "the certificate in " + path + " cannot be read: " + e.getMessage(),
+                            "check the file on the host"),
+                    Sign.NONE));
         }
         var ended = !life.end().isAfter(fleet.now());
         if (!ended && life.end().isAfter(fleet.now().plus(soon(life)))) {
             return Optional.empty();
         }
-        return Optional.of(new Finding(
-                ended ? Severity.ERROR : Severity.WARNING,
-                id(),
-                host.name(),
-                "the certificate in " + path + (ended ? " expired at " : " expires at ") + life.end(),
-                ended && isRenewedByApply(path, fleet.cluster())
-                        ? ExpiredCertificates.REMEDY
-                        : remedy(host, path, fleet.cluster())
-                                + (isEtcds(path)
-                                                && !fleet.cluster().etcdMembers().stream()
-                                                        .allMatch(fleet::answers)
-                                        ? ". While a member of etcd does not answer, kha puts this off as long as it can"
-                                        : "")));
+        var renewed = ended && isRenewedByApply(path, fleet.cluster());
+        return Optional.of(new Symptom(
+                new Finding(
+                        ended ? Severity.ERROR : Severity.WARNING,
+                        id(),
+                        host.name(),
+                        "the certificate in " + path + (ended ? " expired at " : " expires at ") + life.end(),
+                        renewed
+                                ? "apply a plan; kha renews expired certificates over SSH, and needs no running API for that"
+                                : remedy(host, path, fleet.cluster())
+                                        + (isEtcds(path)
+                                                        && !fleet.cluster().etcdMembers().stream()
+                                                                .allMatch(fleet::answers)
+                                                ? ". While a member of etcd does not answer, kha puts this off as long as it can"
+                                                : "")),
+                renewed ? Sign.EXPIRED : Sign.NONE));
     }
 
     private static Duration soon(Lifetime life) {

@@ -6,6 +6,7 @@ import io.kha.Host;
 import io.kha.internal.model.Balancer;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.step.NeedsControlPlane;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.CommandAnswer;
@@ -20,7 +21,7 @@ import java.util.List;
  * Checks that every node reaches the API's endpoint, since some networks pass a VIP only to some hosts. If no node reaches the
  * endpoint, the API is down, which other checks report.
  */
-public final class EndpointReached extends NamedCheck {
+public final class EndpointReached extends NamedCheck implements NeedsControlPlane {
     private static final String CONNECT = "exec 3<>\"/dev/tcp/$0/$1\"";
 
     /** A node's own proxy takes every connection, so only an answer shows that an apiserver is behind it. */

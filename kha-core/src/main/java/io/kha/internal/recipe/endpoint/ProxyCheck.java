@@ -7,6 +7,7 @@ import io.kha.internal.model.Balancer;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.render.NginxConfig;
+import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
@@ -17,7 +18,7 @@ import java.util.Collection;
 import java.util.List;
 
 /** Checks that the proxy of every node runs, and that it knows the definition's masters and no others. */
-public final class ProxyCheck extends NamedCheck {
+public final class ProxyCheck extends NamedCheck implements NeedsControlPlane {
     public ProxyCheck() {
         super(StepId.ENDPOINT_PROXY.id());
     }

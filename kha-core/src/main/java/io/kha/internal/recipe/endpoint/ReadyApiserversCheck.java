@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Host;
 import io.kha.internal.recipe.base.NamedCheck;
+import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.StepId;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -12,7 +13,7 @@ import java.util.Collection;
 import java.util.List;
 
 /** Checks that kha-apiservers runs beside every nginx, where it removes apiservers that are not ready from the load balancer's list. */
-public final class ReadyApiserversCheck extends NamedCheck {
+public final class ReadyApiserversCheck extends NamedCheck implements NeedsControlPlane {
     public ReadyApiserversCheck() {
         super(StepId.ENDPOINT_APISERVERS.id());
     }

@@ -7,6 +7,7 @@ import io.kha.internal.model.Balancer;
 import io.kha.internal.recipe.base.HostAddresses;
 import io.kha.internal.recipe.base.IpFailure;
 import io.kha.internal.recipe.base.NamedCheck;
+import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -16,7 +17,7 @@ import java.util.Collection;
 import java.util.List;
 
 /** Checks that the VIP is on exactly one host, and that keepalived and the load balancer run on every master. */
-public final class VipCheck extends NamedCheck {
+public final class VipCheck extends NamedCheck implements NeedsControlPlane {
     private static final Read.Command ADDRESSES = HostAddresses.READ;
 
     public VipCheck() {

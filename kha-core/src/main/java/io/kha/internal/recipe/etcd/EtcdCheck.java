@@ -18,6 +18,9 @@ import io.kha.internal.recipe.etcdmember.EtcdStatus;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.identity.IdentityCheck;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.NeedsControlPlane;
+import io.kha.internal.step.Symptom;
+import io.kha.internal.step.Symptom.Sign;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -36,13 +39,8 @@ import java.util.TreeMap;
  * Checks that every member is healthy, that all have the same leader, and that etcd has no other members and no alarms. Reports how
  * close etcd is to losing its quorum.
  */
-public final class EtcdCheck extends NamedCheck {
+public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
     private static final String ID = "etcd/health";
-
-    private static final String NONE_HEALTHY = "(etcd has no quorum: )?0 of \\d+ members are known to be healthy.*";
-
-    /** The remedy for hosts on which there is no cluster yet. */
-    public static final String UNBUILT = "apply a plan first";
 
     public EtcdCheck() {
         super(ID);
@@ -62,7 +60,12 @@ public final class EtcdCheck extends NamedCheck {
     @Override
     public List<Finding> findings(Fleet fleet) {
         if (isBare(fleet)) {
-            return List.of(error("", "the cluster has not been built: no host has etcd's data or is a node", UNBUILT));
+            return Symptom.findings(List.of(new Symptom(
+                    error(
+                            "",
+                            "the cluster has not been built: no host has etcd's data or is a node",
+                            "apply a plan first"),
+                    Sign.UNBUILT)));
         }
         var divided = EtcdUndivided.refusal(fleet);
         if (divided.isPresent()) { // what they say of leaders and of each other would only mislead
@@ -125,6 +128,7 @@ public final class EtcdCheck extends NamedCheck {
                     "verify again; if the error stays, check the network between the members"));
         }
         findings.addAll(alarms.findings(ID));
+        var symptoms = new ArrayList<>(Symptom.in(findings));
         if (healthy > 0 || !otherData) {
             var members = fleet.cluster().etcdMembers();
             var silent = members.stream().filter(host -> !fleet.answers(host)).toList();
@@ -132,13 +136,14 @@ public final class EtcdCheck extends NamedCheck {
             var host = healthy > 0 && !silent.isEmpty() && healthy + silent.size() == members.size()
                     ? silent.get(0).name()
                     : "";
+            var sign = healthy == 0 ? Sign.NO_QUORUM : Sign.NONE;
             var lost = healthy == 0 && !(unhealthy.isEmpty() && dataless.isEmpty());
             margin(healthy, members.size() + strangers.size(), SurvivingMembers.remedy(fleet))
                     .map(found ->
                             lost ? lost(found, dataless, unhealthy, silent) : error(host, found.what(), found.remedy()))
-                    .ifPresent(findings::add);
+                    .ifPresent(finding -> symptoms.add(new Symptom(finding, sign)));
         }
-        return findings;
+        return Symptom.findings(symptoms);
     }
 
     /** Adds the state of each member to the finding that none is healthy. */
@@ -168,11 +173,6 @@ public final class EtcdCheck extends NamedCheck {
                 ? "apply a plan to start stopped members, or read the members' logs on the hosts; "
                 : "";
         return error("", what.toString(), start + margin.remedy());
-    }
-
-    /** Whether this is the finding that no member is known to take part in a quorum. */
-    public static boolean isWithoutQuorum(Finding finding) {
-        return finding.check().equals(ID) && finding.what().matches(NONE_HEALTHY);
     }
 
     private static boolean isBare(Fleet fleet) {

@@ -6,6 +6,7 @@ import io.kha.Host;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.render.KubeadmDocuments;
+import io.kha.internal.step.NeedsControlPlane;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
@@ -15,7 +16,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Checks that every apiserver knows all etcd members. kubeadm writes the list when it makes the master, so later members are missing. */
-public final class EtcdServersCheck extends NamedCheck {
+public final class EtcdServersCheck extends NamedCheck implements NeedsControlPlane {
     private static final Pattern SERVERS = Pattern.compile("(?m)^\\s*- --etcd-servers=(\\S+)\\s*$");
 
     public EtcdServersCheck() {

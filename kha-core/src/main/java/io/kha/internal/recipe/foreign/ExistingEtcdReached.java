@@ -6,6 +6,7 @@ import io.kha.Host;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.identity.IdentityCheck;
+import io.kha.internal.step.NeedsControlPlane;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
@@ -14,7 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 
 /** Checks that every master can read from every member of an existing etcd, and that the data is the cluster's. */
-public final class ExistingEtcdReached extends NamedCheck {
+public final class ExistingEtcdReached extends NamedCheck implements NeedsControlPlane {
     public ExistingEtcdReached() {
         super("etcd/existing");
     }

@@ -17,9 +17,6 @@ import java.util.List;
 
 /** Refuses to found a cluster while hosts of the definition are nodes of an earlier one, whose backups would no longer fit. */
 public final class FoundingAllowed extends NamedStep {
-    /** The place that the refusal names. */
-    public static final String WHERE = "new cluster";
-
     public FoundingAllowed() {
         super(StepId.CLUSTER_FOUNDING, "no new cluster takes the place of an earlier one");
     }
@@ -56,7 +53,7 @@ public final class FoundingAllowed extends NamedStep {
         var others =
                 nodes.stream().filter(host -> !Ownership.isOurs(host, fleet)).toList();
         return Decision.refused(
-                WHERE,
+                "new cluster",
                 "no master has the cluster any more, but these hosts are nodes of one: "
                         + (others.isEmpty() ? nodes : others) + ". An apply would found a new, empty cluster",
                 others.isEmpty()

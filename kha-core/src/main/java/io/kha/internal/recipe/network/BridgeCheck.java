@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.IpFailure;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.render.PodRoutes;
+import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -19,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Checks, for the bridge network, that every node has routes to the pods of all others. Other programs on the host can delete routes. */
-public final class BridgeCheck extends NamedCheck {
+public final class BridgeCheck extends NamedCheck implements NeedsControlPlane {
     public BridgeCheck() {
         super("network/routes");
     }

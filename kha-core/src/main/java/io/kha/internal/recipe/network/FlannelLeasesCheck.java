@@ -8,6 +8,9 @@ import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.NeedsControlPlane;
+import io.kha.internal.step.Symptom;
+import io.kha.internal.step.Symptom.Sign;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Scope;
@@ -20,7 +23,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Checks that Docker's bridge on every node has the subnet that etcd has for the node, to which the other nodes route. */
-public final class FlannelLeasesCheck extends NamedCheck {
+public final class FlannelLeasesCheck extends NamedCheck implements NeedsControlPlane {
     private static final String LEASES = Flanneld.PREFIX + "/subnets";
 
     /** A key and the host in its value, in the output of either API. */
@@ -59,8 +62,12 @@ public final class FlannelLeasesCheck extends NamedCheck {
                 .filter(CommandAnswer::ok)
                 .findFirst();
         if (told.isEmpty()) {
-            return List.of(error(
-                    "", "no member of etcd lists " + LEASES, "make etcd healthy, then restart flanneld on the nodes"));
+            return Symptom.findings(List.of(new Symptom(
+                    error(
+                            "",
+                            "no member of etcd lists " + LEASES,
+                            "make etcd healthy, then restart flanneld on the nodes"),
+                    Sign.NEEDS_QUORUM)));
         }
         var leases = LEASE.matcher(told.get().out())
                 .results()

@@ -9,6 +9,7 @@ import io.kha.internal.model.KubeletFields;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -20,7 +21,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** {@code nodes/pools}: nodes have the definition's labels and taints, and kubelets say that they run with their pool's fields. */
-public final class PoolsCheck extends NamedCheck {
+public final class PoolsCheck extends NamedCheck implements NeedsControlPlane {
     private static final String DURATION = "([0-9]+(\\.[0-9]+)?(h|ms|m|s|us|µs|ns))+";
 
     public PoolsCheck() {

@@ -3,11 +3,14 @@ package io.kha.internal.recipe.restore;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Plan;
+import io.kha.PlannedOp;
+import io.kha.PlannedStep;
 import io.kha.internal.recipe.backup.BackupContents;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.render.EtcdArguments;
+import io.kha.internal.step.FrozenWords;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -40,7 +43,6 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
     public static final Read.File NOTE = Read.text(Notes.RESTORE);
 
     private static final Pattern ID = Pattern.compile("\\b[0-9a-f]{12}-\\d{1,12}\\b");
-    private static final String OF_BACKUP = " of the backup of ";
 
     /**
      * A backup that was read.
@@ -212,12 +214,21 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
      */
     public static Optional<Restore> in(Plan plan, Optional<Restore> last) {
         var swaps = Stream.of(Kind.values()).anyMatch(kind -> kind.swap.isAmong(plan.steps()));
-        return plan.steps().stream().filter(StepId.RESTORE_DONE::is).findFirst().flatMap(step -> ids(step.reason())
-                .findFirst()
-                .flatMap(id -> step.reason().contains(OF_BACKUP)
+        return plan.steps().stream().filter(StepId.RESTORE_DONE::is).findFirst().flatMap(step -> noted(step)
+                // Only a restore that is planned again after its swap has the same steps with a backup and without.
+                .flatMap(id -> Kind.of(id) == Kind.RESTORE && (swaps || FrozenWords.hasBackup(step))
                         ? last.filter(read -> read.id.regionMatches(0, id, 0, id.indexOf('-')))
                                 .map(read -> new Restore(id, read.backup, swaps))
                         : Optional.of(new Restore(id, Optional.empty(), swaps))));
+    }
+
+    /** The id in the note that a restore's last step writes: the diff shows it, and the operation has its digest. */
+    private static Optional<String> noted(PlannedStep end) {
+        var written = end.ops().stream().map(PlannedOp::sha256).toList();
+        return end.diff().stream()
+                .flatMap(Restore::ids)
+                .filter(id -> written.contains(Content.of(Stage.DONE.note(id)).sha256()))
+                .findFirst();
     }
 
     /** More revisions than a cluster can have used since the backup, earlier restores included. */
@@ -240,7 +251,7 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
                 switch (kind()) {
                     case RESTORE ->
                         "restore " + id
-                                + backup.map(read -> OF_BACKUP
+                                + backup.map(read -> FrozenWords.OF_BACKUP
                                                 + read.contents().taken().truncatedTo(ChronoUnit.SECONDS))
                                         .orElse(" has not ended");
                     case GIVE_UP -> "the last restore is given up (" + id + ")";

@@ -3,11 +3,12 @@ package io.kha.internal.recipe.restore;
 import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Host;
-import io.kha.Plan;
 import io.kha.Problem;
+import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.StepId;
 import io.kha.step.Check;
 import io.kha.step.Decision;
@@ -19,9 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Refuses other plans while a restore is under way: they would start members with data of two different times. Tells verify and backups too. */
-public final class RestoreFinished extends NamedStep implements MaintenanceStep, Check {
-    private static final String COMMITTED = "a restore has put all of etcd's data in place, but has not ended";
-
+public final class RestoreFinished extends NamedStep implements MaintenanceStep, Check, NeedsControlPlane {
     public RestoreFinished() {
         super(StepId.ETCD_WHOLE, "no restore is under way");
     }
@@ -50,9 +49,9 @@ public final class RestoreFinished extends NamedStep implements MaintenanceStep,
                 .toList();
     }
 
-    /** Whether a plan was refused for a restore that an ordinary plan can finish, by {@link Restore#finishing}. */
-    public static boolean isDue(Plan plan) {
-        return plan.errors().stream().anyMatch(problem -> problem.what().equals(COMMITTED));
+    /** Whether a plan's hosts show a restore that an ordinary plan can finish, by {@link Restore#finishing}. */
+    public static boolean isDue(Fleet fleet) {
+        return Ownership.ifKnown(() -> new RestoreProgress(fleet).committed()).isPresent();
     }
 
     /** What to tell somebody who finds etcd stopped, if a restore is the cause. Needs {@link RestoreProgress#READS} of the members. */
@@ -66,7 +65,7 @@ public final class RestoreFinished extends NamedStep implements MaintenanceStep,
         if (progress.committed().isPresent()) {
             return Optional.of(Problem.error(
                     "etcd",
-                    COMMITTED,
+                    "a restore has put all of etcd's data in place, but has not ended",
                     "apply " + Remedy.NEW_PLAN.in(fleet) + ", which finishes the work"
                             + (kind == Restore.Kind.RESTORE
                                     ? "; or go back to the data from before the restore by "

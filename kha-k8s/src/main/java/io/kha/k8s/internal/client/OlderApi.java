@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Host;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NeedsControlPlane;
 import io.kha.step.Cells;
 import io.kha.step.Check;
 import io.kha.step.Decision;
@@ -155,7 +156,12 @@ public final class OlderApi {
         }
     }
 
-    private record CheckOfRelease(Check check) implements Check {
+    private record CheckOfRelease(Check check) implements Check, NeedsControlPlane {
+        @Override
+        public boolean needsControlPlane() {
+            return NeedsControlPlane.is(check);
+        }
+
         @Override
         public String id() {
             return check.id();

@@ -4,6 +4,9 @@ import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Finding.Severity;
 import io.kha.Host;
+import io.kha.internal.step.NeedsControlPlane;
+import io.kha.internal.step.Symptom;
+import io.kha.internal.step.Symptom.Sign;
 import io.kha.k8s.internal.json.UnexpectedAnswer;
 import io.kha.step.Check;
 import io.kha.step.Fleet;
@@ -15,7 +18,7 @@ import java.util.Collection;
 import java.util.List;
 
 /** A check that asks the cluster's API. */
-abstract class ApiCheck implements Check {
+abstract class ApiCheck implements Check, NeedsControlPlane {
 
     /** The paths it asks. */
     abstract List<String> paths(Cluster cluster);
@@ -70,26 +73,33 @@ abstract class ApiCheck implements Check {
         try {
             find(fleet.seen(Fleet.API), fleet, findings);
         } catch (UnexpectedAnswer e) {
-            findings.error("", e.what(), e.remedy());
+            // An apiserver outlives its etcd, and then answers with errors. It gives the same status for every path.
+            var sign = e.status() == 429 || e.status() >= 500 ? Sign.NEEDS_QUORUM : Sign.NONE;
+            findings.all.add(new Symptom(
+                    new Finding(Severity.ERROR, id(), "", e.what(), e.remedy()), sign, "status " + e.status()));
         }
-        return List.copyOf(findings.all);
+        return Symptom.findings(findings.all);
     }
 
     /** The findings of a check. */
     static final class Findings {
         private final String check;
-        private final List<Finding> all = new ArrayList<>();
+        private final List<Symptom> all = new ArrayList<>();
 
         private Findings(String check) {
             this.check = check;
         }
 
         void error(String host, String what, String remedy) {
-            all.add(new Finding(Severity.ERROR, check, host, what, remedy));
+            error(Sign.NONE, host, what, remedy);
+        }
+
+        void error(Sign sign, String host, String what, String remedy) {
+            all.add(new Symptom(new Finding(Severity.ERROR, check, host, what, remedy), sign));
         }
 
         void warning(String host, String what, String remedy) {
-            all.add(new Finding(Severity.WARNING, check, host, what, remedy));
+            all.add(new Symptom(new Finding(Severity.WARNING, check, host, what, remedy), Sign.NONE));
         }
     }
 

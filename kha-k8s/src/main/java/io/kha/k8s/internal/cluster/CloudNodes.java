@@ -14,6 +14,11 @@ final class CloudNodes extends ApiCheck {
     }
 
     @Override
+    public boolean needsControlPlane() {
+        return false;
+    }
+
+    @Override
     boolean applies(Cluster cluster) {
         return cluster.cloudProvider().isPresent();
     }

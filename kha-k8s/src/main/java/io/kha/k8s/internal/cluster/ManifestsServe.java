@@ -24,6 +24,11 @@ final class ManifestsServe extends ApiCheck {
     }
 
     @Override
+    public boolean needsControlPlane() {
+        return false;
+    }
+
+    @Override
     boolean applies(Cluster cluster) {
         return !AddonObjects.manifests(cluster).isEmpty();
     }
