@@ -19,6 +19,7 @@ import io.kha.internal.recipe.restore.Restore;
 import io.kha.internal.recipe.restore.RestoreRecipe;
 import io.kha.internal.recipe.rotation.RotationRecipe;
 import io.kha.internal.simulation.etcd.EtcdClusters;
+import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.step.StepSeries;
 import io.kha.step.Recipe;
 import io.kha.testing.SimulatedFleet;
@@ -26,6 +27,7 @@ import io.kha.transport.Content;
 import io.kha.transport.Op;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -83,6 +85,16 @@ final class Internals {
             if (alarm) {
                 running.cluster().alarms.put(running.member().id, "NOSPACE");
             }
+        }
+    }
+
+    /** The serial numbers of the certificates that the simulated kubeadm issues, on which the digests of a saved plan depend. */
+    static void seed(SimulatedFleet fleet, SecureRandom random) {
+        var issuer = field(field(FleetParts.of(fleet), "clients"), "issuer");
+        try {
+            accessible(issuer, "random").set(issuer, random);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("the simulation takes its serial numbers from elsewhere now", e);
         }
     }
 

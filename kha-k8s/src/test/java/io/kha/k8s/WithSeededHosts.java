@@ -75,10 +75,15 @@ abstract class WithSeededHosts {
     }
 
     static Kha seeded(SimulatedFleet fleet, long seed, Recipe recipe) {
+        Internals.seed(fleet, random(-seed));
+        return Kha.over(fleet, o -> o.executor(Runnable::run).recipe(recipe).source(new Seeded(fleet, random(seed))));
+    }
+
+    private static SecureRandom random(long seed) {
         try {
             var random = SecureRandom.getInstance("SHA1PRNG");
             random.setSeed(seed);
-            return Kha.over(fleet, o -> o.executor(Runnable::run).recipe(recipe).source(new Seeded(fleet, random)));
+            return random;
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);
         }

@@ -1,0 +1,120 @@
+package io.kha.k8s;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Cluster;
+import io.kha.Plan;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Plans of each kind of job that commit 6edc1b59 has saved, in format 2. They do not name their job, and are never written again. Once a
+ * later kha does more in one of them, that plan has to be refused before any change: docs/decisions/005-compatibility.md.
+ */
+class EarlierPlansTest extends WithSeededHosts {
+    private static final Path SAVED = Path.of("src/test/resources/released/6edc1b59");
+    private static final String MAPS = "/api/v1/namespaces/default/configmaps";
+
+    private void applies(String name, Cluster of) throws IOException {
+        var saved = Plan.read(of, SAVED.resolve(name + ".json"));
+        assertEquals(2, saved.format());
+        assertTrue(kha.apply(saved).orThrow().changes() > 0);
+    }
+
+    private boolean isNode(String host) {
+        return fleet.host(host).file("/etc/kubernetes/kubelet.conf").exists();
+    }
+
+    private boolean hasLaterObject() {
+        return fleet.ask("GET", MAPS + "/later", "", "").found();
+    }
+
+    private void createLaterObject() {
+        assertEquals(
+                201,
+                fleet.ask("POST", MAPS, "application/json", "{metadata: {name: later}}")
+                        .status());
+    }
+
+    @Test
+    void anApply() throws IOException {
+        running(c -> {});
+        var larger = cluster.with(c -> c.workers(w1, m2));
+        applies("apply", larger);
+        assertTrue(isNode("m2"));
+    }
+
+    @Test
+    void aResetOfHosts() throws IOException {
+        running(c -> {});
+        applies("reset-hosts", cluster);
+        assertEquals(List.of(true, false), List.of(isNode("m1"), isNode("w1")));
+    }
+
+    @Test
+    void aResetOfTheCluster() throws IOException {
+        running(c -> {});
+        applies("reset-cluster", cluster);
+        assertEquals(List.of(false, false), List.of(isNode("m1"), isNode("w1")));
+    }
+
+    @Test
+    void theStagesOfARotation() throws IOException {
+        running(c -> {});
+        var authority = "/etc/kubernetes/pki/ca.crt";
+        var before = fleet.host("w1").text(authority);
+        applies("trust-both", cluster);
+        applies("issue-new", cluster);
+        applies("distrust-old", cluster);
+        assertFalse(fleet.host("w1").text(authority).contains(before));
+    }
+
+    @Test
+    void aRestoreFromAFile_andItsUndoing() throws IOException {
+        running(c -> {});
+        var backup = backup();
+        createLaterObject();
+        kha.restore(cluster, backup); // a saved restore needs a Kha that has read its backup
+        applies("restore", cluster);
+        assertFalse(hasLaterObject());
+        use(fleet);
+        applies("undo", cluster);
+        assertTrue(hasLaterObject());
+    }
+
+    @Test
+    void aRestoreFromAKeptSnapshot() throws IOException {
+        running(c -> {});
+        kha.apply(restore()).orThrow(); // which keeps a snapshot first
+        createLaterObject();
+        kha.restore(cluster, kha.snapshots(cluster).get(0));
+        applies("restore-kept", cluster);
+        assertFalse(hasLaterObject());
+    }
+
+    @Test
+    void aRestoreThatIsGivenUp() throws IOException {
+        running(c -> {});
+        var restore = restore();
+        createLaterObject();
+        interrupt(restore, "script restore-swap");
+        use(fleet);
+        applies("restore-given-up", cluster);
+        assertTrue(hasLaterObject());
+    }
+
+    @Test
+    void anOrdinaryPlanThatFinishesARestore() throws IOException {
+        running(c -> {});
+        var restore = restore();
+        createLaterObject();
+        interrupt(restore, "restart-no-wait kha-etcd.service");
+        use(fleet);
+        applies("restore-finished", cluster);
+        assertFalse(hasLaterObject());
+    }
+}
