@@ -121,6 +121,13 @@ class JavaCallsTest {
         assertEquals(Set.of(), unknown);
     }
 
+    @Test
+    void loginsNameOptions() {
+        // Refused before a definition is read, so no host is contacted.
+        var said = run("host-keys", "--file", "no-such-definition", "--key", "BEGIN PRIVATE KEY");
+        assertTrue(said.contains("give the key in a file, with --key FILE"), said);
+    }
+
     private static void addKeys(JsonNode schema, Set<String> keys) {
         schema.path("properties").fieldNames().forEachRemaining(keys::add);
         schema.forEach(part -> addKeys(part, keys));
@@ -135,13 +142,17 @@ class JavaCallsTest {
     }
 
     private static String help(String command) {
+        var help = run(command, "--help");
+        assertTrue(help.startsWith("Usage: kha " + command + " "), command);
+        return help;
+    }
+
+    private static String run(String... words) {
         var text = new ByteArrayOutputStream();
         var out = new PrintStream(text, true, UTF_8);
         Main.run(
                 new Terminal(new BufferedReader(new StringReader("")), out, out, Window.NONE, Map.of(), Login::ssh),
-                command,
-                "--help");
-        assertTrue(text.toString(UTF_8).startsWith("Usage: kha " + command + " "), command);
+                words);
         return text.toString(UTF_8);
     }
 }
