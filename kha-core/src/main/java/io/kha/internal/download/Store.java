@@ -1,6 +1,7 @@
 package io.kha.internal.download;
 
 import io.kha.KhaException;
+import io.kha.internal.remedy.Remedy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -82,7 +83,8 @@ final class Store {
         Stop.check(watcher); // an interrupt closes files
         return new KhaException(
                 "cannot store " + what + " in the cache " + top + " (" + Disk.reason(e)
-                        + "): make sure that the folder has room and can be written, or use another one (--cache in the command)",
+                        + "): make sure that the folder has room and can be written, or "
+                        + Remedy.OTHER_CACHE.in(watcher.wording()),
                 e);
     }
 }

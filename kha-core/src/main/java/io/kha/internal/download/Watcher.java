@@ -1,5 +1,7 @@
 package io.kha.internal.download;
 
+import io.kha.Wording;
+
 /** Follows downloads, and can stop them. Called by the thread that downloads. */
 public interface Watcher {
     /** Follows nothing. */
@@ -24,5 +26,10 @@ public interface Watcher {
     /** Asked about ten times a second, also while kha waits for a server or for another process. */
     default boolean isCancelled() {
         return false;
+    }
+
+    /** How failures name what to set. */
+    default Wording wording() {
+        return Wording.JAVA;
     }
 }

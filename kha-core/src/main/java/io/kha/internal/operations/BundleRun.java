@@ -29,7 +29,7 @@ public final class BundleRun {
                     + ", give the definition a folder of programs and archives of images");
         }
         var cluster = given.with(c -> c.downloads(same -> same)); // as the bundle's setting will
-        var watcher = new DownloadEvents(wishes.listener(), Cancellation.create());
+        var watcher = new DownloadEvents(wishes.listener(), Cancellation.create(), cluster.wording());
         try (var reader = new InventoryReader();
                 var folder = TemporaryFolder.make()) {
             var gathering = new Gathering(cluster, wishes, reader, folder.folder(), watcher);

@@ -152,7 +152,8 @@ public final class Inventories implements AutoCloseable {
                     engine.tell(cluster, listener, event);
                     progress.accept(event);
                 },
-                cancellation);
+                cancellation,
+                cluster.wording());
     }
 
     private ReleaseSource source(Cluster cluster, Watcher watcher) {

@@ -2,6 +2,7 @@ package io.kha.internal.progress;
 
 import io.kha.Cancellation;
 import io.kha.Event;
+import io.kha.Wording;
 import io.kha.internal.download.Watcher;
 import java.util.function.Consumer;
 
@@ -12,6 +13,7 @@ public final class DownloadEvents implements Watcher {
 
     private final Consumer<? super Event> listener;
     private final Cancellation cancellation;
+    private final Wording wording;
     private Part last = new Part("", 0, 0);
 
     /** The total is -1 if the server does not say. */
@@ -24,9 +26,15 @@ public final class DownloadEvents implements Watcher {
         }
     }
 
-    public DownloadEvents(Consumer<? super Event> listener, Cancellation cancellation) {
+    public DownloadEvents(Consumer<? super Event> listener, Cancellation cancellation, Wording wording) {
         this.listener = listener;
         this.cancellation = cancellation;
+        this.wording = wording;
+    }
+
+    @Override
+    public Wording wording() {
+        return wording;
     }
 
     @Override

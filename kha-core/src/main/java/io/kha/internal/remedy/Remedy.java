@@ -53,6 +53,7 @@ public enum Remedy {
     BUNDLE_ARCHITECTURES(".architectures(..)", "`kha bundle --arch`"),
     BUNDLE_IMAGE(".image(..)", "--image"),
     BUNDLE_HELM(".helm(..)", "--helm"),
+    OTHER_CACHE("use another one", "name another one with --cache"),
     SECRETS(", or provide them with Definition.read(file, name -> ...)", ""),
 
     // Logins
