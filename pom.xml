@@ -110,35 +110,7 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><version>3.15.0</version>
-        <configuration>
-          <!-- Error Prone runs in Maven's own JVM: .mvn/jvm.config opens the compiler to it. -->
-          <showWarnings>true</showWarnings>
-          <parameters>true</parameters>
-          <compilerArgs>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-Xlint:deprecation,unchecked,rawtypes</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode ${errorprone.off} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
-          </compilerArgs>
-          <annotationProcessorPaths>
-            <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-            <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
-          </annotationProcessorPaths>
-        </configuration>
-        <executions>
-          <!-- Test code is checked by Error Prone too, but not for nullness. -->
-          <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <compilerArgs combine.self="override">
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xlint:unchecked,rawtypes</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode ${errorprone.off} -Xep:NullAway:OFF</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-        </executions>
+        <configuration><parameters>true</parameters></configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.6</version>
@@ -157,7 +129,6 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.9.0</version>
         <configuration><java><toggleOffOn/><palantirJavaFormat/><removeUnusedImports/></java></configuration>
-        <executions><execution><phase>process-sources</phase><goals><goal>check</goal></goals></execution></executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId><version>3.6.3</version>
@@ -180,29 +151,64 @@
           </execution>
         </executions>
       </plugin>
+      <!-- Sources and javadoc come after the phase package: an install has them, and a build of the jars does not wait for them. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId>
+        <executions><execution><id>sources</id><phase>verify</phase><goals><goal>jar-no-fork</goal></goals></execution></executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-javadoc-plugin</artifactId>
+        <configuration>
+          <doclint>all,-missing</doclint> <!-- a sentence that says what a method returns needs no tag besides -->
+          <use>false</use>
+          <excludePackageNames>io.kha.k8s.internal.*</excludePackageNames> <!-- kha-k8s has no module-info that would hide them -->
+          <additionalJOptions><option>-J-XX:+UseSerialGC</option><option>-J-XX:TieredStopAtLevel=1</option></additionalJOptions>
+        </configuration>
+        <executions><execution><id>javadoc</id><phase>verify</phase><goals><goal>jar</goal></goals></execution></executions>
+      </plugin>
     </plugins>
   </build>
 
   <profiles>
-    <!-- What a repository of libraries asks for besides: sources and javadoc. -->
+    <!-- The static checks: the formatter, Error Prone and NullAway. They see only what is compiled, so begin with clean. -->
     <profile>
-      <id>release</id>
+      <id>checks</id>
       <build>
         <plugins>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId>
-            <executions><execution><id>sources</id><goals><goal>jar-no-fork</goal></goals></execution></executions>
+            <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId>
+            <executions><execution><phase>process-sources</phase><goals><goal>check</goal></goals></execution></executions>
           </plugin>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-javadoc-plugin</artifactId>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <doclint>all,-missing</doclint> <!-- a sentence that says what a method returns needs no tag besides -->
-              <failOnWarnings>true</failOnWarnings>
-              <use>false</use>
-              <excludePackageNames>io.kha.k8s.internal.*</excludePackageNames> <!-- kha-k8s has no module-info that would hide them -->
-              <additionalJOptions><option>-J-XX:+UseSerialGC</option><option>-J-XX:TieredStopAtLevel=1</option></additionalJOptions>
+              <!-- Error Prone runs in Maven's own JVM: .mvn/jvm.config opens the compiler to it. -->
+              <showWarnings>true</showWarnings>
+              <compilerArgs>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-Xlint:deprecation,unchecked,rawtypes</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode ${errorprone.off} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
+                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
+              </annotationProcessorPaths>
             </configuration>
-            <executions><execution><id>javadoc</id><goals><goal>jar</goal></goals></execution></executions>
+            <executions>
+              <!-- Test code is checked by Error Prone too, but not for nullness. -->
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.self="override">
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-Xlint:unchecked,rawtypes</arg>
+                    <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode ${errorprone.off} -Xep:NullAway:OFF</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

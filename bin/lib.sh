@@ -30,10 +30,15 @@ have_java() {
   command -v mvn >/dev/null || die "no Maven found: install version 3.8 or later (Debian: apt-get install maven)"
 }
 
+missing_packages() { # PACKAGE..
+  local package
+  for package; do [ "$(dpkg-query -Wf '${db:Status-Status}' "$package" 2>/dev/null)" = installed ] || echo "$package"; done
+}
+
 # Installs those of Debian's packages that are missing. No service starts by that, unless the machine has a policy of its own.
 install_packages() (
-  local package missing=() policy=/usr/sbin/policy-rc.d
-  for package; do dpkg -s "$package" >/dev/null 2>&1 || missing+=("$package"); done
+  local missing policy=/usr/sbin/policy-rc.d
+  mapfile -t missing < <(missing_packages "$@")
   [ ${#missing[@]} -gt 0 ] || return 0
   if [ ! -e $policy ]; then
     trap 'rm -f /usr/sbin/policy-rc.d' EXIT
@@ -52,7 +57,7 @@ build() { # [tests]
   [ -z "${1:-}" ] || kinds=(main tests) skip=-DskipTests
   if changed "${kinds[-1]}"; then
     build_begins
-    quietly "building kha" "$root/target/build.log" mvn -B -f "$root/pom.xml" "$skip" -Dspotless.check.skip -Dkha.jar.skip package
+    quietly "building kha" "$root/target/build.log" mvn -B -f "$root/pom.xml" "$skip" -Dkha.jar.skip package
     build_ended "${kinds[@]}"
   fi
   classpath=$root/kha-examples/target/classes:$(cat "$root/kha-examples/target/classpath")
@@ -98,17 +103,6 @@ no_lab() {
   [ "$(id -u)" = 0 ] || { echo "it needs root"; return; }
   command -v apt-get >/dev/null || { echo "it needs Debian or Ubuntu"; return; }
   [ "$(uname -m)" = x86_64 ] || { echo "it is made for x86_64"; return; }
-}
-
-# The tests that the last build did not run, and why; one a line.
-skipped() {
-  local reports=("$root"/*/target/surefire-reports/TEST-*.xml)
-  awk '
-    function attribute(name) { return match($0, " " name "=\"[^\"]*\"") ? substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 4) : "" }
-    /<testsuite / && attribute("tests") == "0" { print attribute("name") ": none of its tests could run here" }
-    /<testcase / { test = attribute("classname") "." attribute("name") }
-    /<skipped/ { why = $0; if (!sub(/.*Assumption failed: /, "", why)) why = attribute("message"); gsub(/&apos;|&#39;/, "\047", why); print test ": " (why == "" ? "skipped" : why) }
-  ' "${reports[@]}"
 }
 
 java_run() { java -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -cp "$classpath" "$@"; }

@@ -11,6 +11,11 @@
   <name>kha-core</name>
   <description>The model, the engine, the standard recipe, the local transport and the simulated fleet.</description>
 
+  <properties>
+    <kha.core.tests.skip>false</kha.core.tests.skip> <!-- for a run of other modules' tests -->
+    <maven.test.skip>${kha.core.tests.skip}</maven.test.skip>
+  </properties>
+
   <dependencies>
     <!-- What several libraries bring in several versions is left out there and named here: a program that uses kha has no dependencyManagement of it. -->
     <dependency>
@@ -40,4 +45,14 @@
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><scope>test</scope></dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
+        <!-- JUnit makes an extension of the fixtures by reflection. -->
+        <configuration><argLine>${argLine} --add-opens io.kha.core/io.kha.fixtures=ALL-UNNAMED</argLine></configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

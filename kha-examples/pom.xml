@@ -13,6 +13,7 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- These need a lab: bin/lab-tests runs them. -->
     <excludedGroups>lab,proof,recording</excludedGroups>
   </properties>

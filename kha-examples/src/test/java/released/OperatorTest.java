@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ class OperatorTest {
         return Definition.read(file, name -> Operator.SECRET);
     }
 
+    @Tag("slow")
     @Test
     void theProgramRuns(@TempDir Path folder) throws IOException {
         Operator.main(new String[] {folder.toString()});

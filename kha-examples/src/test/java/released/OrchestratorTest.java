@@ -7,8 +7,10 @@ import io.kha.testing.SimulatedFleet;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class OrchestratorTest {
 
     @Test

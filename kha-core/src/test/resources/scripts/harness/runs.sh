@@ -55,6 +55,7 @@ start
 save /test/out/before.tar
 run first
 run second
+[ ! -e /test/without-failures ] || exit 0
 
 declare -A failed
 count=0

@@ -30,6 +30,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -265,6 +266,7 @@ class MainTest {
         assertEquals("", kha(2, "plan --cache ./cache").err);
     }
 
+    @Tag("slow")
     @Test
     void anAdoptionSaysWhereItsSecretsBelong() throws IOException {
         Files.writeString(folder.resolve("token"), "opensesame");

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.fixtures.Sample;
 import io.kha.internal.simulation.faults.Observer;
 import io.kha.Outcome;
 import io.kha.Problem;
@@ -21,16 +22,18 @@ import java.util.List;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Whatever is interrupted, wherever: one apply more ends in the same state as if nothing had happened. */
+@Tag("slow")
 class CrashTest {
     private static final int RECONNECTS = 3; // what a run forgives a host
 
     /** Only every so many trials run; {@code -Dkha.stride=1} takes all. Odd, so that points before and after an operation alternate. */
-    private static final int STRIDE = Integer.getInteger("kha.stride", 7);
+    private static final int STRIDE = Sample.stride(7);
 
     private interface Try {
         void run() throws InterruptedException;
@@ -89,7 +92,7 @@ class CrashTest {
     private static void all(List<Try> trials) {
         var failures = new ConcurrentSkipListMap<Integer, String>();
         IntStream.range(0, trials.size())
-                .filter(i -> i % STRIDE == 0)
+                .filter(i -> i % STRIDE == Sample.offset(STRIDE))
                 .parallel()
                 .forEach(i -> {
                     try {
@@ -169,7 +172,7 @@ class CrashTest {
             trials.add(() -> dies(0, nth, died));
         }
         all(trials);
-        assertEquals((trials.size() - 1) / STRIDE + 1, died.get(), "in each trial");
+        assertEquals((trials.size() - 1 - Sample.offset(STRIDE)) / STRIDE + 1, died.get(), "in each trial");
     }
 
     @ParameterizedTest

@@ -10,9 +10,11 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A host may say again what it was sent: every operation that carries a secret fails once with that secret in its error. */
+@Tag("slow")
 class EchoTest {
     private static final Secrets SECRETS = new Secrets(Lab.KEYS);
 

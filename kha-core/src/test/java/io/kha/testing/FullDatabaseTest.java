@@ -19,6 +19,7 @@ import io.kha.Kubeadm;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Programs;
+import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.transport.Op;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -112,6 +114,7 @@ class FullDatabaseTest {
         return point.op() instanceof Op.Exec exec && exec.argv().contains(script);
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"unit", "container", "stacked", "apart", "single", "binaries"})
     void verifyNamesThePlanThatMendsIt(String kind) {
@@ -218,6 +221,7 @@ class FullDatabaseTest {
         etcd().members.values().forEach(member -> assertEquals(2 * GIB, member.bytes));
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"unit", "stacked"})
     void aPowerCutAtAnyScriptLeavesTheRestToTheNextApply(String kind) {

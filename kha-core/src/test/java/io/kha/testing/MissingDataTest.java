@@ -11,6 +11,7 @@ import io.kha.Etcd;
 import io.kha.KhaException;
 import io.kha.Outcome;
 import io.kha.Problem;
+import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.transport.Op;
 import java.nio.file.Path;
 import java.util.List;
@@ -56,6 +57,7 @@ class MissingDataTest {
         assertTrue(refused.getMessage().contains(words), refused::getMessage);
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @CsvSource({"unit, h1", "unit, h1 h2 h3", "container, h1 h2 h3", "static pod, h1", "static pod, h1 h2 h3"})
     void nothingServesUntilTheDisksAreMounted(String kind, String masters) {
@@ -69,6 +71,7 @@ class MissingDataTest {
         assertEquals("[]", site.findings(cluster));
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @CsvSource({"unit", "static pod"})
     void aMemberThatWasRemovedButNotResetHasToFinishLeaving(String kind) {
@@ -129,6 +132,7 @@ class MissingDataTest {
         assertEquals(Set.of("orders"), Site.names(site.served("h1").orElseThrow()));
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"unit", "container", "static pod"})
     void oneMemberWhoseDataIsLostJoinsAnewAsTheRemedySays(String kind) {

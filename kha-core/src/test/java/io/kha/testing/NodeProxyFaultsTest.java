@@ -3,10 +3,12 @@ package io.kha.testing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Faults, crashes and the walk of mistakes with a proxy on every node. Negative seeds have that endpoint. */
+@Tag("slow")
 class NodeProxyFaultsTest {
     @Test
     void whateverGoesWrongOneApplyInPeaceMendsIt() {

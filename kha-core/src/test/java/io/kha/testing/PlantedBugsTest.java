@@ -31,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -39,10 +40,10 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The net has no holes of this size: each of these bugs is found by a seed, in the same way when the seed is run again, and none is found
  * where none is planted. {@code -Dkha.bug} names the one to look for, {@code -Dkha.bug.first} the seed to begin with.
  */
+@Tag("slow")
 class PlantedBugsTest {
-    private static final int SEEDS = 2000;
 
-    /** Where the search for a bug begins: at a seed that has found it. When the recipe changes, the search goes on from there. */
+    /** The seed that finds a bug, if it is not 0. */
     private static final Map<Bug, Long> FIRST = Map.of(
             Bug.BLIND_RETRY_OF_INIT,
             1296L,
@@ -140,21 +141,15 @@ class PlantedBugsTest {
     void isFound(Bug bug) {
         var wanted = Trial.undisturbed(bug.kind);
         long first = Long.getLong("kha.bug.first", FIRST.getOrDefault(bug, 0L));
-        for (long seed = first; seed < first + SEEDS; seed++) {
-            var trial = new Trial(seed, bug.kind, bug);
-            var found = trial.run(wanted);
-            if (!found.isEmpty()) {
-                System.out.println(
-                        bug + " found by seed " + seed + ": " + found.substring(0, Math.min(160, found.length())));
-                assertTrue(bug.invariants.contains(found.substring(0, found.indexOf(':'))), found);
-                var again = new Trial(seed, bug.kind, bug);
-                assertEquals(found, again.run(wanted), "again");
-                assertIterableEquals(trial.trace(), again.trace(), "again");
-                assertEquals("", new Trial(seed, bug.kind, bug.without()).run(wanted), "without the bug");
-                return;
-            }
-        }
-        fail(bug + " is not found by " + SEEDS + " seeds");
+        long seed = Seeds.finding(bug, first, "PlantedBugsTest#isFound", each -> !new Trial(each, bug.kind, bug).run(wanted).isEmpty());
+        var trial = new Trial(seed, bug.kind, bug);
+        var found = trial.run(wanted);
+        System.out.println(bug + " found by seed " + seed + ": " + found.substring(0, Math.min(160, found.length())));
+        assertTrue(bug.invariants.contains(found.substring(0, found.indexOf(':'))), found);
+        var again = new Trial(seed, bug.kind, bug);
+        assertEquals(found, again.run(wanted), "again");
+        assertIterableEquals(trial.trace(), again.trace(), "again");
+        assertEquals("", new Trial(seed, bug.kind, bug.without()).run(wanted), "without the bug");
     }
 
     /** Steps that a host has answered well for are not looked at again. */

@@ -17,6 +17,7 @@ import io.kha.Outcome;
 import io.kha.Problem;
 import io.kha.Programs;
 import io.kha.Secret;
+import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.transport.Op;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +78,7 @@ class ProxyTest {
                 .collect(Collectors.toSet());
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"1.36.2", "1.20.2"})
     void passwordsComeChangeAndGo(String version) {

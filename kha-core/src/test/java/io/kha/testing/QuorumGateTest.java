@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.fixtures.Sample;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.internal.simulation.faults.Observer;
 import io.kha.Cluster;
@@ -14,6 +15,7 @@ import io.kha.KhaException;
 import io.kha.Outcome;
 import io.kha.Programs;
 import io.kha.fixtures.Fleets;
+import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.step.Recipe;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
@@ -319,14 +321,15 @@ class QuorumGateTest {
         return wrong;
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 4, 5, 7})
     void nothingCostsTheQuorum(int n) throws Exception {
         var all = orders(n);
         assertTrue(n > 5 || all.size() == 1 << 2 * n);
         int step = n < 4 || Boolean.getBoolean("kha.orders.all") ? 1 : 17; // prime to how the orders repeat
-        var orders = IntStream.range(0, (all.size() + step - 1) / step)
-                .mapToObj(i -> all.get(i * step))
+        var orders = IntStream.iterate(Sample.offset(step), i -> i < all.size(), i -> i + step)
+                .mapToObj(all::get)
                 .toList();
         var wrong = Collections.synchronizedList(new ArrayList<String>());
         var cases = new AtomicInteger();

@@ -4,12 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.kha.fixtures.Sample;
 import io.kha.internal.simulation.faults.Flaws;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
@@ -18,9 +20,10 @@ import org.junit.jupiter.api.TestInfo;
  * the API. {@code -Dkha.races} says how many, {@code -Dkha.race.first} which is the first. A race that fails prints one line that
  * replays it.
  */
+@Tag("slow")
 class RacesTest {
     private static final int RACES = Integer.getInteger("kha.races", 150);
-    private static final long FIRST = Long.getLong("kha.race.first", 0);
+    private static final long FIRST = Long.getLong("kha.race.first", Sample.firstSeed(RACES, 5000));
 
     /** The work of a kind when nothing goes wrong. */
     private record Calm(int points, Map<String, String> state) {
@@ -69,26 +72,22 @@ class RacesTest {
 
     @Test
     void hostsThatDoNotCompareTheEpochAreFound(TestInfo test) {
-        isFound(test, new Flaws(false, true, true));
+        isFound(test, new Flaws(false, true, true), 3);
     }
 
     @Test
     void aLeaseThatIsChangedBeforeItIsLookedAtIsFound(TestInfo test) {
-        isFound(test, new Flaws(true, true, false));
+        isFound(test, new Flaws(true, true, false), 0);
     }
 
-    private static void isFound(TestInfo test, Flaws flaws) {
+    private static void isFound(TestInfo test, Flaws flaws, long known) {
         var calm = Calm.all();
-        for (long seed = FIRST; seed < FIRST + 2000; seed++) {
-            var line = race(seed, test, flaws, calm).run();
-            if (!line.isEmpty()) {
-                System.out.println("found by race " + seed + ": " + line);
-                assertTrue(line.startsWith("writers: "), line);
-                assertEquals(line, race(seed, test, flaws, calm).run(), "again");
-                assertEquals("", race(seed, test, Flaws.NONE, calm).run(), "without the bug");
-                return;
-            }
-        }
-        fail(flaws + " is not found");
+        var name = "RacesTest#" + test.getTestMethod().orElseThrow().getName();
+        long seed = Seeds.finding(flaws, Long.getLong("kha.race.first", known), name, each -> !race(each, test, flaws, calm).run().isEmpty());
+        var line = race(seed, test, flaws, calm).run();
+        System.out.println("found by race " + seed + ": " + line);
+        assertTrue(line.startsWith("writers: "), line);
+        assertEquals(line, race(seed, test, flaws, calm).run(), "again");
+        assertEquals("", race(seed, test, Flaws.NONE, calm).run(), "without the bug");
     }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -32,6 +33,7 @@ class RealityTest {
         assertTrue(replay.compared() > 3000, () -> "answers: " + replay.compared());
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource
     void aRecordingThatIsWrongIsFound(Corruption corruption) throws Exception {

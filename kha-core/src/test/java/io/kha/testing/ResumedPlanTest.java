@@ -8,6 +8,7 @@ import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Programs;
+import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.step.Recipe;
 import io.kha.transport.Op;
 import java.util.Map;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ResumedPlanTest {
     private static final int RUNS = Integer.getInteger("kha.resumed", 2);
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @EnumSource(
             value = Trial.Kind.class,

@@ -18,6 +18,7 @@ import io.kha.transport.Watch;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The simulated kubeadm and etcdctl say what a recording has real ones say. What they say besides, when things go wrong that went well
  * in the recordings, stands in a list: one more fails, and one that is gone fails too.
  */
+@Tag("slow")
 class SayingsTest {
     /** Of the schedules those in which all that is listed is said. */
     private static final int FIRST = 300;

@@ -19,6 +19,7 @@ import io.kha.KhaException;
 import io.kha.Outcome;
 import io.kha.Problem;
 import io.kha.Programs;
+import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.transport.Digests;
 import io.kha.transport.Engine;
 import io.kha.transport.Op;
@@ -56,6 +57,7 @@ class ScenariosTest {
                         .endpoint(Endpoint.existing("api.example.org", 6443))));
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @MethodSource("shapes")
     void buildsEveryShape(Cluster cluster) {
@@ -255,6 +257,7 @@ class ScenariosTest {
                 host, List.of("kubeadm", "reset", "--force", "--skip-phases=remove-etcd-member"), new byte[0]);
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"ip-10-0-0-1", "ip-10-0-0-3", "ip-10-0-0-11"})
     void aHostThatWasResetJoinsAgain(String name) {
@@ -283,6 +286,7 @@ class ScenariosTest {
         lab.isDone();
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aHostThatWasResetAndInterruptedWhileItJoinedAgainIsNotTakenForJoined(boolean flushed) {

@@ -1,5 +1,6 @@
 package io.kha.testing;
 
+import java.util.function.LongPredicate;
 import java.util.Collections;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
@@ -9,6 +10,26 @@ import java.util.function.LongConsumer;
 /** Does something for each of many seeds, on as many threads as there are processors. */
 final class Seeds {
     private Seeds() {}
+
+    /**
+     * The first seed from a known one on that finds a planted bug. Only the known one is tried, unless {@code -Dkha.search} allows more.
+     *
+     * @param test its class and method, for the command that searches
+     */
+    static long finding(Object bug, long known, String test, LongPredicate finds) {
+        long count = Long.getLong("kha.search", 1);
+        for (long seed = known; seed < known + count; seed++) {
+            if (finds.test(seed)) {
+                return seed;
+            }
+            System.out.println("Seed " + seed + " does not find " + bug);
+        }
+        throw new AssertionError(
+                count > 1
+                        ? "none of " + count + " seeds from " + known + " finds " + bug
+                        : "seed " + known + " no longer finds " + bug + ". If the recipe has changed, search for one that does, "
+                                + "and write it into the test: mvn -pl kha-core test -Dtest='" + test + "' -Dkha.search=2000");
+    }
 
     /** Says how long it took. */
     static String each(long first, long count, LongConsumer work) throws Exception {

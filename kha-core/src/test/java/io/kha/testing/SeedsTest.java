@@ -2,20 +2,23 @@ package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.*;
 
+import io.kha.fixtures.Sample;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Schedules of faults by seed, see {@link Trial}. {@code -Dkha.seeds} says how many, {@code -Dkha.seed.first} which is the first. A seed
  * that fails prints one line that replays it.
  */
+@Tag("slow")
 class SeedsTest {
     private static final long SEEDS = Long.getLong("kha.seeds", 60);
-    private static final long FIRST = Long.getLong("kha.seed.first", 0);
+    private static final long FIRST = Long.getLong("kha.seed.first", Sample.firstSeed(SEEDS, 10_000));
 
     static Map<Trial.Kind, Map<String, String>> undisturbed() {
         var all = new EnumMap<Trial.Kind, Map<String, String>>(Trial.Kind.class);

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * One seed is one trace: in another Java machine too, where maps and sets without an order go another way and keys are others, and also
  * when it fails.
  */
+@Tag("slow")
 class TraceTest {
     private static final List<Long> SEEDS = List.of(0L, 1L, 2L, 5L);
     private static final PlantedBugsTest.Bug BUG = PlantedBugsTest.Bug.NO_FENCING;

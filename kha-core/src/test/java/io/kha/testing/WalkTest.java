@@ -3,16 +3,19 @@ package io.kha.testing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.fixtures.Sample;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** See {@link Walk}. {@code -Dkha.walks} says how many seeds, {@code -Dkha.walk.first} which is the first. */
+@Tag("slow")
 class WalkTest {
     private static final int TURNS = 16;
 
@@ -29,7 +32,7 @@ class WalkTest {
     void nothingIsLostUnsaidAndTheRemediesLeadToHealthyClusters() throws Exception {
         var failed = Collections.synchronizedList(new ArrayList<String>());
         long count = Long.getLong("kha.walks", 4);
-        var took = Seeds.each(Long.getLong("kha.walk.first", 2), count, seed -> {
+        var took = Seeds.each(Long.getLong("kha.walk.first", 2 + Sample.firstSeed(count, 196)), count, seed -> {
             var wrong = walk(seed, "");
             if (!wrong.isEmpty()) {
                 failed.add("seed " + seed + ": " + wrong);
@@ -49,7 +52,7 @@ class WalkTest {
         assertEquals("", walk(InACloud.FIRST_SEED, ""));
     }
 
-    /** The search begins at a seed that has found the gap, and goes on if a change has moved it. */
+    /** Each with a seed that finds the gap. */
     @ParameterizedTest
     @CsvSource({
         "etcd/guarded, 1, objects are lost",
@@ -57,10 +60,8 @@ class WalkTest {
         "cluster/founding, 0, a cluster is founded"
     })
     void aGuardThatIsTakenOutIsFound(String step, long first, String words) {
-        long seed = LongStream.range(first, first + 40)
-                .filter(each -> walk(each, step).startsWith(words))
-                .findFirst()
-                .orElseThrow(() -> new AssertionError("no walk misses " + step));
+        long seed = Seeds.finding("the lack of " + step, first, "WalkTest#aGuardThatIsTakenOutIsFound", each -> walk(each, step).startsWith(words));
+        System.out.println("The lack of " + step + " is found by seed " + seed);
         assertEquals("", walk(seed, ""), "with the guard");
     }
 }

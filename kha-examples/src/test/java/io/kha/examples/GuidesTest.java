@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +53,7 @@ class GuidesTest {
         assertEquals("[docker-ce-stable]\ngpgcheck=1\n", fleet.hosts().get(0).text("/etc/yum.repos.d/docker-ce.repo"));
     }
 
+    @Tag("slow")
     @Test
     void aKubeletThatDidNotComeBackIsMended() {
         var cluster = AfterAReboot.cluster();

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -95,6 +96,7 @@ class ReadmeTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void changesOfARunningCluster_run() {
         var cluster = FirstProgram.grown(Simulated.cluster()).with(c -> c.masters(Hosts.range("192.168.60.71", 3)));
@@ -111,6 +113,7 @@ class ReadmeTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void settingsAndRotation_run() {
         try (var kha = Kha.over(SimulatedFleet.of(TWO))) {
@@ -125,6 +128,7 @@ class ReadmeTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void drill_runs(@TempDir Path folder) throws IOException {
         var cluster = Simulated.cluster();

@@ -14,10 +14,12 @@ import io.kha.testing.SimulatedFleet;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a recorder writes down of a simulated fleet. */
+@Tag("slow")
 class RecorderTest {
     private final Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
             .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")

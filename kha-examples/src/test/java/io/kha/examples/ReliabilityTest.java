@@ -26,11 +26,12 @@ class ReliabilityTest {
     void whatIsNamedIsThere() throws IOException {
         var missing = new ArrayList<String>();
         var named = 0;
+        var sources = sources();
         for (var document : List.of("docs/reliability.md", "docs/security.md")) {
             var matcher = NAMED.matcher(Files.readString(ROOT.resolve(document)));
             while (matcher.find()) {
                 named++;
-                if (!there(matcher.group(1), matcher.group(2), matcher.group(3))) {
+                if (!there(sources, matcher.group(1), matcher.group(2), matcher.group(3))) {
                     missing.add(document + ": " + matcher.group());
                 }
             }
@@ -85,17 +86,27 @@ class ReliabilityTest {
                 """));
     }
 
-    private static boolean there(String type, String method, String step) throws IOException {
+    private static boolean there(List<Path> sources, String type, String method, String step) throws IOException {
         if (step != null) {
             return Files.exists(ROOT.resolve("kha-core/src/test/resources").resolve(step));
         }
-        try (var files = Files.find(ROOT, 12, (path, attributes) -> path.endsWith(type + ".java"))) {
-            for (var file : files.toList()) {
-                if (method == null || tests(Files.readString(file)).contains(method)) {
-                    return true;
-                }
+        for (var file : sources) {
+            if (file.endsWith(type + ".java") && (method == null || tests(Files.readString(file)).contains(method))) {
+                return true;
             }
         }
         return false;
+    }
+
+    private static List<Path> sources() throws IOException {
+        var sources = new ArrayList<Path>();
+        try (var modules = Files.newDirectoryStream(ROOT, module -> Files.isDirectory(module.resolve("src/test")))) {
+            for (var module : modules) {
+                try (var files = Files.walk(module.resolve("src/test"))) {
+                    files.forEach(sources::add);
+                }
+            }
+        }
+        return sources;
     }
 }

@@ -6,10 +6,12 @@ import io.kha.Version;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A {@link ClusterLife} on the simulated fleet. {@link LifeTest} compares it with one on real hosts. */
+@Tag("slow")
 class SimulatedLifeTest {
 
     @Test

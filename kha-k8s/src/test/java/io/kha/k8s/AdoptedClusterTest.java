@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -187,6 +188,7 @@ class AdoptedClusterTest {
         Converged.to(kha, found.with(c -> c.kubernetes("1.36.3").programs(two.programs())));
     }
 
+    @Tag("slow")
     @Test
     void aStackedEtcdGetsAnotherAuthority() {
         Converged.to(kha, cluster);
@@ -197,6 +199,7 @@ class AdoptedClusterTest {
         Converged.rotated(kha, fleet, cluster);
     }
 
+    @Tag("slow")
     @Test
     void aStackedEtcdIsRestoredOnTheMastersThatAreLeft(@TempDir Path folder) {
         Converged.to(kha, cluster);
@@ -226,6 +229,7 @@ class AdoptedClusterTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void aStackedEtcdIsRestoredOntoBareHostsWithItsSecretsEncrypted(@TempDir Path folder) {
         Converged.to(kha, cluster);

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ class AfterResetTest {
                 Set.of("/etc/apt/sources.list.d/kha-kubernetes.list", "/etc/containerd/config.toml"), left(packaged));
     }
 
+    @Tag("slow")
     @Test
     void fromBinaries() throws IOException {
         Files.createDirectory(folder.resolve("cni"));

@@ -9,6 +9,7 @@ import io.kha.Cluster;
 import io.kha.Definition;
 import io.kha.Etcd;
 import io.kha.Programs;
+import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,6 +54,7 @@ class ArchitecturesTest extends WithSnapshots {
     }
 
     /** The master is the one with arm64: a step that does not ask its host would send the files for amd64. */
+    @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"units", "binaries"})
     void eachHostGetsItsOwnThroughAnUpgradeAndARestore(String layout) throws IOException {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.fixtures.Sample;
 import io.kha.Backup;
 import io.kha.Binaries;
 import io.kha.Cluster;
@@ -20,6 +21,7 @@ import io.kha.Plan;
 import io.kha.Problem;
 import io.kha.Programs;
 import io.kha.Secret;
+import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -34,6 +36,7 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,6 +108,7 @@ class BackupTest {
                         .toList());
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"units", "containers", "binaries"})
     void aClusterGoesBackInPlaceAndOntoOtherHosts(String kind) throws IOException {
@@ -181,11 +185,13 @@ class BackupTest {
         isRestored();
     }
 
+    @Tag("slow")
     @Test
     void aRestoreGoesOnAfterTheControllerDiedAndAHostRebooted() {
         var backup = backedUp();
         var refused = 0;
-        for (int last = 1; ; last += Integer.getInteger("kha.stride", 7)) {
+        int stride = Sample.stride(7);
+        for (int last = 1 + Sample.offset(stride); ; last += stride) {
             var left = new AtomicInteger(last);
             var controller = new Effects[1];
             controller[0] = new Effects(fleet, moment -> {
@@ -217,6 +223,7 @@ class BackupTest {
         assertTrue(said.contains(words), said);
     }
 
+    @Tag("slow")
     @Test
     void whatDoesNotFitIsRefused() throws IOException {
         var plain = backedUp();

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.fixtures.Sample;
 import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Cni;
@@ -22,6 +23,7 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Programs;
 import io.kha.Secret;
+import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
@@ -36,6 +38,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -112,6 +115,7 @@ class BinariesTest {
         return fleet.host(hosts.get(index).name());
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"1.7.0", "1.14.10", "1.36.2"})
     void everyReleaseComesUpAndCostsOneExecutionAHost(String version) {
@@ -121,6 +125,7 @@ class BinariesTest {
         assertEquals(4, kha.plan(cluster).executions());
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void oneFlagRestartsOneProgramOnEachMaster(boolean files) {
@@ -198,6 +203,7 @@ class BinariesTest {
         refuses(cluster, "no way back");
     }
 
+    @Tag("slow")
     @Test
     void mastersComeGoAndDie() {
         become(cluster.with(c -> c.masters(hosts.get(0))));
@@ -270,18 +276,21 @@ class BinariesTest {
     }
 
     /** Has a part of bin/proof to itself, as it has the most effects. */
+    @Tag("slow")
     @Test
     void anApprovedBringUpGoesOnAfterTheControllerDied() {
         anApprovedPlanGoesOnAfterTheControllerDied("bring-up");
     }
 
     /** Every so many effects, so that the test stays short; {@code -Dkha.stride=1} takes all. */
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"2015", "upgrade", "renewal"})
     void anApprovedPlanGoesOnAfterTheControllerDied(String work) {
         cluster = work.equals("2015") ? of2015() : cluster;
         var wanted = work.equals("upgrade") ? cluster.with(c -> c.kubernetes("1.36.3")) : cluster;
-        for (int last = 1; ; last += Integer.getInteger("kha.stride", 89)) {
+        int stride = Sample.stride(89);
+        for (int last = 1 + Sample.offset(stride); ; last += stride) {
             if (work.equals("upgrade") || work.equals("renewal")) {
                 builtHosts();
                 fleet.advance(Duration.ofDays(work.equals("renewal") ? 350 : 0));
@@ -322,6 +331,7 @@ class BinariesTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void secretsAreEncryptedAndKeysRotated() {
         builtHosts();

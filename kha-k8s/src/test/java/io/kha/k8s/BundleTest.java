@@ -43,6 +43,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -257,6 +258,7 @@ class BundleTest {
         fails(() -> Definition.parse(yaml), "cannot download", "does not exist, so kha has asked the URLs");
     }
 
+    @Tag("slow")
     @Test
     void aSiteThatIsOverloaded_isAReasonToTryAgain() {
         site.missing = ".*/kubelet";

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -88,6 +89,7 @@ class ChangedClusterTest {
                 });
     }
 
+    @Tag("slow")
     @Test
     void theEndpointMovesThroughInterruptions() {
         var moved = cluster.with(c -> c.endpoint(Endpoint.vip("10.0.0.81")));
@@ -162,6 +164,7 @@ class ChangedClusterTest {
         refuses(kha.plan(changed, masters.get(2).name()), "needs all masters");
     }
 
+    @Tag("slow")
     @Test
     void aRotationGoesOnAfterInterruptions() {
         var defined = with(k -> k.kubectlUsers("root"));
@@ -203,6 +206,7 @@ class ChangedClusterTest {
         Converged.to(kha, rest.with(c -> c.masters(masters.subList(1, 4))));
     }
 
+    @Tag("slow")
     @Test
     void aRestoreKeepsLaterSettingsAndNeedsTheKeysOfItsTime(@TempDir Path folder) {
         var backup = Backup.at(folder.resolve("backup"));

@@ -18,6 +18,7 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Secret;
+import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -111,6 +113,7 @@ class ChartsTest extends WithSnapshots {
         assertFalse(shown.contains(PASSWORD), shown);
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"units", "binaries"})
     void aChartIsInstalledChangedAndUninstalledWithoutItsData(String layout) {
@@ -138,6 +141,7 @@ class ChartsTest extends WithSnapshots {
         assertTrue(has(CLAIM) && has(DEFINITIONS + "carts.example.org") && has(DEFINITIONS + "orders.example.org"));
     }
 
+    @Tag("slow")
     @Test
     void anInstallationAndAPurgeGoOnAfterFailures() {
         build("units");
@@ -158,6 +162,7 @@ class ChartsTest extends WithSnapshots {
         assertFalse(has(CLAIM) || has(DEFINITIONS + "carts.example.org") || has("/api/v1/namespaces/shop"));
     }
 
+    @Tag("slow")
     @Test
     void anApplyMendsWhatAKilledHelmOrAUserHasLeft() throws IOException {
         build("units");
@@ -189,6 +194,7 @@ class ChartsTest extends WithSnapshots {
         assertFalse(has(DEPLOYMENT) || has("/api/v1/namespaces/shop/configmaps/map"));
     }
 
+    @Tag("slow")
     @Test
     void aRenamedChartGetsTheDataOfItsFormerRelease_andAnUpgradeUninstallsADroppedOne() throws IOException {
         var volume = "/api/v1/persistentvolumes/disk";
@@ -266,6 +272,7 @@ class ChartsTest extends WithSnapshots {
                 kha.plan(cluster.with(c -> c.addons(helm.purge("shop", "map")))).problems());
     }
 
+    @Tag("slow")
     @Test
     void aDefinitionOfAKindThatAnotherAddonUsesIsNotPurged() throws IOException {
         var kind = """
@@ -336,6 +343,7 @@ class ChartsTest extends WithSnapshots {
         says("db.password: (hidden) -> (hidden), env: (hidden) -> (hidden), users: (hidden) -> (hidden)", plan.diff());
     }
 
+    @Tag("slow")
     @Test
     void aSavedPurgeGoesOnAfterAFailureAtAnyOperation() throws IOException {
         write("db/Chart.yaml", "{apiVersion: v2, name: db, version: 1.0.0}");
@@ -359,6 +367,7 @@ class ChartsTest extends WithSnapshots {
         assertFalse(has(claims + "/disk-store-db-0") || has(RECORD + 1) || exists("b"));
     }
 
+    @Tag("slow")
     @Test
     void aReleaseThatIsNotKhasIsLeftAloneUnlessAsked() {
         build("units");
@@ -384,6 +393,7 @@ class ChartsTest extends WithSnapshots {
         says("the chart next: the release is not installed", findings);
     }
 
+    @Tag("slow")
     @Test
     void theNetworkAndACloudsControllerAreChartsAlsoInARestore() throws IOException {
         write("agent/Chart.yaml", "{apiVersion: v2, name: agent, version: 1.0.0}");

@@ -14,10 +14,12 @@ import io.kha.Kubeadm;
 import io.kha.Outcome;
 import io.kha.Rotation;
 import io.kha.ServiceProxy;
+import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.testing.SimulatedFleet;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -84,6 +86,7 @@ class CloudAndServiceProxyTest extends WithSnapshots {
         return cluster.with(c -> c.workers(hosts.subList(4, 6)).cloudProvider(cloud));
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"stacked", "binaries"})
     void bothOutlastAJoinARotationAndARestore(String layout) {
@@ -108,6 +111,7 @@ class CloudAndServiceProxyTest extends WithSnapshots {
         hasNoKubeProxy();
     }
 
+    @Tag("slow")
     @Test
     void bothOutlastABringUpThatStumblesUpgradesAndSettings() {
         cluster = cluster.with(c -> c.kubernetes("1.30.5"));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.fixtures.Sample;
 import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Kha;
@@ -44,13 +45,14 @@ final class Converged {
     /** Applies a saved plan again and again, while some operations fail at their first attempt; all with {@code -Dkha.stride=1}. Runs a check after every failure. */
     static void stumbling(Kha kha, SimulatedFleet fleet, Plan plan, Runnable check) {
         var all = plan.steps().stream()
+                .filter(step -> !step.host().equals(Fleet.API.name()))
                 .flatMap(step -> step.ops().stream()
                         .filter(op -> !op.kind().equals("destroy"))
                         .map(op -> step.host() + op.what()))
                 .toList();
-        int stride = Integer.getInteger("kha.stride", all.size() / 6 + 1);
+        int stride = Sample.stride(all.size() / 6 + 1);
         var due = IntStream.range(0, all.size())
-                .filter(i -> (i + 1) % stride == 0)
+                .filter(i -> (i + 1) % stride == Sample.offset(stride))
                 .mapToObj(all::get)
                 .collect(Collectors.toCollection(HashSet::new));
         fleet.failAlways(

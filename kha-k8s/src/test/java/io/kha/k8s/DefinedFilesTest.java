@@ -44,6 +44,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -288,6 +289,7 @@ class DefinedFilesTest {
         assertEquals(List.of(), master.below(FILES));
     }
 
+    @Tag("slow")
     @Test
     void aRestoreStartsWithTheDefinitionsFilesAndBringsTheBackupsBack(@TempDir Path folder) {
         var master = running(FULL);
@@ -319,6 +321,7 @@ class DefinedFilesTest {
         assertEquals(List.of(), kha.undoRestore(later).errors());
     }
 
+    @Tag("slow")
     @Test
     void unitsAreGivenTheFolderItself() {
         var units = withFiles(PLAIN.with(

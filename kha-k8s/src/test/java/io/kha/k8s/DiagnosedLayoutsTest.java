@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.fixtures.Archives;
+import io.kha.fixtures.SlowAfterFirstCase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A diagnosis finds what each layout has in its own places. */
 class DiagnosedLayoutsTest {
+    @SlowAfterFirstCase
     @ParameterizedTest
     @CsvSource({
         "EXTERNAL, journal/kha-etcd.log, files/etc/containerd/config.toml",

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.fixtures.Sample;
 import io.kha.Backup;
 import io.kha.Binaries;
 import io.kha.Cluster;
@@ -40,6 +41,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +100,7 @@ class ExistingEtcdTest {
                 .message();
     }
 
+    @Tag("slow")
     @Test
     void theClusterIsKeptAndEtcdLeftAlone() {
         fleet.forget();
@@ -151,6 +154,7 @@ class ExistingEtcdTest {
         Converged.check(kha, CLUSTER);
     }
 
+    @Tag("slow")
     @Test
     void newCredentialsAreTriedBeforeAnApiserverGetsThem() {
         says(failure(with(e -> OutsideEtcd.withClient(e, OutsideEtcd.authority()))), "bad certificate");
@@ -181,6 +185,7 @@ class ExistingEtcdTest {
         says(kha.plan(both).errors(), "one after the other");
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void withAllEndpointsChangedTheOtherMastersAreAwaitedIfTheFormerOnesWork(boolean work) {
@@ -250,19 +255,20 @@ class ExistingEtcdTest {
     }
 
     /** Each operation and each phase of kubeadm is struck once, with {@code -Dkha.stride=1}. */
+    @Tag("slow")
     @Test
     void aBringUpGoesOnAfterPowerCuts() {
         kha.close();
         fleet = bare();
         kha = Built.kha(fleet);
-        int stride = Integer.getInteger("kha.stride", 23);
+        int stride = Sample.stride(23);
         var passed = new HashSet<String>();
         fleet.failAlways(
                 point -> point.host().equals(HOSTS.get(0).name())
                         && (point.op() != null || point.kind() == Point.Kind.PHASE)
                         && passed.add(
                                 point.op() == null ? point.phase() : point.op().describe())
-                        && (passed.size() % stride == 0 || point.phase().equals("init/addon")),
+                        && (passed.size() % stride == Sample.offset(stride) || point.phase().equals("init/addon")),
                 Failure.of(Failure.Kind.CRASH_BEFORE));
         int cuts = 0;
         while (kha.apply(kha.plan(CLUSTER)) instanceof Outcome.Failed failed) {

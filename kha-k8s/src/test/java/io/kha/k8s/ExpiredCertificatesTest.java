@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.fixtures.Sample;
 import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Kha;
 import io.kha.KhaException;
+import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.step.Fleet;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
@@ -20,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +58,7 @@ class ExpiredCertificatesTest {
         hosts.forEach(fleet::boot);
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @EnumSource(Layout.class)
     void oneApplyBringsTheClusterBack(Layout layout) {
@@ -91,6 +95,7 @@ class ExpiredCertificatesTest {
                 .noneMatch(step -> step.id().equals("kubelet/expired")));
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @EnumSource(names = {"EXTERNAL", "BINARIES"})
     void aWorkerComesBackAlone(Layout layout) {
@@ -133,6 +138,7 @@ class ExpiredCertificatesTest {
         assertEquals(old, worker.text(foreign), "the kubelet has not made this one");
     }
 
+    @Tag("slow")
     @Test
     void anUpgradeWaitsUntilEtcdCanGiveASnapshot() {
         build(Layout.STACKED);
@@ -160,11 +166,13 @@ class ExpiredCertificatesTest {
     }
 
     /** Some of the operations; all with {@code -Dkha.stride=1}. */
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource(names = {"EXTERNAL", "STACKED", "BINARIES"})
     void aPowerCutAtAnyOperationLosesNothing(Layout layout) {
         build(layout);
-        for (int at = 1, years = 0; ; at += Integer.getInteger("kha.stride", 29)) {
+        int stride = Sample.stride(29);
+        for (int at = 1 + Sample.offset(stride), years = 0; ; at += stride) {
             offForAYear(fleet.hosts());
             var left = new AtomicInteger(at);
             var cut = new ArrayList<String>();

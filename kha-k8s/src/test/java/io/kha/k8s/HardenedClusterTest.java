@@ -7,10 +7,12 @@ import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Hardening;
 import io.kha.Rotation;
+import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,6 +49,7 @@ class HardenedClusterTest extends WithSnapshots {
         host.write(path, mode, owner, host.text(path).getBytes(StandardCharsets.UTF_8));
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"apart", "stacked", "binaries"})
     void aRunningClusterIsHardenedRestoredAndTakenBack(String layout) {
@@ -68,6 +71,7 @@ class HardenedClusterTest extends WithSnapshots {
         fleet.hosts().forEach(host -> assertFalse(host.below("/").toString().contains("hardening"), host.name()));
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"units", "stacked"})
     void aNewClusterStaysHardenedThroughNewKeysAnUpgradeAndNewMembers(String layout) {
@@ -83,6 +87,7 @@ class HardenedClusterTest extends WithSnapshots {
         membersAre("etcd", "0640");
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"stacked", "binaries"})
     void aBackupComesToBareHosts(String layout) {
@@ -97,6 +102,7 @@ class HardenedClusterTest extends WithSnapshots {
         membersAre("etcd", "0640");
     }
 
+    @Tag("slow")
     @Test
     void aKubeletFromBinariesHasItsDefaultsSpelledOut() {
         cluster = hardened();
@@ -135,6 +141,7 @@ class HardenedClusterTest extends WithSnapshots {
     }
 
     /** Without failures, after each of which the hosts are read anew. */
+    @Tag("slow")
     @Test
     void oneApplyUpgradesAStackedMemberAndGivesItItsUserBack() {
         cluster = hardened();

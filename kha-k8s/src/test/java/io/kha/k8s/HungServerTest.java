@@ -20,12 +20,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A server that stops answering at any point ends by a deadline, by an interrupt and by close. */
 @Timeout(90)
 @OpensTunnels
+@Tag("slow")
 class HungServerTest {
     private static final Deadlines SHORT =
             new Deadlines(Duration.ofMillis(1500), Duration.ofMillis(2500), Duration.ofSeconds(5));

@@ -19,6 +19,7 @@ import io.kha.KhaException;
 import io.kha.Kubeadm.Component;
 import io.kha.PlannedStep;
 import io.kha.Programs;
+import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.testing.SimulatedFleet;
 import java.nio.file.Path;
 import java.util.List;
@@ -52,6 +53,7 @@ class IpFamiliesLifeTest {
         Stream.of(words).forEach(word -> assertTrue(said.toString().contains(word), () -> word + " is not in " + said));
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aDualStackIsKept(boolean binaries, @TempDir Path folder) {

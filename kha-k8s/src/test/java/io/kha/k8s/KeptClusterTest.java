@@ -16,6 +16,7 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Programs;
 import io.kha.Rotation;
+import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -155,6 +157,7 @@ class KeptClusterTest {
         refuses(kha.plan(newer, masters.get(2).name()), "an upgrade needs all masters");
     }
 
+    @Tag("slow")
     @Test
     void dockerIsLeftOnTheWayTo124() {
         given(cluster.with(c -> c.kubernetes("1.23.17")));
@@ -163,6 +166,7 @@ class KeptClusterTest {
         assertFalse(fleet.ask("GET", "/api/v1/nodes", "", "").body().contains("docker://"));
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"1.20.2", "1.35.6"})
     void mastersComeAndGo(String version) {
@@ -192,6 +196,7 @@ class KeptClusterTest {
         assertEquals(List.of(), founder.below("/etc/kubernetes"));
     }
 
+    @Tag("slow")
     @Test
     void aMasterThatDiesInAnUpgradeIsReplaced() {
         given(cluster);

@@ -15,6 +15,7 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Rotation;
 import io.kha.Secret;
+import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.testing.Fault;
 import io.kha.testing.Program;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,6 +44,7 @@ class KeptSnapshotTest extends WithSnapshots {
         return plan.steps().stream().anyMatch(step -> step.id().startsWith("snapshot/"));
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"units", "containers", "stacked", "apart", "binaries"})
     void anUpgradeIsTakenBackByItsSnapshot(String layout) throws IOException {
@@ -111,6 +114,7 @@ class KeptSnapshotTest extends WithSnapshots {
         assertTrue(kha.plan(cluster).isEmpty());
     }
 
+    @Tag("slow")
     @Test
     void attemptsAtOneUpgradeDoNotPushItsFirstSnapshotOut() throws IOException {
         cluster = cluster.with(c -> c.masters(hosts.subList(0, 3)));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.kha.Finding;
+import io.kha.fixtures.SlowAfterFirstCase;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +29,7 @@ class LostQuorumTest extends WithSnapshots {
         return report.findings();
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"units", "stacked", "binaries"})
     void stoppedMembersAreOneFindingBesideOtherFaults(String layout) {
@@ -59,6 +61,7 @@ class LostQuorumTest extends WithSnapshots {
         }
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"units", "stacked"})
     void membersWithoutDataAreOneFinding(String layout) {

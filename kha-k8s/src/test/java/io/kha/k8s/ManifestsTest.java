@@ -33,6 +33,7 @@ import java.util.stream.IntStream;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -193,6 +194,7 @@ public class ManifestsTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void aRestoreEndsWithWhatTheDefinitionHas_andTheNextPlanRemovesTheRest(@TempDir Path folder) {
         var backup = Backup.at(folder.resolve("backup"));
@@ -279,6 +281,7 @@ public class ManifestsTest {
         assertEquals(List.of(), plan.destroys());
     }
 
+    @Tag("slow")
     @Test
     void aNewClusterFromBinariesGetsThemLast_andAnUpgradeDoesOnlyWhatTheDefinitionAsks() {
         var shop = with(Manifests.of("shop", SHOP));

@@ -19,6 +19,7 @@ import io.kha.PlannedOp;
 import io.kha.PlannedStep;
 import io.kha.Pool;
 import io.kha.Problem;
+import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.util.Lists;
@@ -36,6 +37,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,6 +126,7 @@ class PoolsTest {
         Stream.of(words).forEach(word -> assertTrue(said.toString().contains(word), said::toString));
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @EnumSource(names = {"STACKED", "BINARIES"})
     void changesReachRunningNodesAndWhatOthersSetStays(Layout layout) {
@@ -154,6 +157,7 @@ class PoolsTest {
         assertFalse(fleet.host(GPU.name()).below("/var/lib/kha").toString().contains("pool.conf"));
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @EnumSource(names = {"STACKED", "BINARIES"})
     void aNodeHasItsTaintsFromItsFirstMoment(Layout layout) {
@@ -175,6 +179,7 @@ class PoolsTest {
         assertTrue(flags.contains("--event-burst=9") && !flags.matches("(?s).*--(v|event-qps)=.*"), flags);
     }
 
+    @Tag("slow")
     @Test
     void aSavedPlanThatChangesFieldsAndFlagsIsResumedAfterItsScript() {
         resumedAfterTheScript(given(small(Layout.STACKED)).with(c -> c.kubeadm(k -> k.kubelet(Map.of("maxPods", 50)))
@@ -223,6 +228,7 @@ class PoolsTest {
         assertEquals(Set.of("gpu=yes:NoSchedule", "slow:PreferNoSchedule", "foreign:NoSchedule"), taints(GPU));
     }
 
+    @Tag("slow")
     @Test
     void poolsOutlastAnUpgradeAResetADeletedNodeAndARestore() {
         var first = given(small(Layout.STACKED));
@@ -265,6 +271,7 @@ class PoolsTest {
                 "fields of the pool gpu: maxPods");
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @EnumSource(names = {"STACKED", "BINARIES"})
     void mastersAreOpenedAndClosed(Layout layout) {

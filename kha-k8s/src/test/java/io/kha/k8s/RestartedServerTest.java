@@ -17,12 +17,14 @@ import io.kubernetes.client.util.Config;
 import java.io.StringReader;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A server that ends a connection between two requests, as one that is restarted does, and one whose certificate has ended. */
 @Timeout(30)
 @OpensTunnels
+@Tag("slow")
 class RestartedServerTest {
     private static Connection connect(TlsServer server, LoopbackHost host) throws InterruptedException {
         host.route("192.168.60.80:8443", server.port());

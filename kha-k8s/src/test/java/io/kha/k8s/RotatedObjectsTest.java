@@ -43,6 +43,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -216,6 +217,7 @@ class RotatedObjectsTest {
     }
 
     /** The hosts are simulated. The test is the controller-manager, and acts only when kha has found that it must wait. */
+    @Tag("slow")
     @Test
     void aRealApiserverTakesTheOperationsAndEndsNoWaitEarly(@TempDir Path folder) throws Exception {
         var programs = LabPrograms.find();

@@ -13,6 +13,7 @@ import io.kha.Plan;
 import io.kha.Secret;
 import io.kha.testing.SimulatedFleet;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** containerd and runc from the projects' releases, on simulated hosts. */
@@ -67,6 +68,7 @@ class SentContainerdTest extends WithSnapshots {
         return cluster.with(c -> c.downloads(d -> d.version("containerd", containerd)));
     }
 
+    @Tag("slow")
     @Test
     void fromTheBringUpThroughAnUpgradeToTheReset() {
         startOnThreeKindsOfHosts();

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -104,6 +105,7 @@ class ServingCertificatesTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void kubeletsAreReachedAtEveryStopWhileTheSettingComesAndGoes() {
         var plain = given(Layout.EXTERNAL.cluster(folder));

@@ -45,6 +45,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -113,7 +114,7 @@ class SupportPageTest {
             try (var files = Files.walk(ROOT.resolve(module).resolve("src/test/java"))) {
                 for (var file :
                         files.filter(f -> f.toString().endsWith("Test.java")).toList()) {
-                    if (!Files.readString(file).contains("\n@Tag(")) {
+                    if (!Files.readString(file).replace("@Tag(\"slow\")", "").contains("\n@Tag(")) {
                         kinds.put(file.getFileName().toString().replace(".java", ""), "simulated");
                     }
                 }
@@ -136,6 +137,7 @@ class SupportPageTest {
                         row.name())));
     }
 
+    @Tag("slow")
     @Test
     void whatIsCalledRefusedIsRefused() throws IOException {
         var checks = new ArrayList<Executable>();

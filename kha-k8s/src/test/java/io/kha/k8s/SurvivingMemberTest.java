@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.fixtures.SlowAfterFirstCase;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,7 @@ class SurvivingMemberTest extends WithSnapshots {
         create("orders");
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @CsvSource({"units,replaced", "containers,left out", "stacked,left out", "stacked,wiped", "binaries,wiped"})
     void theMessagesLeadToAWholeCluster(String layout, String lost) throws IOException {

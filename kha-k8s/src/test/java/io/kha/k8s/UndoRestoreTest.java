@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.fixtures.Sample;
 import io.kha.Backup;
 import io.kha.Binaries;
 import io.kha.Cluster;
@@ -22,6 +23,7 @@ import io.kha.PlannedStep;
 import io.kha.Programs;
 import io.kha.Rotation;
 import io.kha.Secret;
+import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
@@ -35,6 +37,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -160,6 +163,7 @@ class UndoRestoreTest {
         return plan.steps().stream().map(PlannedStep::id).distinct().toList();
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"units", "containers", "binaries", "stacked"})
     void aRestoreIsGivenUpBeforeTheSwapAndUndoneAfterIt(String kind) throws IOException {
@@ -224,13 +228,15 @@ class UndoRestoreTest {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"units", "stacked"})
     void nothingIsLostWhereverTheRestoreOrItsUndoingIsCutOff(String kind) throws IOException {
         layout(kind);
         var backup = backedUp();
         var more = true;
-        for (int last = 1; more; last += Integer.getInteger("kha.stride", 13)) {
+        int stride = Sample.stride(13);
+        for (int last = 1 + Sample.offset(stride); more; last += stride) {
             int effects = last;
             more = assertDoesNotThrow(
                     () -> {
@@ -244,6 +250,7 @@ class UndoRestoreTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void aSavedUndoGoesOnAfterFailures() {
         var backup = backedUp();
@@ -252,6 +259,7 @@ class UndoRestoreTest {
         has("later");
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"units", "containers"})
     void aMemberWithoutTheFormerDataJoinsAnewButMostMustHaveIt(String kind) throws IOException {
@@ -284,6 +292,7 @@ class UndoRestoreTest {
         has("later");
     }
 
+    @Tag("slow")
     @Test
     void formerDataThatNoLongerFitsIsRefused() {
         cluster = cluster.with(c -> c.kubeadm(k -> k.encryptionKeys(key('A'))));
@@ -334,6 +343,7 @@ class UndoRestoreTest {
         has("later", "since");
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"units", "binaries", "stacked"})
     void aRestoreThatHasServedIsFinishedAndNeverBegunAgain(String kind) throws IOException {

@@ -11,6 +11,7 @@ import io.kha.Cluster;
 import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Plan;
+import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.testing.Fault;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +60,7 @@ class UnfitWorkerTest {
         assertEquals(0, fleet.executions().get(worker.name()));
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @CsvSource({"clock, 180 s ahead", "disk, MiB are free", "reads, cannot read", "owner, other"})
     void certificatesAreRenewedWithoutIt(String trouble, String reason) {
@@ -84,6 +87,7 @@ class UnfitWorkerTest {
         assertTrue(kha.plan(cluster, worker.name()).isEmpty());
     }
 
+    @Tag("slow")
     @Test
     void aSavedPlanAndItsRestLeaveItOutEvenIfItIsFitByThen() {
         build(Layout.EXTERNAL);
@@ -139,6 +143,7 @@ class UnfitWorkerTest {
         Converged.to(kha, cluster);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource(names = {"EXTERNAL", "BINARIES"})
     void afterTwoMissedUpgradesAndAYearItJoinsAnew(Layout layout) {

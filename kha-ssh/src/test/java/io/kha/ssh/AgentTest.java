@@ -20,6 +20,7 @@ import java.security.Signature;
 import java.util.Arrays;
 import java.util.List;
 import net.schmizz.sshj.common.Buffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -30,6 +31,7 @@ class AgentTest extends WithSshd {
     /** A real one. */
     private record Running(Path socket, Process process) implements AutoCloseable {
         static Running start(Path socket) throws Exception {
+            Sshd.needsClient();
             var process = new ProcessBuilder("ssh-agent", "-D", "-a", socket.toString())
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
@@ -51,6 +53,7 @@ class AgentTest extends WithSshd {
         }
     }
 
+    @Tag("slow")
     @Test
     void keys_of_every_type_log_in() throws Exception {
         try (var sshd = Sshd.start(folder);

@@ -11,6 +11,7 @@ import io.kha.transport.Watch;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(240)
 class FloodTest extends WithSshd {
 
+    @Tag("slow")
     @Test
     void a_flood_is_neither_kept_nor_waited_for() throws Exception {
         String flood =

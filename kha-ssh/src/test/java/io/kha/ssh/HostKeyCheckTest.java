@@ -13,6 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,7 +27,7 @@ class HostKeyCheckTest {
 
     @BeforeAll
     static void start() throws Exception {
-        Assumptions.assumeTrue(Files.isExecutable(Path.of("/usr/bin/ssh")), "needs OpenSSH's ssh");
+        Sshd.needsClient();
         Path a = Files.createDirectory(folder.resolve("a"));
         plain = Sshd.start(a);
         for (String name : List.of("old", "ca", "ca2")) {
@@ -173,6 +174,7 @@ class HostKeyCheckTest {
         certified = Sshd.start(b, "HostCertificate " + b.resolve("host_ed25519-cert.pub"));
     }
 
+    @Tag("slow")
     @Test
     void certificates_are_judged_as_openssh_does() throws Exception {
         String ca = "@cert-authority * {ca}";

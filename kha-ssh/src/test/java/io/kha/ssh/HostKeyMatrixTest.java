@@ -25,6 +25,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What counts is what reaches sshd: a client that accepts a host sends it a user name, which its log then shows, and one that refuses it
  * sends none. kha accepts nothing that OpenSSH refuses; where it refuses more, {@link Stricter} says why.
  */
+@Tag("slow")
 class HostKeyMatrixTest {
     private static final Pattern HASHED = Pattern.compile("<(~?)([^>]*)>");
     private static final Pattern KEY = Pattern.compile("\\{(\\w+)(-\\w+)?}");
@@ -89,7 +91,7 @@ class HostKeyMatrixTest {
     @Test
     @Timeout(300)
     void nothing_is_accepted_that_openssh_refuses() throws Exception {
-        Assumptions.assumeTrue(Files.isExecutable(Path.of("/usr/bin/ssh")), "needs OpenSSH's ssh");
+        Sshd.needsClient();
         var names = List.of(
                 "user",
                 "host_ed25519",

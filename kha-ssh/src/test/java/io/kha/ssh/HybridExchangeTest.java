@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kha.transport.TransportException.Kind;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -30,6 +31,7 @@ class HybridExchangeTest extends WithSshd {
         }
     }
 
+    @Tag("slow")
     @Test
     void certificates_are_checked() throws Exception {
         Path ca = Sshd.key(folder, "ca", "ed25519", "");

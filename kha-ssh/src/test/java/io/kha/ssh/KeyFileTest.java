@@ -26,10 +26,12 @@ import java.util.Random;
 import java.util.function.UnaryOperator;
 import net.schmizz.sshj.common.Buffer;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Private keys in files, as programs write them and people keep them. */
+@Tag("slow")
 class KeyFileTest {
     private static final String WORDS = "päss 7";
 

@@ -17,6 +17,7 @@ import java.security.Security;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(240)
 class LoginTest extends WithSshd {
 
+    @Tag("slow")
     @Test
     void keys_with_and_without_passphrase_log_in() throws Exception {
         try (var sshd = Sshd.start(folder)) {
@@ -42,6 +44,7 @@ class LoginTest extends WithSshd {
         }
     }
 
+    @Tag("slow")
     @Test
     void keys_of_older_forms_log_in() throws Exception {
         try (var sshd = Sshd.start(folder)) {

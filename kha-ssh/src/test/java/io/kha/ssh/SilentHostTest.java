@@ -22,11 +22,13 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import net.schmizz.keepalive.KeepAliveRunner;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Hosts that hang, or take their time. */
 @Timeout(240)
+@Tag("slow")
 class SilentHostTest extends WithSshd {
 
     @Test

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(240)
 class SshTest extends WithSshd {
 
+    @Tag("slow")
     @Test
     void every_cipher_carries_bytes_over_new_keys() throws Exception {
         byte[] sent = new byte[4 << 20];
@@ -84,6 +86,7 @@ class SshTest extends WithSshd {
         }
     }
 
+    @Tag("slow")
     @Test
     void a_host_is_reached_at_another_address_than_its_own() throws Exception {
         Path inner = Files.createDirectory(folder.resolve("inner"));

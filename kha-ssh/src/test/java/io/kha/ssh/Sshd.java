@@ -90,8 +90,14 @@ final class Sshd implements AutoCloseable {
         return file;
     }
 
+    /** Leaves the test out where ssh, ssh-keygen and ssh-agent are missing. */
+    static void needsClient() {
+        Assumptions.assumeTrue(Files.isExecutable(Path.of("/usr/bin/ssh")), "needs OpenSSH's ssh");
+    }
+
     /** Runs a program and gives its output. */
     static String run(int exit, String... words) throws Exception {
+        needsClient();
         var p = new ProcessBuilder(words).redirectErrorStream(true).start();
         p.getOutputStream().close();
         String out = new String(p.getInputStream().readAllBytes());

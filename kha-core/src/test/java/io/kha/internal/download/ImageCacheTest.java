@@ -23,6 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * specification's (image-layout.md), and names are read as containerd's core/images/archive/importer.go reads them.
  */
 @Timeout(180)
+@Tag("slow")
 class ImageCacheTest {
     private static final List<String> AMD64 = List.of("amd64");
     private static final List<String> BOTH = List.of("amd64", "arm64");

@@ -18,10 +18,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three members of etcd that are started with what is rendered here and know each other by the certificates made here. */
+@Tag("slow")
 class EtcdRunTest {
     private static final String HOSTS = """
             ip link add br0 type bridge

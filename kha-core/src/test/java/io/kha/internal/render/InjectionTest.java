@@ -28,6 +28,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullUnmarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -160,6 +161,7 @@ class InjectionTest {
                         .toString());
     }
 
+    @Tag("slow")
     @Test
     void textArrivesAsItIs_orIsRefusedByTheNameOfItsSetting() throws Exception {
         var canary = folder.resolve("canary");

@@ -8,11 +8,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The cases of the scripts notice the mistakes of {@code scripts/mistakes.yaml}. {@link ScriptsTest} shows that they pass without. */
+@Tag("slow")
 class PlantedMistakesTest {
     record Mistake(String mistake, String script, String caughtBy, String right, String wrong) {
         @Override

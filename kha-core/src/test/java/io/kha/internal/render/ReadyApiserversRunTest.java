@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -13,6 +14,7 @@ class ReadyApiserversRunTest {
     @TempDir
     Path folder;
 
+    @Tag("slow")
     @Test
     void itListsThoseThatAreReadyAndLetsGoOfAMasterThatFellSilent() throws IOException {
         Tool.of("ip");

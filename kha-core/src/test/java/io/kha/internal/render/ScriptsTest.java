@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.Execution;
+import java.nio.file.Files;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,9 +49,14 @@ class ScriptsTest {
         return ScriptCase.read(names[0], names[1]);
     }
 
+    /** The quick tests leave out the failure at each call, which takes most of the time. */
+    @Execution(ExecutionMode.CONCURRENT)
     @ParameterizedTest(name = "{0}")
     @MethodSource("cases")
     void runs(String path, @TempDir Path folder) throws IOException {
+        if (Boolean.getBoolean("kha.quick")) {
+            Files.createFile(folder.resolve("without-failures"));
+        }
         var problem = ScriptRuns.problem(read(path), UnaryOperator.identity(), folder);
         if (!problem.isEmpty()) {
             fail(problem);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.transport.Batch;
 import io.kha.transport.Content;
 import io.kha.transport.Digests;
@@ -62,6 +63,7 @@ class RememberedDigestsTest {
         host.execute(new Batch(List.of(tick), List.of(Read.file(program.toString())), epoch), Watch.NONE);
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @MethodSource("shells")
     void onlyAWriterNotesAndAChangeIsSeen(List<String> shell) throws Exception {
@@ -90,6 +92,7 @@ class RememberedDigestsTest {
         }
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @MethodSource("shells")
     void aProgramIsNotedAsItArrives(List<String> shell) throws Exception {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Secret;
+import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.transport.Batch;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Content;
@@ -78,6 +79,7 @@ class ShellConnectionTest {
         return r;
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @MethodSource("shells")
     void values_of_all_kinds_arrive_as_they_are(List<String> shell) throws Exception {
@@ -231,6 +233,7 @@ class ShellConnectionTest {
         }
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @MethodSource("shells")
     void time_and_output_are_bounded(List<String> shell) throws Exception {

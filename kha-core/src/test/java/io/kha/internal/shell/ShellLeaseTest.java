@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -108,6 +109,7 @@ class ShellLeaseTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void a_writer_without_a_heartbeat_loses_the_lease() throws Exception {
         var script = new Script("kha-test", folder + "/state").include("lease").call("lease", "asleep", "no", "no");
@@ -127,6 +129,7 @@ class ShellLeaseTest {
     }
 
     /** What its machine lost power in the middle of sending would be waited for until the operation's time is over. */
+    @Tag("slow")
     @Test
     void the_connection_of_a_writer_without_a_heartbeat_is_ended() throws Exception {
         var sshd = Files.copy(Path.of("/bin/sh").toRealPath(), folder.resolve("sshd"));
@@ -145,6 +148,7 @@ class ShellLeaseTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void breaking_puts_a_living_writer_out_and_gets_the_lock_soon() throws Exception {
         try (var first = connect(List.of());

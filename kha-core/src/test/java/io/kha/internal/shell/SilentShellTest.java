@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
@@ -73,6 +74,7 @@ class SilentShellTest {
                         Batch.reading(List.of(new Read.Command(List.of("true"), Duration.ofSeconds(2)))), Watch.NONE));
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {TAKES_ALL, TAKES_NOTHING, WAITS_FOR_ITS_PROGRAM})
     void an_operation_ends_by_its_deadline(String silent) throws Exception {

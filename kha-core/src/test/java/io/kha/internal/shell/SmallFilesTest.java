@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Hostile;
+import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.transport.Batch;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -38,6 +39,11 @@ class SmallFilesTest {
         return Shells.all();
     }
 
+    /** SELinux comes with GNU's programs. */
+    static List<List<String>> shellsWithSelinux() {
+        return shells().stream().filter(shell -> !shell.equals(Shells.RUST_COREUTILS)).toList();
+    }
+
     @BeforeEach
     void owner() throws Exception {
         var of = Files.readAttributes(folder, PosixFileAttributes.class);
@@ -52,6 +58,7 @@ class SmallFilesTest {
         return new ShellConnection(Shells.host(shell), Elevation.NONE, folder + "/state");
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @MethodSource("shells")
     void everyText_isInPlaceByteForByte(List<String> shell) throws Exception {
@@ -284,10 +291,9 @@ class SmallFilesTest {
 
     /** The types are there before the names: one question for the group, and one call for all files of a type. */
     @ParameterizedTest
-    @MethodSource("shells")
+    @MethodSource("shellsWithSelinux")
     void whereSelinuxIsOn_eachFileHasTheTypeOfItsPlace(List<String> shell) throws Exception {
         Assumptions.assumeTrue("root".equals(System.getProperty("user.name")), "needs root: it mounts two folders");
-        Assumptions.assumeFalse(shell.equals(Shells.RUST_COREUTILS), "SELinux comes with GNU's programs");
         var programs = """
                 mount -t tmpfs none /sys/fs && mkdir /sys/fs/selinux && echo 1 >/sys/fs/selinux/enforce &&
                 mount -t tmpfs none /usr/local/sbin && cd /usr/local/sbin &&

@@ -12,10 +12,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The checks of {@code bin/fleet} find what they look for. */
+@Tag("slow")
 class JournalTest {
     private final Plan plan =
             Plan.of(Definitions.cluster("one"), List.of(step("a"), step("b")), List.of(), 0, List.of());

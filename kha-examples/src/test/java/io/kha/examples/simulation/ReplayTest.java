@@ -12,9 +12,11 @@ import io.temporal.worker.WorkerOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Histories that a real server has stored still fit the workflows. A change that fails here needs {@code Workflow.getVersion}. */
+@Tag("slow")
 class ReplayTest {
     private static final Path HISTORIES = Path.of("src/test/resources/histories");
 

@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What files in sysctl.d come to is what the real systemd-sysctl makes of them, in a network of its own. */
+@Tag("slow")
 class SysctlFilesTest {
     private static final Path REAL = Path.of("/lib/systemd/systemd-sysctl");
     private static final int CASES = 60;

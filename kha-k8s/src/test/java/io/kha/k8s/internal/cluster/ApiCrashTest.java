@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.fixtures.Sample;
 import com.google.gson.JsonObject;
 import io.kha.k8s.BringUp;
 import io.kha.k8s.Effects;
@@ -23,12 +24,14 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A bring-up with the real steps, interrupted before and after each of its effects, those on the Kubernetes API among them: one apply
  * more ends with the same objects there as if nothing had happened, and nobody writes there whom another has put out.
  */
+@Tag("slow")
 class ApiCrashTest {
     /** What the bring-up does at the API, in order. */
     private static final List<String> ACTS = List.of(
@@ -123,7 +126,7 @@ class ApiCrashTest {
 
     private static void dies(Work work) {
         var died = new AtomicInteger();
-        int stride = work == BRING_UP ? Integer.getInteger("kha.stride", 7) : 1;
+        int stride = work == BRING_UP ? Sample.stride(7) : 1;
         all(work.effects().size(), stride, (n, done) -> {
             var bringUp = work.begin().get();
             var controller = new Effects[1];
@@ -135,7 +138,7 @@ class ApiCrashTest {
             bringUp.apply(bringUp.fleet).orThrow();
             work.endsTheSame(bringUp);
         });
-        assertEquals((2 * work.effects().size() - 1) / stride + 1, died.get(), "in each trial");
+        assertEquals((2 * work.effects().size() - 1 - Sample.offset(stride)) / stride + 1, died.get(), "in each trial");
     }
 
     @Test
@@ -212,7 +215,7 @@ class ApiCrashTest {
     /** Runs every so many trials, and tells of all that fail. */
     private static void all(int size, int stride, Trial trial) {
         var failures = IntStream.range(0, 2 * size)
-                .filter(i -> i % stride == 0)
+                .filter(i -> i % stride == Sample.offset(stride))
                 .parallel()
                 .mapToObj(i -> {
                     int n = i / 2 + 1;

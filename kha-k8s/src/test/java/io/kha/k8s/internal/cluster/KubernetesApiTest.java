@@ -63,11 +63,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Against a real kube-apiserver. */
 @OpensTunnels
+@Tag("slow")
 class KubernetesApiTest {
     private static final String VIP = ApiServer.VIP + ":8443";
     private static final String MASTER = ApiServer.MASTER + ":6443";
