@@ -1,6 +1,6 @@
 package io.kha;
 
-import io.kha.internal.model.Given;
+import io.kha.internal.util.Given;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collection;

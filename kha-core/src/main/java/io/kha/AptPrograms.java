@@ -1,8 +1,8 @@
 package io.kha;
 
-import io.kha.internal.model.ArmouredKey;
-import io.kha.internal.model.Given;
-import io.kha.internal.model.GivenFile;
+import io.kha.internal.userfiles.ArmouredKey;
+import io.kha.internal.userfiles.GivenFile;
+import io.kha.internal.util.Given;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package io.kha;
 
-import io.kha.internal.model.Given;
-import io.kha.internal.model.SignedFolder;
+import io.kha.internal.userfiles.SignedFolder;
+import io.kha.internal.util.Given;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;

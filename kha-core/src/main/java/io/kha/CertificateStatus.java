@@ -1,6 +1,6 @@
 package io.kha;
 
-import io.kha.internal.model.Shown;
+import io.kha.internal.util.Shown;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.kha;
 
-import io.kha.internal.model.Given;
-import io.kha.internal.model.GivenValues;
+import io.kha.internal.userfiles.GivenValues;
+import io.kha.internal.util.Given;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;

@@ -1,9 +1,9 @@
 package io.kha;
 
 import io.kha.internal.model.Draft;
-import io.kha.internal.model.Given;
 import io.kha.internal.model.HardenedSettings;
 import io.kha.internal.model.MutableDraft;
+import io.kha.internal.util.Given;
 import io.kha.internal.util.IndexedList;
 import java.util.Arrays;
 import java.util.Collection;

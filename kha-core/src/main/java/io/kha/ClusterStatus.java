@@ -3,7 +3,7 @@ package io.kha;
 import io.kha.internal.document.StatusDocument;
 import io.kha.internal.document.StatusText;
 import io.kha.internal.engine.Redactor;
-import io.kha.internal.model.Shown;
+import io.kha.internal.util.Shown;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;

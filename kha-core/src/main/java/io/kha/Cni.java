@@ -1,9 +1,9 @@
 package io.kha;
 
-import io.kha.internal.model.Given;
-import io.kha.internal.model.GivenManifest;
-import io.kha.internal.model.Ip;
-import io.kha.internal.model.LateManifest;
+import io.kha.internal.userfiles.GivenManifest;
+import io.kha.internal.userfiles.LateManifest;
+import io.kha.internal.util.Given;
+import io.kha.internal.util.Ip;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Locale;

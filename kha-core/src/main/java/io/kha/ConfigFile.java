@@ -1,8 +1,8 @@
 package io.kha;
 
-import io.kha.internal.model.Given;
-import io.kha.internal.model.GivenFile;
-import io.kha.internal.model.GivenText;
+import io.kha.internal.userfiles.GivenFile;
+import io.kha.internal.util.Given;
+import io.kha.internal.util.GivenText;
 import io.kha.transport.Content;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

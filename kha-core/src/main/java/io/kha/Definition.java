@@ -1,11 +1,11 @@
 package io.kha;
 
+import io.kha.internal.checks.Validation;
 import io.kha.internal.definition.DefinitionText;
 import io.kha.internal.definition.Schema;
-import io.kha.internal.model.GivenFile;
-import io.kha.internal.model.GivenText;
-import io.kha.internal.model.Shown;
-import io.kha.internal.model.Validation;
+import io.kha.internal.userfiles.GivenFile;
+import io.kha.internal.util.GivenText;
+import io.kha.internal.util.Shown;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;

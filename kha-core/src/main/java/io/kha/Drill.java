@@ -1,7 +1,7 @@
 package io.kha;
 
 import io.kha.internal.document.DrillText;
-import io.kha.internal.model.Shown;
+import io.kha.internal.util.Shown;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;

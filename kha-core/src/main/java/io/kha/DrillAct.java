@@ -1,7 +1,7 @@
 package io.kha;
 
 import io.kha.internal.model.Requests;
-import io.kha.internal.model.Shown;
+import io.kha.internal.util.Shown;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

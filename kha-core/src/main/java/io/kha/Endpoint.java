@@ -1,6 +1,6 @@
 package io.kha;
 
-import io.kha.internal.model.Ip;
+import io.kha.internal.util.Ip;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 

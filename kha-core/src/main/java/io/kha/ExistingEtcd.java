@@ -1,10 +1,10 @@
 package io.kha;
 
-import io.kha.internal.model.Given;
-import io.kha.internal.model.GivenFile;
-import io.kha.internal.model.GivenText;
 import io.kha.internal.pki.DerText;
 import io.kha.internal.pki.PemText;
+import io.kha.internal.userfiles.GivenFile;
+import io.kha.internal.util.Given;
+import io.kha.internal.util.GivenText;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;

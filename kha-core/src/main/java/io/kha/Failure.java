@@ -1,6 +1,6 @@
 package io.kha;
 
-import io.kha.internal.model.Shown;
+import io.kha.internal.util.Shown;
 import io.kha.transport.CommandAnswer;
 
 /**

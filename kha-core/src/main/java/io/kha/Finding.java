@@ -1,6 +1,6 @@
 package io.kha;
 
-import io.kha.internal.model.Shown;
+import io.kha.internal.util.Shown;
 
 /**
  * A problem that {@link Kha#verify} found. Control characters in the texts are escaped.

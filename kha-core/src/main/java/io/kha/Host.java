@@ -1,7 +1,7 @@
 package io.kha;
 
-import io.kha.internal.model.Given;
-import io.kha.internal.model.Ip;
+import io.kha.internal.util.Given;
+import io.kha.internal.util.Ip;
 import java.util.Locale;
 import java.util.Objects;
 

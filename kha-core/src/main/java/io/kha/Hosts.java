@@ -2,9 +2,9 @@ package io.kha;
 
 import inet.ipaddr.AddressValueException;
 import inet.ipaddr.IPAddress;
-import io.kha.internal.model.Given;
-import io.kha.internal.model.Ip;
-import io.kha.internal.model.Shown;
+import io.kha.internal.util.Given;
+import io.kha.internal.util.Ip;
+import io.kha.internal.util.Shown;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;

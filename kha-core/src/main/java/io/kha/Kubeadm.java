@@ -1,9 +1,9 @@
 package io.kha;
 
-import io.kha.internal.model.Given;
-import io.kha.internal.model.GivenText;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.util.Given;
+import io.kha.internal.util.GivenText;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumMap;

@@ -1,7 +1,7 @@
 package io.kha;
 
-import io.kha.internal.model.Shown;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Shown;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

@@ -1,8 +1,8 @@
 package io.kha;
 
-import io.kha.internal.model.Given;
-import io.kha.internal.model.GivenManifest;
-import io.kha.internal.model.LateManifest;
+import io.kha.internal.userfiles.GivenManifest;
+import io.kha.internal.userfiles.LateManifest;
+import io.kha.internal.util.Given;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.kha;
 
 import io.kha.internal.model.Draft;
-import io.kha.internal.model.Given;
+import io.kha.internal.util.Given;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.kha;
 
-import io.kha.internal.model.GivenFile;
-import io.kha.internal.model.GivenText;
+import io.kha.internal.userfiles.GivenFile;
+import io.kha.internal.util.GivenText;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.kha;
 
 import io.kha.internal.document.StepLosses;
-import io.kha.internal.model.Shown;
+import io.kha.internal.util.Shown;
 import java.util.List;
 
 /**

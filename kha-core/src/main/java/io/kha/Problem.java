@@ -1,6 +1,6 @@
 package io.kha;
 
-import io.kha.internal.model.Shown;
+import io.kha.internal.util.Shown;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

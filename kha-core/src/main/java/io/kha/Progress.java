@@ -1,9 +1,9 @@
 package io.kha;
 
 import io.kha.internal.handover.Serving;
-import io.kha.internal.model.Shown;
 import io.kha.internal.progress.Lines;
 import io.kha.internal.progress.Screen;
+import io.kha.internal.util.Shown;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.function.Consumer;

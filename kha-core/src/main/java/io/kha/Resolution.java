@@ -1,11 +1,11 @@
 package io.kha;
 
+import io.kha.internal.checks.Validation;
 import io.kha.internal.model.Draft;
-import io.kha.internal.model.Ip;
-import io.kha.internal.model.Shown;
-import io.kha.internal.model.Validation;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Shown;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.kha;
 
-import io.kha.internal.model.Given;
+import io.kha.internal.util.Given;
 
 /**
  * A taint of a node, which keeps away the pods that do not tolerate it. Immutable. Values are checked when a {@link Cluster} is built.

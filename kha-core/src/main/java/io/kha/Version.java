@@ -1,6 +1,6 @@
 package io.kha;
 
-import io.kha.internal.model.Shown;
+import io.kha.internal.util.Shown;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,8 +1,8 @@
 package io.kha;
 
 import inet.ipaddr.IPAddress;
-import io.kha.internal.model.Given;
-import io.kha.internal.model.Ip;
+import io.kha.internal.util.Given;
+import io.kha.internal.util.Ip;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;

@@ -152,7 +152,7 @@ class ArchitectureTest {
                         "io.kha.internal.inventory..",
                         "io.kha.internal.operations..",
                         "io.kha.internal.simulation..",
-"io.kha.testing..")
+                        "io.kha.testing..")
                 .orShould()
                 .dependOnClassesThat()
                 .haveNameMatching("java\\.nio\\.file\\.Files|java\\.io\\.File.*|java\\.time\\.Clock")

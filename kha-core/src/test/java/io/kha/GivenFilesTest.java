@@ -3,7 +3,7 @@ package io.kha;
 import static java.nio.charset.StandardCharsets.*;
 import static org.junit.jupiter.api.Assertions.*;
 
-import io.kha.internal.model.GivenText;
+import io.kha.internal.util.GivenText;
 import io.kha.internal.util.JsonSize;
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -3,7 +3,7 @@ package io.kha;
 import static org.junit.jupiter.api.Assertions.*;
 
 import io.kha.internal.model.ChartValues;
-import io.kha.internal.model.ManifestImages;
+import io.kha.internal.userfiles.ManifestImages;
 import io.kha.internal.util.ManifestObjects;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,5 @@
 package io.kha.testing;
 
-import io.kha.transport.Op;
-
 /**
  * A fault to cause at a {@link Point}; {@link Fault} creates the usual ones. The reason why a step failed is an {@link io.kha.Failure}. Connections and reads can be lost or time out; the other kinds strike operations, and
  * {@link Kind#UNANSWERED} reads. Immutable.

@@ -1,40 +1,36 @@
 package io.kha.testing;
 
-import io.kha.internal.simulation.kubernetes.ApiServers;
-import io.kha.internal.simulation.scripts.ClusterPrograms;
-import io.kha.internal.simulation.host.Defaults;
-import io.kha.internal.simulation.etcd.EtcdClusters;
-import io.kha.internal.simulation.faults.Faults;
-import io.kha.internal.simulation.host.Files;
-import io.kha.internal.simulation.host.FleetParts;
-import io.kha.internal.simulation.kubernetes.Kubelet;
-import io.kha.internal.simulation.base.MadeUpAddresses;
-import io.kha.internal.simulation.transport.SimulatedApi;
-import io.kha.internal.simulation.transport.SimulatedConnection;
-import io.kha.internal.simulation.scripts.SnapshotTimers;
-import io.kha.internal.simulation.kubernetes.Vips;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Vip;
-import io.kha.internal.model.Ip;
+import io.kha.internal.simulation.base.MadeUpAddresses;
+import io.kha.internal.simulation.etcd.EtcdClusters;
+import io.kha.internal.simulation.faults.Faults;
+import io.kha.internal.simulation.host.Defaults;
+import io.kha.internal.simulation.host.Files;
+import io.kha.internal.simulation.host.FleetParts;
+import io.kha.internal.simulation.kubernetes.ApiServers;
+import io.kha.internal.simulation.kubernetes.Kubelet;
+import io.kha.internal.simulation.kubernetes.Vips;
+import io.kha.internal.simulation.scripts.ClusterPrograms;
+import io.kha.internal.simulation.scripts.SnapshotTimers;
+import io.kha.internal.simulation.transport.SimulatedApi;
+import io.kha.internal.simulation.transport.SimulatedConnection;
+import io.kha.internal.util.Ip;
 import io.kha.transport.ApiAnswer;
-import io.kha.transport.CommandAnswer;
 import io.kha.transport.Connection;
 import io.kha.transport.Transport;
 import io.kha.transport.TransportException;
 import java.security.KeyPair;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -145,7 +141,10 @@ public final class SimulatedFleet implements Transport {
     void moved(SimulatedHost host, String former) {
         addresses.remove(former, host);
         addresses.put(host.address(), host);
-        parts.open.keySet().stream().filter(each -> host.equals(parts.open.get(each))).toList().forEach(Connection::close);
+        parts.open.keySet().stream()
+                .filter(each -> host.equals(parts.open.get(each)))
+                .toList()
+                .forEach(Connection::close);
     }
 
     @Override

@@ -1,10 +1,10 @@
 package io.kha.testing;
 
+import io.kha.Host;
 import io.kha.internal.simulation.host.Files;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
-import io.kha.Host;
-import io.kha.internal.model.Ip;
+import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import io.kha.transport.ContainerState;
 import io.kha.transport.Engine;
@@ -30,12 +30,7 @@ public final class SimulatedHost {
     private final HostParts parts; // HostParts.of reads it by its name
     private volatile String address;
 
-    SimulatedHost(
-            SimulatedFleet fleet,
-            Host host,
-            String address,
-            FleetParts shared,
-            Map<String, Files.Node> written) {
+    SimulatedHost(SimulatedFleet fleet, Host host, String address, FleetParts shared, Map<String, Files.Node> written) {
         this.fleet = fleet;
         this.host = host;
         this.address = address;

@@ -1,7 +1,7 @@
 package io.kha.transport;
 
 import io.kha.Secret;
-import io.kha.internal.model.FileText;
+import io.kha.internal.util.FileText;
 import java.nio.file.Path;
 import java.util.Objects;
 

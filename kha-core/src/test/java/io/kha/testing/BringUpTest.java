@@ -2,10 +2,10 @@ package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.*;
 
-import io.kha.internal.simulation.kubernetes.ApiVerbs;
-import io.kha.internal.simulation.base.Json;
-import io.kha.internal.simulation.kubernetes.Vips;
 import io.kha.Problem;
+import io.kha.internal.simulation.base.Json;
+import io.kha.internal.simulation.kubernetes.ApiVerbs;
+import io.kha.internal.simulation.kubernetes.Vips;
 import io.kha.step.Fleet;
 import io.kha.transport.Batch;
 import io.kha.transport.Op;
@@ -75,8 +75,7 @@ class BringUpTest {
                 "ip-10-0-0-2_kube-scheduler",
                 Json.read(body(answers.get(lease))).at("/spec/holderIdentity").asText());
         assertEquals("ok", body(answers.get(vip)));
-        assertTrue(
-                Vips.in(lab.fleet).holder("10.0.0.80").orElseThrow().name().equals("ip-10-0-0-2"));
+        assertTrue(Vips.in(lab.fleet).holder("10.0.0.80").orElseThrow().name().equals("ip-10-0-0-2"));
     }
 
     private static String body(Object answer) {

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.*;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.internal.simulation.etcd.EtcdClusters;
-import io.kha.internal.simulation.faults.Observer;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
@@ -13,6 +11,8 @@ import io.kha.Etcd;
 import io.kha.Problem;
 import io.kha.Programs;
 import io.kha.internal.render.EtcdUnit;
+import io.kha.internal.simulation.etcd.EtcdClusters;
+import io.kha.internal.simulation.faults.Observer;
 import io.kha.transport.Digests;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;

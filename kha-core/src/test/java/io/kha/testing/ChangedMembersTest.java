@@ -3,10 +3,10 @@ package io.kha.testing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.Cluster;
 import io.kha.Etcd;
 import io.kha.Host;
+import io.kha.internal.simulation.etcd.EtcdClusters;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;

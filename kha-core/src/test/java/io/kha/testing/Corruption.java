@@ -1,8 +1,8 @@
 package io.kha.testing;
 
-import io.kha.internal.simulation.base.Json;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.simulation.base.Json;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

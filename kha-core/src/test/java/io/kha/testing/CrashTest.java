@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.fixtures.Sample;
-import io.kha.internal.simulation.faults.Observer;
 import io.kha.Outcome;
 import io.kha.Problem;
+import io.kha.fixtures.Sample;
+import io.kha.internal.simulation.faults.Observer;
 import io.kha.step.Fleet;
 import io.kha.transport.Batch;
 import io.kha.transport.Op;

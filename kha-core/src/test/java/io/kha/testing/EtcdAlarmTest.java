@@ -3,8 +3,8 @@ package io.kha.testing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.Problem;
+import io.kha.internal.simulation.etcd.EtcdClusters;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

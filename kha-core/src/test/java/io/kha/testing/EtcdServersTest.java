@@ -3,9 +3,9 @@ package io.kha.testing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import io.kha.internal.simulation.objects.ApiPath;
-import io.kha.internal.simulation.kubernetes.ApiServers;
 import io.kha.internal.simulation.base.Json;
+import io.kha.internal.simulation.kubernetes.ApiServers;
+import io.kha.internal.simulation.objects.ApiPath;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,9 +2,9 @@ package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.*;
 
-import io.kha.internal.simulation.base.Json;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Host;
+import io.kha.internal.simulation.base.Json;
 import io.kha.transport.CommandAnswer;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.ContainerRuntime;
 import io.kha.Etcd;
 import io.kha.Outcome;
+import io.kha.internal.simulation.etcd.EtcdClusters;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

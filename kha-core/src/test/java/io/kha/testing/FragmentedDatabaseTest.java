@@ -3,10 +3,10 @@ package io.kha.testing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.internal.simulation.etcd.EtcdCluster;
-import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.Plan;
 import io.kha.PlannedStep;
+import io.kha.internal.simulation.etcd.EtcdCluster;
+import io.kha.internal.simulation.etcd.EtcdClusters;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.internal.simulation.host.Copies;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Event;
@@ -14,6 +13,7 @@ import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Programs;
 import io.kha.Progress;
+import io.kha.internal.simulation.host.Copies;
 import io.kha.step.Recipe;
 import io.kha.transport.Op;
 import java.io.ByteArrayOutputStream;

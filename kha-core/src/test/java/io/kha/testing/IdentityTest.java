@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.internal.simulation.base.Json;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Cluster;
 import io.kha.Etcd;
@@ -18,6 +17,7 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Rotation;
+import io.kha.internal.simulation.base.Json;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package io.kha.testing;
 
-import io.kha.internal.simulation.scripts.ClusterPrograms;
+import io.kha.Host;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.internal.simulation.faults.Observer;
-import io.kha.Host;
+import io.kha.internal.simulation.scripts.ClusterPrograms;
 import io.kha.step.Fleet;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;

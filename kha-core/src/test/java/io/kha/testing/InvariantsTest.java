@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.internal.simulation.faults.PowerLost;
 import io.kha.Host;
+import io.kha.internal.simulation.faults.PowerLost;
 import io.kha.transport.Batch;
 import io.kha.transport.Content;
 import io.kha.transport.Op;

@@ -47,8 +47,10 @@ class KubectlUsersTest {
     void aMasterThatWasResetGetsTheNewOne() {
         lab.apply().orThrow();
         var host = lab.fleet.host("ip-10-0-0-2");
-        lab.fleet.parts().runProgram(
-                host, List.of("kubeadm", "reset", "--force", "--skip-phases=remove-etcd-member"), new byte[0]);
+        lab.fleet
+                .parts()
+                .runProgram(
+                        host, List.of("kubeadm", "reset", "--force", "--skip-phases=remove-etcd-member"), new byte[0]);
         lab.apply().orThrow();
         assertEquals(host.text(Kubeconfig.ADMIN), host.text("/root/.kube/config"));
     }

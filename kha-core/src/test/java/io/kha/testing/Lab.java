@@ -3,8 +3,6 @@ package io.kha.testing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.internal.simulation.kubernetes.ApiVerbs;
-import io.kha.internal.simulation.base.Json;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
@@ -14,6 +12,8 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Secret;
 import io.kha.fixtures.Fleets;
+import io.kha.internal.simulation.base.Json;
+import io.kha.internal.simulation.kubernetes.ApiVerbs;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
 import io.kha.step.Decision;
@@ -101,7 +101,8 @@ final class Lab {
     /** A host loses all that it has of the cluster, and nobody is told. */
     void wipe(String name) {
         var host = fleet.host(name);
-        fleet.changing(() -> fleet.parts().runProgram(host, List.of("bash", "-s", "reset", "/var/lib/etcd"), new byte[0]));
+        fleet.changing(
+                () -> fleet.parts().runProgram(host, List.of("bash", "-s", "reset", "/var/lib/etcd"), new byte[0]));
         host.delete("/var/lib/kha/cluster");
     }
 

@@ -1,8 +1,8 @@
 package io.kha.testing;
 
-import io.kha.internal.simulation.base.Json;
 import io.kha.Cluster;
 import io.kha.Secret;
+import io.kha.internal.simulation.base.Json;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
 import io.kha.step.Decision;

@@ -2,7 +2,6 @@ package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.internal.simulation.host.KubernetesPrograms;
 import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Endpoint;
@@ -13,6 +12,7 @@ import io.kha.Plan;
 import io.kha.Problem;
 import io.kha.Rotation;
 import io.kha.Version;
+import io.kha.internal.simulation.host.KubernetesPrograms;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -319,7 +319,11 @@ final class Operator {
                 case "docker" -> host.removeContainer(last);
                 default ->
                     site.fleet.changing(() -> assertTrue(
-                            site.fleet.parts().runProgram(host, words, new byte[0]).ok(), command));
+                            site.fleet
+                                    .parts()
+                                    .runProgram(host, words, new byte[0])
+                                    .ok(),
+                            command));
             }
         }
     }

@@ -1,7 +1,7 @@
 package io.kha.testing;
 
-import io.kha.internal.simulation.faults.Flaws;
 import io.kha.Kha;
+import io.kha.internal.simulation.faults.Flaws;
 import io.kha.transport.Transport;
 
 /** A bug that a trial is run with; none unless one is planted. */

@@ -2,9 +2,9 @@ package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.*;
 
-import io.kha.internal.simulation.faults.Flaws;
 import io.kha.Host;
 import io.kha.Kha;
+import io.kha.internal.simulation.faults.Flaws;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -141,7 +141,9 @@ class PlantedBugsTest {
     void isFound(Bug bug) {
         var wanted = Trial.undisturbed(bug.kind);
         long first = Long.getLong("kha.bug.first", FIRST.getOrDefault(bug, 0L));
-        long seed = Seeds.finding(bug, first, "PlantedBugsTest#isFound", each -> !new Trial(each, bug.kind, bug).run(wanted).isEmpty());
+        long seed = Seeds.finding(bug, first, "PlantedBugsTest#isFound", each -> !new Trial(each, bug.kind, bug)
+                .run(wanted)
+                .isEmpty());
         var trial = new Trial(seed, bug.kind, bug);
         var found = trial.run(wanted);
         System.out.println(bug + " found by seed " + seed + ": " + found.substring(0, Math.min(160, found.length())));

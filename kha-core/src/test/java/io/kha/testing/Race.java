@@ -1,11 +1,11 @@
 package io.kha.testing;
 
-import io.kha.internal.simulation.faults.Flaws;
-import io.kha.internal.simulation.faults.Observer;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Outcome;
+import io.kha.internal.simulation.faults.Flaws;
+import io.kha.internal.simulation.faults.Observer;
 import io.kha.step.Fleet;
 import io.kha.transport.Connection;
 import io.kha.transport.Transport;

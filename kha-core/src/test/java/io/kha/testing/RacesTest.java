@@ -2,7 +2,6 @@ package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.fail;
 
 import io.kha.fixtures.Sample;
 import io.kha.internal.simulation.faults.Flaws;
@@ -83,7 +82,10 @@ class RacesTest {
     private static void isFound(TestInfo test, Flaws flaws, long known) {
         var calm = Calm.all();
         var name = "RacesTest#" + test.getTestMethod().orElseThrow().getName();
-        long seed = Seeds.finding(flaws, Long.getLong("kha.race.first", known), name, each -> !race(each, test, flaws, calm).run().isEmpty());
+        long seed =
+                Seeds.finding(flaws, Long.getLong("kha.race.first", known), name, each -> !race(each, test, flaws, calm)
+                        .run()
+                        .isEmpty());
         var line = race(seed, test, flaws, calm).run();
         System.out.println("found by race " + seed + ": " + line);
         assertTrue(line.startsWith("writers: "), line);

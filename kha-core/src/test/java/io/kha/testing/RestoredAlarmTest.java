@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.internal.simulation.etcd.EtcdCluster;
-import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.Backup;
 import io.kha.Etcd;
 import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.RunEvent;
+import io.kha.internal.simulation.etcd.EtcdCluster;
+import io.kha.internal.simulation.etcd.EtcdClusters;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Map;

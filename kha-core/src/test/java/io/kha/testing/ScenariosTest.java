@@ -8,9 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.internal.simulation.etcd.EtcdClusters;
-import io.kha.internal.simulation.etcd.EtcdctlProgram;
-import io.kha.internal.simulation.base.Json;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
@@ -20,6 +17,9 @@ import io.kha.Outcome;
 import io.kha.Problem;
 import io.kha.Programs;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.internal.simulation.base.Json;
+import io.kha.internal.simulation.etcd.EtcdClusters;
+import io.kha.internal.simulation.etcd.EtcdctlProgram;
 import io.kha.transport.Digests;
 import io.kha.transport.Engine;
 import io.kha.transport.Op;
@@ -253,8 +253,10 @@ class ScenariosTest {
     }
 
     private static void reset(Lab lab, SimulatedHost host) {
-        lab.fleet.parts().runProgram(
-                host, List.of("kubeadm", "reset", "--force", "--skip-phases=remove-etcd-member"), new byte[0]);
+        lab.fleet
+                .parts()
+                .runProgram(
+                        host, List.of("kubeadm", "reset", "--force", "--skip-phases=remove-etcd-member"), new byte[0]);
     }
 
     @SlowAfterFirstCase

@@ -1,11 +1,11 @@
 package io.kha.testing;
 
-import java.util.function.LongPredicate;
 import java.util.Collections;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
 
 /** Does something for each of many seeds, on as many threads as there are processors. */
 final class Seeds {
@@ -27,8 +27,10 @@ final class Seeds {
         throw new AssertionError(
                 count > 1
                         ? "none of " + count + " seeds from " + known + " finds " + bug
-                        : "seed " + known + " no longer finds " + bug + ". If the recipe has changed, search for one that does, "
-                                + "and write it into the test: mvn -pl kha-core test -Dtest='" + test + "' -Dkha.search=2000");
+                        : "seed " + known + " no longer finds " + bug
+                                + ". If the recipe has changed, search for one that does, "
+                                + "and write it into the test: mvn -pl kha-core test -Dtest='" + test
+                                + "' -Dkha.search=2000");
     }
 
     /** Says how long it took. */

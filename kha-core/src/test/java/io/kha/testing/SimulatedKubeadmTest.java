@@ -3,12 +3,12 @@ package io.kha.testing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.internal.simulation.objects.ApiPath;
-import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.ContainerRuntime;
 import io.kha.Programs;
+import io.kha.internal.simulation.etcd.EtcdClusters;
+import io.kha.internal.simulation.objects.ApiPath;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -2,12 +2,6 @@ package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.kha.internal.simulation.objects.ApiObjects;
-import io.kha.internal.simulation.objects.ApiPath;
-import io.kha.internal.simulation.kubernetes.ApiServers;
-import io.kha.internal.simulation.etcd.EtcdCluster;
-import io.kha.internal.simulation.etcd.EtcdClusters;
-import io.kha.internal.simulation.base.Json;
 import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Cni;
@@ -17,6 +11,12 @@ import io.kha.Kha;
 import io.kha.Plan;
 import io.kha.Programs;
 import io.kha.internal.render.EtcdGuard;
+import io.kha.internal.simulation.base.Json;
+import io.kha.internal.simulation.etcd.EtcdCluster;
+import io.kha.internal.simulation.etcd.EtcdClusters;
+import io.kha.internal.simulation.kubernetes.ApiServers;
+import io.kha.internal.simulation.objects.ApiObjects;
+import io.kha.internal.simulation.objects.ApiPath;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;

@@ -1,8 +1,8 @@
 package io.kha.testing;
 
-import io.kha.internal.simulation.kubernetes.ApiServers;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.render.ReadyApiservers;
+import io.kha.internal.simulation.kubernetes.ApiServers;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.internal.simulation.etcd.EtcdClusters;
-import io.kha.internal.simulation.etcd.EtcdctlProgram;
 import io.kha.ClusterStatus;
 import io.kha.EtcdMemberStatus;
 import io.kha.HostStatus;
 import io.kha.Leader;
+import io.kha.internal.simulation.etcd.EtcdClusters;
+import io.kha.internal.simulation.etcd.EtcdctlProgram;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,5 @@
 package io.kha.testing;
 
-import io.kha.internal.simulation.objects.ApiPath;
-import io.kha.internal.simulation.kubernetes.ApiServers;
-import io.kha.internal.simulation.base.Json;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
@@ -14,6 +11,9 @@ import io.kha.Pool;
 import io.kha.Problem;
 import io.kha.Programs;
 import io.kha.fixtures.Fleets;
+import io.kha.internal.simulation.base.Json;
+import io.kha.internal.simulation.kubernetes.ApiServers;
+import io.kha.internal.simulation.objects.ApiPath;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -172,7 +172,8 @@ final class Trial {
                 fleet.host("ip-10-0-0-1").write("/etc/kha/keepalived.conf", "nonsense\n");
                 fleet.host("ip-10-0-0-2").delete("/etc/sysctl.d/90-kha.conf");
                 fleet.host("ip-10-0-0-3").stop("kha-nginx.service");
-                fleet.parts().runProgram(fleet.host("ip-10-0-0-12"), List.of("kubeadm", "reset", "--force"), new byte[0]);
+                fleet.parts()
+                        .runProgram(fleet.host("ip-10-0-0-12"), List.of("kubeadm", "reset", "--force"), new byte[0]);
                 var objects = ApiServers.in(fleet).all().get(0).etcd().objects;
                 objects.remove(ApiPath.of(MapsApi.MAPS.get(0)));
                 objects.put(ApiPath.of(MapsApi.MAPS.get(1)), Json.object());

@@ -7,7 +7,6 @@ import io.kha.fixtures.Sample;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,7 +59,9 @@ class WalkTest {
         "cluster/founding, 0, a cluster is founded"
     })
     void aGuardThatIsTakenOutIsFound(String step, long first, String words) {
-        long seed = Seeds.finding("the lack of " + step, first, "WalkTest#aGuardThatIsTakenOutIsFound", each -> walk(each, step).startsWith(words));
+        long seed = Seeds.finding(
+                "the lack of " + step, first, "WalkTest#aGuardThatIsTakenOutIsFound", each -> walk(each, step)
+                        .startsWith(words));
         System.out.println("The lack of " + step + " is found by seed " + seed);
         assertEquals("", walk(seed, ""), "with the guard");
     }

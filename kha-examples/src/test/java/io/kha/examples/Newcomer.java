@@ -92,7 +92,8 @@ final class Newcomer {
     /** The site has other builds than the projects' own. Files whose digests kha has not pinned are checked by the site's checksum files. */
     String labsBuilds() throws IOException {
         var digests = new ArrayList<String>();
-        try (var pinned = Objects.requireNonNull(Cluster.class.getResourceAsStream("internal/model/pinned.sha256"))) {
+        try (var pinned =
+                Objects.requireNonNull(Cluster.class.getResourceAsStream("internal/releases/pinned.sha256"))) {
             for (var line : new String(pinned.readAllBytes(), StandardCharsets.UTF_8).split("\n")) {
                 var name = line.substring(line.lastIndexOf(' ') + 1);
                 var file = Path.of(site("LAB_SITE_FILES"), name);

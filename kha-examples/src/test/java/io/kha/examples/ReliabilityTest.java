@@ -91,7 +91,8 @@ class ReliabilityTest {
             return Files.exists(ROOT.resolve("kha-core/src/test/resources").resolve(step));
         }
         for (var file : sources) {
-            if (file.endsWith(type + ".java") && (method == null || tests(Files.readString(file)).contains(method))) {
+            if (file.endsWith(type + ".java")
+                    && (method == null || tests(Files.readString(file)).contains(method))) {
                 return true;
             }
         }

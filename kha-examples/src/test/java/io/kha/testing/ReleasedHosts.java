@@ -1,11 +1,11 @@
 package io.kha.testing;
 
-import io.kha.internal.simulation.objects.ApiPath;
-import io.kha.internal.simulation.etcd.EtcdClusters;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Cluster;
+import io.kha.internal.simulation.etcd.EtcdClusters;
+import io.kha.internal.simulation.objects.ApiPath;
 import io.kha.step.Inventory;
 import io.kha.transport.ContainerSpec;
 import io.kha.transport.Content;

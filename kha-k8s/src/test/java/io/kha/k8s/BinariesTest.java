@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.fixtures.Sample;
 import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Cni;
@@ -23,6 +22,7 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Programs;
 import io.kha.Secret;
+import io.kha.fixtures.Sample;
 import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.fixtures.Sample;
 import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Rotation;
+import io.kha.fixtures.Sample;
 import io.kha.step.Fleet;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.fixtures.Sample;
 import io.kha.Backup;
 import io.kha.Binaries;
 import io.kha.Cluster;
@@ -26,6 +25,7 @@ import io.kha.Outcome;
 import io.kha.Programs;
 import io.kha.Rotation;
 import io.kha.fixtures.Fleets;
+import io.kha.fixtures.Sample;
 import io.kha.testing.Failure;
 import io.kha.testing.Point;
 import io.kha.testing.SimulatedFleet;
@@ -268,7 +268,8 @@ class ExistingEtcdTest {
                         && (point.op() != null || point.kind() == Point.Kind.PHASE)
                         && passed.add(
                                 point.op() == null ? point.phase() : point.op().describe())
-                        && (passed.size() % stride == Sample.offset(stride) || point.phase().equals("init/addon")),
+                        && (passed.size() % stride == Sample.offset(stride)
+                                || point.phase().equals("init/addon")),
                 Failure.of(Failure.Kind.CRASH_BEFORE));
         int cuts = 0;
         while (kha.apply(kha.plan(CLUSTER)) instanceof Outcome.Failed failed) {

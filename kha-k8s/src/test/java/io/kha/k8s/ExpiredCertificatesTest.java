@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.fixtures.Sample;
 import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Kha;
 import io.kha.KhaException;
+import io.kha.fixtures.Sample;
 import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.step.Fleet;
 import io.kha.testing.Fault;

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.fixtures.Sample;
 import io.kha.Backup;
 import io.kha.Binaries;
 import io.kha.Cluster;
@@ -23,6 +22,7 @@ import io.kha.PlannedStep;
 import io.kha.Programs;
 import io.kha.Rotation;
 import io.kha.Secret;
+import io.kha.fixtures.Sample;
 import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;

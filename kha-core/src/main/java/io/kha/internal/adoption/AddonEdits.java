@@ -1,7 +1,7 @@
 package io.kha.internal.adoption;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kha.internal.model.Release;
+import io.kha.internal.releases.Release;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;

@@ -2,9 +2,9 @@ package io.kha.internal.adoption;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Host;
-import io.kha.internal.model.Ip;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.util.Ip;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.kha.internal.adoption;
 
 import io.kha.Problem;
-import io.kha.internal.model.Ip;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.util.Ip;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -2,9 +2,9 @@ package io.kha.internal.ansible;
 
 import io.kha.Problem;
 import io.kha.internal.definition.HostRange;
-import io.kha.internal.model.GivenFile;
-import io.kha.internal.model.GivenText;
-import io.kha.internal.model.Shown;
+import io.kha.internal.userfiles.GivenFile;
+import io.kha.internal.util.GivenText;
+import io.kha.internal.util.Shown;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;

@@ -1,8 +1,8 @@
 package io.kha.internal.ansible;
 
 import io.kha.Host;
-import io.kha.internal.model.Ip;
-import io.kha.internal.model.YesNo;
+import io.kha.internal.util.Ip;
+import io.kha.internal.util.YesNo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

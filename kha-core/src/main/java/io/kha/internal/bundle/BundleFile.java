@@ -2,8 +2,8 @@ package io.kha.internal.bundle;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.kha.KhaException;
-import io.kha.internal.model.Shown;
 import io.kha.internal.shell.Sha256;
+import io.kha.internal.util.Shown;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;

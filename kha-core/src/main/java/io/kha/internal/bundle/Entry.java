@@ -1,9 +1,9 @@
 package io.kha.internal.bundle;
 
 import io.kha.Chart;
-import io.kha.internal.model.Logins;
-import io.kha.internal.model.ReleaseFile;
-import io.kha.internal.model.Shown;
+import io.kha.internal.releases.ReleaseFile;
+import io.kha.internal.util.Logins;
+import io.kha.internal.util.Shown;
 import java.util.Locale;
 
 /**

@@ -1,8 +1,8 @@
 package io.kha.internal.bundle;
 
 import io.kha.Cluster;
-import io.kha.internal.model.Release;
 import io.kha.internal.recipe.node.NeededImages;
+import io.kha.internal.releases.Release;
 import io.kha.internal.render.ContainerdConfig;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

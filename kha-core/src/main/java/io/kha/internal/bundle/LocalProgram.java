@@ -1,8 +1,8 @@
 package io.kha.internal.bundle;
 
 import io.kha.internal.inventory.Elf;
-import io.kha.internal.model.Logins;
-import io.kha.internal.model.Shown;
+import io.kha.internal.util.Logins;
+import io.kha.internal.util.Shown;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

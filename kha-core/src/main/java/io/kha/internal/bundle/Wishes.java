@@ -2,8 +2,8 @@ package io.kha.internal.bundle;
 
 import io.kha.Event;
 import io.kha.KhaException;
-import io.kha.internal.model.Artifacts;
-import io.kha.internal.model.Shown;
+import io.kha.internal.releases.Artifacts;
+import io.kha.internal.util.Shown;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

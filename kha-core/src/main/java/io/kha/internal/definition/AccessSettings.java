@@ -4,7 +4,7 @@ import io.kha.HttpProxy;
 import io.kha.Images;
 import io.kha.RegistryLogin;
 import io.kha.Secret;
-import io.kha.internal.model.Shown;
+import io.kha.internal.util.Shown;
 import java.util.Map;
 
 /** The keys for the proxy and for the logins of registries. */

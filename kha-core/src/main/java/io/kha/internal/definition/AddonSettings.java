@@ -8,7 +8,7 @@ import io.kha.Addons;
 import io.kha.Chart;
 import io.kha.Manifests;
 import io.kha.Secret;
-import io.kha.internal.model.GivenText;
+import io.kha.internal.util.GivenText;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.kha.internal.definition;
 
 import io.kha.KhaException;
-import io.kha.internal.model.Shown;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Shown;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

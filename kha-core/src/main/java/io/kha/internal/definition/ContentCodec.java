@@ -2,12 +2,12 @@ package io.kha.internal.definition;
 
 import io.kha.KhaException;
 import io.kha.Secret;
-import io.kha.internal.model.ArmouredKey;
-import io.kha.internal.model.GivenFile;
-import io.kha.internal.model.GivenText;
-import io.kha.internal.model.Shown;
 import io.kha.internal.pki.DerText;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.userfiles.ArmouredKey;
+import io.kha.internal.userfiles.GivenFile;
+import io.kha.internal.util.GivenText;
+import io.kha.internal.util.Shown;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package io.kha.internal.definition;
 
-import io.kha.internal.model.GivenText;
+import io.kha.internal.util.GivenText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.kha.internal.definition;
 
 import io.kha.Downloads;
-import io.kha.internal.model.Shown;
+import io.kha.internal.util.Shown;
 import java.util.Map;
 
 /** The keys for the downloads of programs. */

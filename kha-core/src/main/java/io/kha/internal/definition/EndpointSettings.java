@@ -8,8 +8,8 @@ import io.kha.Endpoint;
 import io.kha.Nginx;
 import io.kha.NodeProxy;
 import io.kha.Vip;
-import io.kha.internal.model.Ip;
-import io.kha.internal.model.YesNo;
+import io.kha.internal.util.Ip;
+import io.kha.internal.util.YesNo;
 import java.util.Optional;
 import java.util.regex.Pattern;
 

@@ -7,7 +7,7 @@ import io.kha.Kubeadm;
 import io.kha.Kubeadm.Component;
 import io.kha.Oidc;
 import io.kha.Secret;
-import io.kha.internal.model.Shown;
+import io.kha.internal.util.Shown;
 import io.kha.transport.Content;
 import java.nio.file.Path;
 import java.util.Map;

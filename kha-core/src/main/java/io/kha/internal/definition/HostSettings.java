@@ -4,7 +4,7 @@ import static io.kha.internal.definition.Scalars.NUMBER;
 import static io.kha.internal.definition.Scalars.TEXT;
 
 import io.kha.Host;
-import io.kha.internal.model.Ip;
+import io.kha.internal.util.Ip;
 import java.util.List;
 
 /** The keys for a host. */

@@ -1,8 +1,8 @@
 package io.kha.internal.definition;
 
 import io.kha.Host;
-import io.kha.internal.model.Ip;
-import io.kha.internal.model.Shown;
+import io.kha.internal.util.Ip;
+import io.kha.internal.util.Shown;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -6,7 +6,7 @@ import static io.kha.internal.definition.Scalars.TEXT;
 import io.kha.Kubeadm;
 import io.kha.Kubeadm.Component;
 import io.kha.Secret;
-import io.kha.internal.model.Shown;
+import io.kha.internal.util.Shown;
 
 /** The keys for the settings of Kubernetes' own programs. */
 final class KubeadmSettings {

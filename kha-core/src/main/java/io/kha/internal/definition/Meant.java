@@ -1,7 +1,7 @@
 package io.kha.internal.definition;
 
-import io.kha.internal.model.Shown;
-import io.kha.internal.model.YesNo;
+import io.kha.internal.util.Shown;
+import io.kha.internal.util.YesNo;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Map;

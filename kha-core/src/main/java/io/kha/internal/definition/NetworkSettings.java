@@ -5,8 +5,8 @@ import static io.kha.internal.definition.Scalars.TEXT;
 
 import io.kha.Cni;
 import io.kha.DualStack;
-import io.kha.internal.model.Ip;
-import io.kha.internal.model.YesNo;
+import io.kha.internal.util.Ip;
+import io.kha.internal.util.YesNo;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;

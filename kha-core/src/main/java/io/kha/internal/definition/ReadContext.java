@@ -3,7 +3,7 @@ package io.kha.internal.definition;
 import io.kha.Problem;
 import io.kha.Secret;
 import io.kha.Wording;
-import io.kha.internal.model.Shown;
+import io.kha.internal.util.Shown;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package io.kha.internal.definition;
 
-import io.kha.internal.model.GivenText;
-import io.kha.internal.model.Logins;
-import io.kha.internal.model.Shown;
+import io.kha.internal.util.GivenText;
+import io.kha.internal.util.Logins;
+import io.kha.internal.util.Shown;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

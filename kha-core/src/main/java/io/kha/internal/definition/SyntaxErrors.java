@@ -1,7 +1,7 @@
 package io.kha.internal.definition;
 
-import io.kha.internal.model.GivenText;
-import io.kha.internal.model.Shown;
+import io.kha.internal.util.GivenText;
+import io.kha.internal.util.Shown;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

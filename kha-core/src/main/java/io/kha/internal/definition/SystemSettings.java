@@ -3,7 +3,7 @@ package io.kha.internal.definition;
 import static io.kha.internal.definition.Scalars.SWITCH;
 
 import io.kha.OperatingSystem;
-import io.kha.internal.model.Shown;
+import io.kha.internal.util.Shown;
 
 /** The keys for the hosts' operating system. */
 final class SystemSettings {

@@ -1,7 +1,7 @@
 package io.kha.internal.definition;
 
-import io.kha.internal.model.Shown;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.util.Shown;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;

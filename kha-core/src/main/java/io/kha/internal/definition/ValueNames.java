@@ -1,6 +1,6 @@
 package io.kha.internal.definition;
 
-import io.kha.internal.model.Shown;
+import io.kha.internal.util.Shown;
 import java.util.List;
 
 /** Describes values in messages. */

@@ -1,6 +1,6 @@
 package io.kha.internal.definition;
 
-import io.kha.internal.model.GivenText;
+import io.kha.internal.util.GivenText;
 import io.kha.internal.util.Tabs;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.kha.internal.document;
 
 import io.kha.RunEvent;
-import io.kha.internal.model.Shown;
 import io.kha.internal.render.Text;
+import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
 import java.time.Duration;
 import java.time.Instant;

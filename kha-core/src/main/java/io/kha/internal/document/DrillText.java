@@ -3,7 +3,7 @@ package io.kha.internal.document;
 import io.kha.Drill;
 import io.kha.DrillAct;
 import io.kha.DrillReport;
-import io.kha.internal.model.TextTable;
+import io.kha.internal.util.TextTable;
 import java.time.Duration;
 import java.util.Locale;
 

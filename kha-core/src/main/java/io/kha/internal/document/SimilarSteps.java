@@ -2,7 +2,7 @@ package io.kha.internal.document;
 
 import io.kha.KhaException;
 import io.kha.PlannedStep;
-import io.kha.internal.model.Shown;
+import io.kha.internal.util.Shown;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

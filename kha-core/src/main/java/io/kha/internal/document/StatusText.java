@@ -5,7 +5,7 @@ import io.kha.ClusterStatus;
 import io.kha.EtcdMemberStatus;
 import io.kha.HostStatus;
 import io.kha.Leader;
-import io.kha.internal.model.TextTable;
+import io.kha.internal.util.TextTable;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;

@@ -1,7 +1,7 @@
 package io.kha.internal.download;
 
 import io.kha.KhaException;
-import io.kha.internal.model.Shown;
+import io.kha.internal.util.Shown;
 import java.net.URI;
 import java.util.Locale;
 

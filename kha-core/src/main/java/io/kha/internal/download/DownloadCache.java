@@ -1,7 +1,6 @@
 package io.kha.internal.download;
 
 import io.kha.KhaException;
-import io.kha.internal.inventory.Tar;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;

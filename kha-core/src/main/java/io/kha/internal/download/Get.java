@@ -2,8 +2,8 @@ package io.kha.internal.download;
 
 import io.kha.HttpProxy;
 import io.kha.Secret;
-import io.kha.internal.model.Shown;
 import io.kha.internal.util.HttpAnswer;
+import io.kha.internal.util.Shown;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.net.ProtocolException;

@@ -2,7 +2,7 @@ package io.kha.internal.download;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.kha.internal.model.Shown;
+import io.kha.internal.util.Shown;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;

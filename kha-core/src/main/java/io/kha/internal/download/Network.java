@@ -4,7 +4,7 @@ import inet.ipaddr.IPAddressString;
 import io.kha.HttpProxy;
 import io.kha.KhaException;
 import io.kha.RegistryLogin;
-import io.kha.internal.model.Shown;
+import io.kha.internal.util.Shown;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLEncoder;

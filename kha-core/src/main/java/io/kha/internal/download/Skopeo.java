@@ -1,8 +1,7 @@
 package io.kha.internal.download;
 
 import io.kha.KhaException;
-import io.kha.internal.inventory.TemporaryFolder;
-import io.kha.internal.model.Shown;
+import io.kha.internal.util.Shown;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -2,7 +2,7 @@ package io.kha.internal.engine;
 
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
-import io.kha.internal.model.Logins;
+import io.kha.internal.util.Logins;
 import io.kha.transport.Content;
 import io.kha.transport.Digests;
 import io.kha.transport.FileState;

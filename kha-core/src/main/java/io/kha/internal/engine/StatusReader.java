@@ -4,7 +4,7 @@ import io.kha.Cluster;
 import io.kha.ClusterStatus;
 import io.kha.Host;
 import io.kha.internal.model.ReadName;
-import io.kha.internal.model.Shown;
+import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Scope;

@@ -2,10 +2,10 @@ package io.kha.internal.inventory;
 
 import io.kha.Cluster;
 import io.kha.KhaException;
-import io.kha.internal.model.Architecture;
-import io.kha.internal.model.Artifact;
-import io.kha.internal.model.Artifacts;
-import io.kha.internal.model.ReleaseFile;
+import io.kha.internal.releases.Architecture;
+import io.kha.internal.releases.Artifact;
+import io.kha.internal.releases.Artifacts;
+import io.kha.internal.releases.ReleaseFile;
 import io.kha.step.Inventory;
 import io.kha.transport.Content;
 import java.io.IOException;

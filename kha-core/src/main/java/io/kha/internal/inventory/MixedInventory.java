@@ -1,7 +1,7 @@
 package io.kha.internal.inventory;
 
 import io.kha.KhaException;
-import io.kha.internal.model.Architecture;
+import io.kha.internal.releases.Architecture;
 import io.kha.step.Inventory;
 import io.kha.transport.Content;
 import java.util.List;

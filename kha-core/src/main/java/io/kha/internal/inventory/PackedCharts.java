@@ -1,6 +1,7 @@
 package io.kha.internal.inventory;
 
 import io.kha.KhaException;
+import io.kha.internal.download.TemporaryFolder;
 import io.kha.internal.model.Charts;
 import io.kha.transport.Digests;
 import java.io.ByteArrayOutputStream;

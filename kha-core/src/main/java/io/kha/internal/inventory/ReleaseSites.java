@@ -8,7 +8,7 @@ import io.kha.internal.download.Fetched;
 import io.kha.internal.download.Network;
 import io.kha.internal.download.Wanted;
 import io.kha.internal.download.Watcher;
-import io.kha.internal.model.ReleaseFile;
+import io.kha.internal.releases.ReleaseFile;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.kha.internal.inventory;
 
-import io.kha.internal.model.ReleaseFile;
+import io.kha.internal.releases.ReleaseFile;
 import java.nio.file.Path;
 import java.util.Collection;
 

@@ -3,8 +3,8 @@ package io.kha.internal.inventory;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kha.KhaException;
-import io.kha.internal.model.Artifact;
-import io.kha.internal.model.ReleaseFile;
+import io.kha.internal.releases.Artifact;
+import io.kha.internal.releases.ReleaseFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

@@ -1,5 +1,7 @@
 package io.kha.internal.inventory;
 
+import io.kha.internal.download.Tar;
+import io.kha.internal.download.TemporaryFolder;
 import io.kha.internal.util.FailLate;
 import java.io.IOException;
 import java.io.UncheckedIOException;

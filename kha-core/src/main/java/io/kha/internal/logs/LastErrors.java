@@ -1,8 +1,8 @@
 package io.kha.internal.logs;
 
-import io.kha.internal.model.Logins;
 import io.kha.internal.render.Templates;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Logins;
 import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -104,7 +104,7 @@ public final class ChartValues {
     }
 
     /** The keys of the values that seem to be passwords or tokens, and could be secret values. No item of a list can. */
-    static List<String> exposed(Chart chart) {
+    public static List<String> exposed(Chart chart) {
         return leaves(JSON.valueToTree(chart.values())).entrySet().stream()
                 .filter(leaf -> !leaf.getValue().isArray() && looksSecret(leaf.getKey(), leaf.getValue()))
                 .map(Map.Entry::getKey)

@@ -21,6 +21,7 @@ import io.kha.Pool;
 import io.kha.Programs;
 import io.kha.ServiceProxy;
 import io.kha.Version;
+import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -162,9 +163,14 @@ public record Draft(
         return runtime != null ? Optional.of(runtime) : version().map(ContainerRuntime::of);
     }
 
+    /** Whether these are the programs of a definition that names no source of Kubernetes. */
+    public static boolean namesNoSource(Programs programs) {
+        return programs.equals(Programs.apt());
+    }
+
     /** The settings of downloads: those that were set, else the defaults if no source of Kubernetes is named. */
     public Optional<Downloads> effectiveDownloads() {
-        return downloads == null && Artifacts.isDefault(programs)
+        return downloads == null && namesNoSource(programs)
                 ? Optional.of(Downloads.defaults())
                 : Optional.ofNullable(downloads);
     }
@@ -192,7 +198,7 @@ public record Draft(
     }
 
     /** The hosts that each pool names. One given by a word alone is the master or listed worker with that address or name. */
-    List<List<Host>> poolHosts() {
+    public List<List<Host>> poolHosts() {
         var known = among(Lists.concat(masters, listedWorkers));
         return pools.stream()
                 .map(pool -> pool.hosts().stream().map(known).toList())

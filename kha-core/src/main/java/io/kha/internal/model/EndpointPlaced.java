@@ -4,8 +4,8 @@ import io.kha.Endpoint;
 
 /** The cluster's endpoint in a manifest, for pods that need the API before Services work. */
 public final class EndpointPlaced {
-    static final String HOST = "{endpointHost}";
-    static final String PORT = "{endpointPort}";
+    public static final String HOST = "{endpointHost}";
+    public static final String PORT = "{endpointPort}";
 
     private EndpointPlaced() {}
 

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 
 /** What hardening adds to the settings of Kubernetes' programs. What the definition says itself stays. */
 public final class HardenedSettings {
-    static final String POLICY_FLAG = "audit-policy-file";
+    public static final String POLICY_FLAG = "audit-policy-file";
 
     /** No bodies, which could have secrets. The probes and heartbeats that it leaves out would be most of the log. */
     private static final String AUDIT_POLICY = """

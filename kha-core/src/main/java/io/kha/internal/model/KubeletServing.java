@@ -2,6 +2,7 @@ package io.kha.internal.model;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,7 @@ public final class KubeletServing {
     }
 
     /** The same before the definition is checked. */
-    static boolean isOn(Draft draft) {
+    public static boolean isOn(Draft draft) {
         return draft.pki().hasKubeletServingCertificates() || draft.hardening() != null;
     }
 

@@ -8,6 +8,8 @@ import io.kha.Chart;
 import io.kha.CloudProvider;
 import io.kha.Cni;
 import io.kha.Hardening;
+import io.kha.internal.userfiles.ManifestSecrets;
+import io.kha.internal.util.NameForms;
 import io.kha.internal.util.YamlTrees;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,16 +19,16 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The defaults that hardening gives the admission plugin PodSecurity. */
-final class PodSecurity {
-    static final String PLUGIN = "PodSecurity";
+public final class PodSecurity {
+    public static final String PLUGIN = "PodSecurity";
 
     private static final List<String> WORKLOADS =
             List.of("DaemonSet", "Deployment", "StatefulSet", "Job", "CronJob", "Pod");
 
     private PodSecurity() {}
 
-    /** The definition's AdmissionConfiguration, or an empty one. {@link ConfigurationCheck} tells of a text that is none. */
-    static ObjectNode given(Draft draft) {
+    /** The definition's AdmissionConfiguration, or an empty one. A check tells of a text that is none. */
+    public static ObjectNode given(Draft draft) {
         return YamlTrees.ifReadable(draft.kubeadm().admissionConfig()).stream()
                 .filter(JsonNode::isObject)
                 .map(ObjectNode.class::cast)
@@ -57,7 +59,7 @@ final class PodSecurity {
     }
 
     /** Where the pods of the network and of the cloud's controller run. kha's own flannel has a label on its namespace instead. */
-    static SortedSet<String> ofInfrastructure(Draft draft) {
+    public static SortedSet<String> ofInfrastructure(Draft draft) {
         var network =
                 Optional.ofNullable(draft.network()).filter(cni -> cni.trouble().isEmpty());
         var cloud = Optional.ofNullable(draft.cloudProvider())

@@ -1,4 +1,4 @@
-/** Validation of a cluster's definition: addresses, names, and the checks behind {@link io.kha.Cluster}. */
+/** What follows from a definition, and what the engine, the steps and the exported types all have to know of a cluster. */
 @NullMarked
 package io.kha.internal.model;
 

@@ -11,7 +11,7 @@ import io.kha.KhaException;
 import io.kha.Manifests;
 import io.kha.Plan;
 import io.kha.internal.engine.Engine;
-import io.kha.internal.model.ManifestSecrets;
+import io.kha.internal.userfiles.ManifestSecrets;
 import io.kha.step.Check;
 import io.kha.step.Inventory;
 import io.kha.step.StatusPart;

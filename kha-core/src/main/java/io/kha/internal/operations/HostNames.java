@@ -2,8 +2,8 @@ package io.kha.internal.operations;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.internal.model.Shown;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.util.Shown;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

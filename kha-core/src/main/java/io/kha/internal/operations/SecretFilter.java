@@ -3,7 +3,7 @@ package io.kha.internal.operations;
 import io.kha.Cluster;
 import io.kha.Secret;
 import io.kha.internal.engine.Redactor;
-import io.kha.internal.model.Logins;
+import io.kha.internal.util.Logins;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.kha.internal.pki;
 
 import inet.ipaddr.IPAddressString;
-import io.kha.internal.model.Ip;
+import io.kha.internal.util.Ip;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package io.kha.internal.pki;
 
 import io.kha.Secret;
-import io.kha.internal.model.GivenText;
+import io.kha.internal.util.GivenText;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 

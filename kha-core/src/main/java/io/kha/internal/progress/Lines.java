@@ -1,7 +1,7 @@
 package io.kha.internal.progress;
 
 import io.kha.Event;
-import io.kha.internal.model.Shown;
+import io.kha.internal.util.Shown;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.HashMap;

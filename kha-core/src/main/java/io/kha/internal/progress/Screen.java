@@ -3,7 +3,7 @@ package io.kha.internal.progress;
 import io.kha.Event;
 import io.kha.Outcome;
 import io.kha.Plan;
-import io.kha.internal.model.Shown;
+import io.kha.internal.util.Shown;
 import java.io.Console;
 import java.io.PrintStream;
 import java.time.Duration;

@@ -1,7 +1,6 @@
 package io.kha.internal.recipe;
 
 import io.kha.Cluster;
-import io.kha.internal.model.Artifacts;
 import io.kha.internal.model.Balancer;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.binaries.RequestsMade;
@@ -12,6 +11,7 @@ import io.kha.internal.recipe.host.TimeKept;
 import io.kha.internal.recipe.node.KubernetesPackages;
 import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.recipe.runtime.ContainerdPlaced;
+import io.kha.internal.releases.Artifacts;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,7 +1,7 @@
 package io.kha.internal.render;
 
 import io.kha.Cluster;
-import io.kha.internal.model.Release;
+import io.kha.internal.releases.Release;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
 import io.kha.internal.model.IpFamily;
-import io.kha.internal.model.Release;
+import io.kha.internal.releases.Release;
 import java.util.Map;
 
 /** The flags of apiserver, controller-manager and scheduler as units. */

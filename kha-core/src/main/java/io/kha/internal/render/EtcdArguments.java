@@ -3,7 +3,7 @@ package io.kha.internal.render;
 import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.internal.model.Ip;
+import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -4,7 +4,7 @@ import inet.ipaddr.IPAddress;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Vip;
-import io.kha.internal.model.Ip;
+import io.kha.internal.util.Ip;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,7 +1,7 @@
 package io.kha.internal.render;
 
 import io.kha.Cluster;
-import io.kha.internal.model.Release;
+import io.kha.internal.releases.Release;
 import java.util.Map;
 
 /** The API version of kubeadm's documents. Clusters before 1.13 have their settings in that of 1.13, see {@link OlderDocuments}. */

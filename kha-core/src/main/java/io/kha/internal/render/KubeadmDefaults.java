@@ -4,7 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
 import io.kha.internal.model.IpFamily;
-import io.kha.internal.model.Release;
+import io.kha.internal.releases.Release;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

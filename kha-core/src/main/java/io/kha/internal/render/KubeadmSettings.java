@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
-import io.kha.internal.model.Release;
+import io.kha.internal.releases.Release;
 import io.kha.internal.util.YamlTrees;
 import java.util.LinkedHashMap;
 import java.util.List;

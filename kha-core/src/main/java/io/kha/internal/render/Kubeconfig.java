@@ -2,8 +2,8 @@ package io.kha.internal.render;
 
 import io.kha.Cluster;
 import io.kha.Secret;
-import io.kha.internal.model.Release;
 import io.kha.internal.pki.Leaf;
+import io.kha.internal.releases.Release;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.kha.internal.render;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
-import io.kha.internal.model.Release;
+import io.kha.internal.releases.Release;
 import io.kha.transport.Digests;
 import java.nio.charset.StandardCharsets;
 import java.util.TreeMap;

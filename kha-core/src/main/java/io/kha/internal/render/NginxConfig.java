@@ -2,7 +2,7 @@ package io.kha.internal.render;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.internal.model.Ip;
+import io.kha.internal.util.Ip;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Kubeadm.Component;
 import io.kha.internal.model.IpFamily;
-import io.kha.internal.model.Release;
+import io.kha.internal.releases.Release;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;

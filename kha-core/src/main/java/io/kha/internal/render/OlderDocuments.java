@@ -3,7 +3,7 @@ package io.kha.internal.render;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Cluster;
-import io.kha.internal.model.Release;
+import io.kha.internal.releases.Release;
 import io.kha.internal.util.YamlTrees;
 import io.kha.transport.Content;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.kha.internal.render;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.internal.model.Release;
+import io.kha.internal.releases.Release;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
-import io.kha.internal.model.Ip;
+import io.kha.internal.util.Ip;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

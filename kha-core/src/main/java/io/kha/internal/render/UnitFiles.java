@@ -3,7 +3,7 @@ package io.kha.internal.render;
 import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.internal.model.Release;
+import io.kha.internal.releases.Release;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.kha.internal.shell;
 
 import io.kha.Secret;
-import io.kha.internal.model.FileText;
 import io.kha.internal.pki.CertificateText;
+import io.kha.internal.util.FileText;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Digests;
 import io.kha.transport.FileState;

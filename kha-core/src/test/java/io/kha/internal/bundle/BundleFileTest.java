@@ -13,7 +13,7 @@ import io.kha.Version;
 import io.kha.internal.download.DownloadCache;
 import io.kha.internal.download.Network;
 import io.kha.internal.download.Watcher;
-import io.kha.internal.model.Architecture;
+import io.kha.internal.releases.Architecture;
 import io.kha.transport.Digests;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Etcd;
-import io.kha.internal.model.EtcdFlags;
+import io.kha.internal.releases.EtcdFlags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

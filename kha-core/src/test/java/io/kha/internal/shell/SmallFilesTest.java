@@ -41,7 +41,9 @@ class SmallFilesTest {
 
     /** SELinux comes with GNU's programs. */
     static List<List<String>> shellsWithSelinux() {
-        return shells().stream().filter(shell -> !shell.equals(Shells.RUST_COREUTILS)).toList();
+        return shells().stream()
+                .filter(shell -> !shell.equals(Shells.RUST_COREUTILS))
+                .toList();
     }
 
     @BeforeEach

@@ -1,6 +1,6 @@
 package io.kha.internal.recipe.addons;
 
-import io.kha.internal.model.Artifacts;
+import io.kha.internal.releases.Artifacts;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;

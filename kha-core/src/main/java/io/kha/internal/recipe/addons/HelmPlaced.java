@@ -1,11 +1,11 @@
 package io.kha.internal.recipe.addons;
 
 import io.kha.Chart;
-import io.kha.internal.model.Artifacts;
 import io.kha.internal.model.Charts;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.Machine;
+import io.kha.internal.releases.Artifacts;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;

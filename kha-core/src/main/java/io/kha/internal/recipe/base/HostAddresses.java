@@ -3,7 +3,7 @@ package io.kha.internal.recipe.base;
 import inet.ipaddr.IPAddress;
 import io.kha.Host;
 import io.kha.Vip;
-import io.kha.internal.model.Ip;
+import io.kha.internal.util.Ip;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
 import java.util.List;

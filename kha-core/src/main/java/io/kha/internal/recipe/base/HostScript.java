@@ -3,7 +3,7 @@ package io.kha.internal.recipe.base;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.logs.Awaiting;
-import io.kha.internal.model.Release;
+import io.kha.internal.releases.Release;
 import io.kha.internal.render.ScriptText;
 import io.kha.internal.shell.Words;
 import io.kha.internal.util.Lists;

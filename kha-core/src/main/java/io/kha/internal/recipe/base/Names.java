@@ -2,7 +2,7 @@ package io.kha.internal.recipe.base;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.internal.model.Ip;
+import io.kha.internal.util.Ip;
 
 /** The names of units and files that several chapters use. */
 public final class Names {

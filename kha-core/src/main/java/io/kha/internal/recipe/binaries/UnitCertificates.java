@@ -2,7 +2,6 @@ package io.kha.internal.recipe.binaries;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.internal.model.Ip;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.pki.LeafRequest;
 import io.kha.internal.pki.Profile;
@@ -15,6 +14,7 @@ import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import io.kha.transport.Read;
 import java.util.ArrayList;

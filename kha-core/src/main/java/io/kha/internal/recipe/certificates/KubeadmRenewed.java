@@ -2,7 +2,6 @@ package io.kha.internal.recipe.certificates;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.Expiry;
@@ -12,6 +11,7 @@ import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.releases.Release;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;

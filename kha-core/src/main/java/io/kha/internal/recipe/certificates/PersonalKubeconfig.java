@@ -2,12 +2,12 @@ package io.kha.internal.recipe.certificates;
 
 import io.kha.KhaException;
 import io.kha.Secret;
-import io.kha.internal.model.Shown;
 import io.kha.internal.pki.CertificateAuthority;
 import io.kha.internal.pki.LeafRequest;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.render.Kubeconfig;
+import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
 import io.kha.step.Source;
 import io.kha.transport.Read;

@@ -2,7 +2,6 @@ package io.kha.internal.recipe.components;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.internal.model.Ip;
 import io.kha.internal.model.KubeletServing;
 import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.pki.LeafRequest;
@@ -14,6 +13,7 @@ import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;

@@ -1,8 +1,8 @@
 package io.kha.internal.recipe.etcdmember;
 
 import io.kha.Cluster;
-import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.shell.Words;

@@ -1,12 +1,12 @@
 package io.kha.internal.recipe.etcdmember;
 
 import io.kha.Cluster;
-import io.kha.internal.model.Artifacts;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.releases.Artifacts;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;

@@ -2,8 +2,8 @@ package io.kha.internal.recipe.etcdmember;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.internal.model.Release;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.releases.Release;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.render.Templates;
 import io.kha.step.Fleet;

@@ -2,7 +2,6 @@ package io.kha.internal.recipe.host;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.internal.model.Ip;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.recipe.base.HostAddresses;
 import io.kha.internal.recipe.base.HostScript;
@@ -11,6 +10,7 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Ip;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;

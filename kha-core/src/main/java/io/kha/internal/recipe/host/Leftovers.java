@@ -1,12 +1,12 @@
 package io.kha.internal.recipe.host;
 
 import io.kha.Cni;
-import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.releases.Release;
 import io.kha.internal.render.BridgeCni;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.render.UnitFiles;

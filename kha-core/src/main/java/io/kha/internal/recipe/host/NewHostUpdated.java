@@ -1,7 +1,6 @@
 package io.kha.internal.recipe.host;
 
 import io.kha.Cluster;
-import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.NeededOps;
@@ -12,6 +11,7 @@ import io.kha.internal.recipe.base.YumRepository;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.releases.Release;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;

@@ -1,11 +1,11 @@
 package io.kha.internal.recipe.host;
 
 import io.kha.Cluster;
-import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Remedy;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;

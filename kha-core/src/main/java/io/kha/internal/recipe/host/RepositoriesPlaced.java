@@ -1,12 +1,12 @@
 package io.kha.internal.recipe.host;
 
 import io.kha.Cluster;
-import io.kha.internal.model.Logins;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Logins;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;

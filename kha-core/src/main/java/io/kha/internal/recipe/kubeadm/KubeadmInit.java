@@ -2,7 +2,6 @@ package io.kha.internal.recipe.kubeadm;
 
 import io.kha.Host;
 import io.kha.internal.logs.Awaiting;
-import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.AddonScripts;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Names;
@@ -11,6 +10,7 @@ import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.releases.Release;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.Patches;
 import io.kha.internal.render.SettingGroup;

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.kubeadm;
 
-import io.kha.internal.model.Release;
 import io.kha.internal.nodes.RunningPods;
 import io.kha.internal.pki.Issuer;
 import io.kha.internal.pki.Leaf;
@@ -12,6 +11,7 @@ import io.kha.internal.recipe.endpoint.EndpointReached;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.releases.Release;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.step.NamedStep;

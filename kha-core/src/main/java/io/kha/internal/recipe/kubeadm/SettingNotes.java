@@ -2,12 +2,12 @@ package io.kha.internal.recipe.kubeadm;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Settled;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.releases.Release;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
 import io.kha.internal.step.FleetCache;

@@ -2,7 +2,6 @@ package io.kha.internal.recipe.network;
 
 import inet.ipaddr.IPAddress;
 import io.kha.Cluster;
-import io.kha.internal.model.Ip;
 import io.kha.internal.recipe.base.HostAddresses;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.NeededOps;
@@ -12,6 +11,7 @@ import io.kha.internal.render.DockerSettings;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Ip;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;

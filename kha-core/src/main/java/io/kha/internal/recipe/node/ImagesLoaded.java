@@ -1,13 +1,13 @@
 package io.kha.internal.recipe.node;
 
 import io.kha.Cluster;
-import io.kha.internal.model.Shown;
 import io.kha.internal.recipe.host.ImageNames;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Shown;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;

@@ -2,12 +2,12 @@ package io.kha.internal.recipe.node;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.releases.Release;
 import io.kha.internal.render.KubeletUnit;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;

@@ -2,7 +2,6 @@ package io.kha.internal.recipe.node;
 
 import io.kha.AptPrograms;
 import io.kha.Cluster;
-import io.kha.internal.model.Artifacts;
 import io.kha.internal.recipe.base.AptSource;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.HostFiles;
@@ -11,6 +10,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.base.YumRepository;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.releases.Artifacts;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;

@@ -2,10 +2,10 @@ package io.kha.internal.recipe.node;
 
 import io.kha.Programs;
 import io.kha.Version;
-import io.kha.internal.model.Artifacts;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.releases.Artifacts;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;

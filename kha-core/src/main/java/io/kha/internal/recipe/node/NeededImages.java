@@ -2,8 +2,8 @@ package io.kha.internal.recipe.node;
 
 import io.kha.Cluster;
 import io.kha.internal.model.Balancer;
-import io.kha.internal.model.Release;
 import io.kha.internal.nodes.DnsImage;
+import io.kha.internal.releases.Release;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.Flannel;
 import java.util.ArrayList;

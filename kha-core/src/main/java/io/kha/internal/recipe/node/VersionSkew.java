@@ -2,10 +2,10 @@ package io.kha.internal.recipe.node;
 
 import io.kha.Cluster;
 import io.kha.Version;
-import io.kha.internal.model.Release;
 import io.kha.internal.recipe.host.NodeRequirements;
 import io.kha.internal.recipe.runtime.RuntimeCheck;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.releases.Release;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;

@@ -1,7 +1,6 @@
 package io.kha.internal.recipe.restore;
 
 import io.kha.Host;
-import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
@@ -9,6 +8,7 @@ import io.kha.internal.recipe.identity.ClusterIdentity;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.releases.Release;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;

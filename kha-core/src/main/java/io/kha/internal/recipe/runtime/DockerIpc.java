@@ -2,10 +2,10 @@ package io.kha.internal.recipe.runtime;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.releases.Release;
 import io.kha.internal.render.DockerSettings;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;

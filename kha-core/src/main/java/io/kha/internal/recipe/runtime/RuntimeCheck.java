@@ -1,12 +1,12 @@
 package io.kha.internal.recipe.runtime;
 
 import io.kha.Cluster;
-import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.releases.Release;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.step.Decision;

@@ -2,11 +2,11 @@ package io.kha.internal.recipe.runtime;
 
 import io.kha.Cluster;
 import io.kha.Version;
-import io.kha.internal.model.Architecture;
-import io.kha.internal.model.Artifact;
-import io.kha.internal.model.Artifacts;
-import io.kha.internal.model.ReleaseFile;
 import io.kha.internal.recipe.base.CommandOutput;
+import io.kha.internal.releases.Architecture;
+import io.kha.internal.releases.Artifact;
+import io.kha.internal.releases.Artifacts;
+import io.kha.internal.releases.ReleaseFile;
 import io.kha.step.Seen;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;

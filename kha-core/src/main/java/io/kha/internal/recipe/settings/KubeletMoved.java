@@ -2,16 +2,16 @@ package io.kha.internal.recipe.settings;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.internal.model.Ip;
-import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.releases.Release;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Safeguard;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.settings;
 
-import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.kubeadm.KubeadmInit;
 import io.kha.internal.recipe.kubeadm.KubeadmRun;
@@ -9,6 +8,7 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.releases.Release;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;

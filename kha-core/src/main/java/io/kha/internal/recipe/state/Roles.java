@@ -2,9 +2,9 @@ package io.kha.internal.recipe.state;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.step.Decision;

@@ -1,12 +1,12 @@
 package io.kha.internal.recipe.upgrade;
 
 import io.kha.internal.logs.Awaiting;
-import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.AddonScripts;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.releases.Release;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.Patches;
 import io.kha.internal.step.MaintenanceStep;

@@ -1,11 +1,11 @@
 package io.kha.internal.recipe.upgrade;
 
 import io.kha.Cluster;
-import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.runtime.RuntimeAccess;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.releases.Release;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;

@@ -2,8 +2,6 @@ package io.kha.internal.recipe.upgrade;
 
 import io.kha.Kubeadm;
 import io.kha.internal.adoption.NodeFiles;
-import io.kha.internal.model.AcceptedSettings;
-import io.kha.internal.model.Artifacts;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Names;
@@ -12,6 +10,8 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.state.Machine;
+import io.kha.internal.releases.AcceptedSettings;
+import io.kha.internal.releases.Artifacts;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;

@@ -1,8 +1,8 @@
 package io.kha.internal.recipe.workloads;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kha.internal.model.Release;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.releases.Release;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;

@@ -1,13 +1,12 @@
 package io.kha.internal.simulation.base;
 
-import io.kha.internal.pki.Profile;
-import java.util.TreeSet;
 import io.kha.Secret;
 import io.kha.internal.pki.BadPemException;
 import io.kha.internal.pki.CertificateAuthority;
 import io.kha.internal.pki.Issuer;
 import io.kha.internal.pki.Leaf;
 import io.kha.internal.pki.LeafRequest;
+import io.kha.internal.pki.Profile;
 import java.security.KeyPair;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -15,6 +14,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Signs certificates for the simulated kubeadm. Signing is slow, so all share one key, and equal requests on one day share a certificate. */

@@ -2,7 +2,7 @@ package io.kha.internal.simulation.base;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.internal.model.Ip;
+import io.kha.internal.util.Ip;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;

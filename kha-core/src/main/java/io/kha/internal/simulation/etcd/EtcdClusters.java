@@ -3,11 +3,11 @@ package io.kha.internal.simulation.etcd;
 import io.kha.internal.simulation.base.Changes;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
-import io.kha.testing.Launch;
 import io.kha.internal.simulation.host.Processes;
+import io.kha.internal.simulation.host.Trust;
+import io.kha.testing.Launch;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
-import io.kha.internal.simulation.host.Trust;
 import io.kha.transport.Digests;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -135,8 +135,8 @@ public final class EtcdClusters {
     private Optional<Running> member(SimulatedHost host, EtcdSettings settings, List<Running> sofar) {
         if (settings.shadowed()
                 || !settings.certificates().stream()
-                        .allMatch(c ->
-                                host.file(c).isFile() && !HostParts.of(host).validity.expired(c))) {
+                        .allMatch(c -> host.file(c).isFile()
+                                && !HostParts.of(host).validity.expired(c))) {
             return Optional.empty();
         }
         if (!settings.isAllowedOn(host)

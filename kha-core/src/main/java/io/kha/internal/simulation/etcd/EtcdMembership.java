@@ -1,10 +1,10 @@
 package io.kha.internal.simulation.etcd;
 
-import io.kha.internal.simulation.host.Defaults;
-import io.kha.internal.simulation.base.Flags;
-import io.kha.testing.Program;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.simulation.base.Flags;
+import io.kha.internal.simulation.host.Defaults;
+import io.kha.testing.Program;
 import io.kha.transport.CommandAnswer;
 import java.util.Collection;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.kha.internal.simulation.etcd;
 
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
+import io.kha.internal.simulation.host.StaticPods;
 import io.kha.testing.Launch;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedHost;
-import io.kha.internal.simulation.host.StaticPods;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Engine;
 import java.time.Duration;
@@ -86,7 +86,8 @@ public final class EtcdReleases {
     /** {@code sh -c .. etcd-ask RUNTIME IMAGE VERSION REPOSITORY PROGRAM.. FLAG..}. A simulated etcd takes all flags but those that its release has dropped. */
     public static CommandAnswer ask(SimulatedHost host, List<String> words) {
         var onHost = words.get(0).equals("host");
-        if (!onHost && !HostParts.of(host).containers.images(engine(words)).names().contains(image(words))) {
+        if (!onHost
+                && !HostParts.of(host).containers.images(engine(words)).names().contains(image(words))) {
             return Program.failed(127, "");
         }
         var program = words.get(4).startsWith("/") ? host.text(words.get(4)) : of(host);

@@ -4,9 +4,9 @@ import io.kha.internal.simulation.host.Accounts;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.testing.Launch;
 import io.kha.testing.SimulatedHost;
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * How an etcd process was told to be, by flags or by its variables.
@@ -78,6 +78,7 @@ public record EtcdSettings(
                                 .map(host::file)
                                 .allMatch(file -> !file.exists() || file.owner().equals(owner()))
                         && certificates.stream()
-                                .allMatch(path -> (Integer.parseInt(host.file(path).mode(), 8) & 044) != 0));
+                                .allMatch(path ->
+                                        (Integer.parseInt(host.file(path).mode(), 8) & 044) != 0));
     }
 }

@@ -2,11 +2,11 @@ package io.kha.internal.simulation.etcd;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.simulation.host.HostParts;
+import io.kha.internal.util.Protobuf;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedHost;
-import io.kha.internal.pki.LeafCheck;
-import io.kha.internal.util.Protobuf;
 import io.kha.transport.CommandAnswer;
 import java.util.Base64;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.kha.internal.simulation.etcd;
 
-import io.kha.internal.simulation.objects.ApiObjects;
-import io.kha.internal.simulation.host.Defaults;
-import io.kha.internal.simulation.base.Flags;
-import io.kha.testing.Program;
-import io.kha.testing.SimulatedHost;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.simulation.base.Flags;
+import io.kha.internal.simulation.host.Defaults;
+import io.kha.internal.simulation.objects.ApiObjects;
+import io.kha.testing.Program;
+import io.kha.testing.SimulatedHost;
 import io.kha.transport.CommandAnswer;
 import java.util.ArrayList;
 import java.util.List;

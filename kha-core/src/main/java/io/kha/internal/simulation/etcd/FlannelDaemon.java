@@ -1,10 +1,10 @@
 package io.kha.internal.simulation.etcd;
 
-import io.kha.testing.Daemon;
 import io.kha.internal.simulation.base.Json;
+import io.kha.internal.util.Ip;
+import io.kha.testing.Daemon;
 import io.kha.testing.Launch;
 import io.kha.testing.SimulatedHost;
-import io.kha.internal.model.Ip;
 import java.util.stream.Stream;
 
 /** flanneld: leases a subnet of the network in etcd, and writes it into a file. */

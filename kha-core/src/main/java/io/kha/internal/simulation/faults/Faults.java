@@ -2,12 +2,12 @@ package io.kha.internal.simulation.faults;
 
 import io.kha.testing.Failure;
 import io.kha.testing.Point;
-import java.util.function.BooleanSupplier;
 import io.kha.transport.Op;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Random;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package io.kha.internal.simulation.host;
 
+import io.kha.internal.render.EtcdUser;
+import io.kha.internal.render.HardenedFiles;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
-import io.kha.internal.render.EtcdUser;
-import io.kha.internal.render.HardenedFiles;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.FileState.Kind;
 import java.nio.charset.StandardCharsets;

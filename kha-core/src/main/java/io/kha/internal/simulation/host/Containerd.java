@@ -1,11 +1,11 @@
 package io.kha.internal.simulation.host;
 
+import io.kha.Version;
 import io.kha.testing.Daemon;
 import io.kha.testing.Launch;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
-import io.kha.Version;
 import io.kha.transport.CommandAnswer;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -37,7 +37,8 @@ public final class Containerd implements Daemon {
 
     @Override
     public void started(SimulatedHost host, Launch launch) {
-        HostParts.of(host).containerd = version("containerd", host.text(launch.argv().get(0)), USUAL);
+        HostParts.of(host).containerd =
+                version("containerd", host.text(launch.argv().get(0)), USUAL);
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.kha.internal.simulation.host;
 
 import io.kha.internal.simulation.base.Changes;
+import io.kha.internal.simulation.faults.OpFailure;
 import io.kha.testing.Daemon;
 import io.kha.testing.Launch;
-import io.kha.internal.simulation.faults.OpFailure;
 import io.kha.testing.SimulatedHost;
 import io.kha.transport.ContainerSpec;
 import io.kha.transport.ContainerState;

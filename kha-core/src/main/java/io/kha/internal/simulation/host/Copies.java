@@ -1,9 +1,9 @@
 package io.kha.internal.simulation.host;
 
-import io.kha.testing.SimulatedHost;
 import io.kha.internal.handover.Link;
 import io.kha.internal.handover.Receiver;
 import io.kha.internal.handover.Share;
+import io.kha.testing.SimulatedHost;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Watch;

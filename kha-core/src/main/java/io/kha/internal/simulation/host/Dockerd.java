@@ -1,10 +1,10 @@
 package io.kha.internal.simulation.host;
 
+import io.kha.internal.render.DockerSettings;
 import io.kha.testing.Daemon;
 import io.kha.testing.Launch;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedHost;
-import io.kha.internal.render.DockerSettings;
 import io.kha.transport.CommandAnswer;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.kha.internal.simulation.host;
 
-import io.kha.testing.SimulatedHost;
 import io.kha.internal.render.EtcdGuard;
+import io.kha.testing.SimulatedHost;
 
 /** What kha's check for etcd's data does before a unit starts. Called with the fleet's lock held. */
 final class EtcdGuards {

@@ -1,10 +1,10 @@
 package io.kha.internal.simulation.host;
 
+import io.kha.Secret;
+import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.simulation.base.Changes;
 import io.kha.internal.simulation.faults.OpFailure;
-import io.kha.Secret;
-import io.kha.internal.model.FileText;
-import io.kha.internal.recipe.base.HostFiles;
+import io.kha.internal.util.FileText;
 import io.kha.transport.Digests;
 import io.kha.transport.FileState;
 import io.kha.transport.FileState.Kind;

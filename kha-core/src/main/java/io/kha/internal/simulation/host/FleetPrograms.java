@@ -1,7 +1,7 @@
 package io.kha.internal.simulation.host;
 
-import io.kha.testing.Daemon;
 import io.kha.internal.simulation.faults.OpFailure;
+import io.kha.testing.Daemon;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedHost;
 import io.kha.transport.CommandAnswer;

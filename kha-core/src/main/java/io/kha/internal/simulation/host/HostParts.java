@@ -1,11 +1,11 @@
 package io.kha.internal.simulation.host;
 
+import io.kha.internal.inventory.Elf;
 import io.kha.internal.simulation.base.Changes;
-import io.kha.testing.Daemon;
 import io.kha.internal.simulation.base.Late;
+import io.kha.testing.Daemon;
 import io.kha.testing.SimulatedHost;
 import java.lang.invoke.VarHandle;
-import io.kha.internal.inventory.Elf;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.kha.internal.simulation.host;
 
-import io.kha.internal.simulation.faults.OpFailure;
 import io.kha.internal.recipe.host.SysctlFiles;
+import io.kha.internal.simulation.faults.OpFailure;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;

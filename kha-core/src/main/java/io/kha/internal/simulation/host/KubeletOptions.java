@@ -1,9 +1,9 @@
 package io.kha.internal.simulation.host;
 
-import io.kha.internal.simulation.base.Flags;
-import io.kha.testing.SimulatedHost;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.model.InitializedNodes;
+import io.kha.internal.simulation.base.Flags;
+import io.kha.testing.SimulatedHost;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

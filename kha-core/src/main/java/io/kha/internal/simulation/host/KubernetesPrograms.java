@@ -35,7 +35,8 @@ public final class KubernetesPrograms {
 
     /** The version that the program's file carries, else that of the folder which kha has made for it. */
     public static String versionAt(SimulatedHost host, String path) {
-        return ANY_VERSION.matcher(host.text(path) + " " + path)
+        return ANY_VERSION
+                .matcher(host.text(path) + " " + path)
                 .results()
                 .map(MatchResult::group)
                 .findFirst()

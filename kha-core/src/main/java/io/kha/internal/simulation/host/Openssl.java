@@ -1,11 +1,11 @@
 package io.kha.internal.simulation.host;
 
+import io.kha.Secret;
+import io.kha.internal.pki.ServiceAccountKeys;
 import io.kha.internal.simulation.base.Flags;
 import io.kha.internal.simulation.faults.OpFailure;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedHost;
-import io.kha.Secret;
-import io.kha.internal.pki.ServiceAccountKeys;
 import io.kha.transport.CommandAnswer;
 import java.io.IOException;
 import java.io.StringReader;

@@ -1,7 +1,7 @@
 package io.kha.internal.simulation.host;
 
-import io.kha.internal.simulation.faults.OpFailure;
 import io.kha.internal.recipe.base.AptSource;
+import io.kha.internal.simulation.faults.OpFailure;
 import io.kha.transport.Op;
 import io.kha.transport.PackageState;
 import java.util.Map;

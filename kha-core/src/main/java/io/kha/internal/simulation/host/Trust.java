@@ -1,8 +1,8 @@
 package io.kha.internal.simulation.host;
 
-import io.kha.testing.SimulatedHost;
-import io.kha.internal.pki.LeafRequest;
 import io.kha.internal.pki.Leaf;
+import io.kha.internal.pki.LeafRequest;
+import io.kha.testing.SimulatedHost;
 import java.util.stream.Stream;
 
 /** The authorities that hosts have: what they issue, and whether hosts would refuse each other's certificates. Called with the fleet's lock held. */

@@ -1,9 +1,9 @@
 package io.kha.internal.simulation.host;
 
 import io.kha.internal.simulation.base.Changes;
+import io.kha.internal.simulation.faults.OpFailure;
 import io.kha.testing.Daemon;
 import io.kha.testing.Launch;
-import io.kha.internal.simulation.faults.OpFailure;
 import io.kha.testing.SimulatedHost;
 import io.kha.transport.FileState.Kind;
 import io.kha.transport.UnitState;
@@ -235,7 +235,10 @@ public final class Units {
         }
         var digest = environment.getOrDefault("KHA_CONFIG", "");
         var process = new Started(
-                launch, FleetParts.of(host).programs.daemon(argv.get(0)), digest, unit.last("Type").equals("notify"));
+                launch,
+                FleetParts.of(host).programs.daemon(argv.get(0)),
+                digest,
+                unit.last("Type").equals("notify"));
         if (!EtcdGuards.pass(host, unit)) {
             waiting.put(name, unit);
         }

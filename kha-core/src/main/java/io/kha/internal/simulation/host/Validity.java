@@ -1,10 +1,10 @@
 package io.kha.internal.simulation.host;
 
-import io.kha.testing.SimulatedHost;
 import io.kha.internal.pki.BadPemException;
 import io.kha.internal.pki.CertificateText;
 import io.kha.internal.pki.Lifetimes;
 import io.kha.internal.pki.Lifetimes.Lifetime;
+import io.kha.testing.SimulatedHost;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

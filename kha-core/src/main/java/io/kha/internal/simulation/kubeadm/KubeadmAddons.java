@@ -1,12 +1,12 @@
 package io.kha.internal.simulation.kubeadm;
 
-import io.kha.internal.simulation.objects.ApiObjects;
-import io.kha.internal.simulation.objects.ApiPath;
-import io.kha.internal.simulation.kubernetes.ApiServers;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.host.KubernetesPrograms;
+import io.kha.internal.simulation.kubernetes.ApiServers;
+import io.kha.internal.simulation.objects.ApiObjects;
+import io.kha.internal.simulation.objects.ApiPath;
 import io.kha.testing.SimulatedHost;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,21 +1,20 @@
 package io.kha.internal.simulation.kubeadm;
 
-import io.kha.internal.simulation.base.ClientCertificates;
-import io.kha.internal.simulation.host.Defaults;
-import io.kha.internal.simulation.base.Json;
-import io.kha.testing.Program;
-import io.kha.testing.SimulatedHost;
-import io.kha.internal.simulation.host.StaticPods;
-import io.kha.internal.simulation.host.Trust;
 import io.kha.internal.pki.Leaf;
 import io.kha.internal.pki.LeafRequest;
 import io.kha.internal.pki.Profile;
+import io.kha.internal.simulation.base.ClientCertificates;
+import io.kha.internal.simulation.base.Json;
+import io.kha.internal.simulation.host.Defaults;
+import io.kha.internal.simulation.host.StaticPods;
+import io.kha.internal.simulation.host.Trust;
+import io.kha.testing.Program;
+import io.kha.testing.SimulatedHost;
 import io.kha.transport.CommandAnswer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** Creates and renews kubeadm's certificates on a host, each for a year. Called with the fleet's lock held. */
 public final class KubeadmCertificates {
@@ -40,20 +39,23 @@ public final class KubeadmCertificates {
     /** A user's certificate; {@link ClientCertificates#NONE} for nodes, whose kubelets request their own. */
     Leaf client(String user) {
         return USERS.containsValue(user)
-                ? Trust.issue(host, ClientCertificates.client(user, user.startsWith("kubernetes-") ? MASTERS : ""), "ca")
+                ? Trust.issue(
+                        host, ClientCertificates.client(user, user.startsWith("kubernetes-") ? MASTERS : ""), "ca")
                 : ClientCertificates.NONE;
     }
 
     private Leaf pair(String name) {
         return switch (name) {
             case "apiserver" ->
-                Trust.issue(host,
+                Trust.issue(
+                        host,
                         LeafRequest.host(
                                 Profile.SERVER,
                                 "kube-apiserver",
                                 List.of(host.name(), host.address(), "kubernetes.default.svc")),
                         "ca");
-            case "apiserver-kubelet-client" -> Trust.issue(host, ClientCertificates.client("kube-apiserver-kubelet-client", MASTERS), "ca");
+            case "apiserver-kubelet-client" ->
+                Trust.issue(host, ClientCertificates.client("kube-apiserver-kubelet-client", MASTERS), "ca");
             default -> Trust.issue(host, ClientCertificates.client(name, ""), "front-proxy-ca");
         };
     }

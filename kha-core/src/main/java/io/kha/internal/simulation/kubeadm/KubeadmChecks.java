@@ -1,11 +1,11 @@
 package io.kha.internal.simulation.kubeadm;
 
-import io.kha.internal.simulation.kubernetes.Kubelet;
-import io.kha.internal.simulation.host.KubernetesPrograms;
 import io.kha.internal.simulation.faults.OpFailure;
+import io.kha.internal.simulation.host.KubernetesPrograms;
 import io.kha.internal.simulation.host.Processes;
-import io.kha.testing.SimulatedHost;
 import io.kha.internal.simulation.host.StaticPods;
+import io.kha.internal.simulation.kubernetes.Kubelet;
+import io.kha.testing.SimulatedHost;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;

@@ -1,15 +1,14 @@
 package io.kha.internal.simulation.kubeadm;
 
-import io.kha.internal.simulation.base.Flags;
-import io.kha.internal.simulation.base.Json;
-import io.kha.internal.simulation.host.KubernetesPrograms;
-import io.kha.internal.simulation.faults.OpFailure;
-import io.kha.testing.SimulatedHost;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.kha.internal.render.KubeadmSettings;
-import java.util.ArrayList;
+import io.kha.internal.simulation.base.Flags;
+import io.kha.internal.simulation.base.Json;
+import io.kha.internal.simulation.faults.OpFailure;
+import io.kha.internal.simulation.host.KubernetesPrograms;
+import io.kha.testing.SimulatedHost;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

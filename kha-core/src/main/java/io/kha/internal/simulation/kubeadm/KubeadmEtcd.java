@@ -1,18 +1,18 @@
 package io.kha.internal.simulation.kubeadm;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.etcd.EtcdCluster;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.internal.simulation.etcd.EtcdctlProgram;
-import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.faults.OpFailure;
 import io.kha.internal.simulation.host.Processes;
-import io.kha.testing.Program;
-import io.kha.testing.SimulatedHost;
 import io.kha.internal.simulation.host.StaticPods;
 import io.kha.internal.simulation.host.Trust;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.kha.internal.model.Ip;
+import io.kha.internal.util.Ip;
+import io.kha.testing.Program;
+import io.kha.testing.SimulatedHost;
 import io.kha.transport.CommandAnswer;
 import java.util.List;
 import java.util.Map;

@@ -1,18 +1,18 @@
 package io.kha.internal.simulation.kubeadm;
 
-import io.kha.internal.simulation.objects.ApiPath;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.simulation.base.Json;
+import io.kha.internal.simulation.etcd.EtcdClusters;
+import io.kha.internal.simulation.host.KubernetesPrograms;
+import io.kha.internal.simulation.host.Trust;
 import io.kha.internal.simulation.kubernetes.ApiServer;
 import io.kha.internal.simulation.kubernetes.ApiServers;
 import io.kha.internal.simulation.kubernetes.Controllers;
 import io.kha.internal.simulation.kubernetes.Credentials;
-import io.kha.internal.simulation.etcd.EtcdClusters;
-import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.kubernetes.Kubelet;
-import io.kha.internal.simulation.host.KubernetesPrograms;
+import io.kha.internal.simulation.objects.ApiPath;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedHost;
-import io.kha.internal.simulation.host.Trust;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.transport.CommandAnswer;
 import java.util.List;
 import java.util.Map;

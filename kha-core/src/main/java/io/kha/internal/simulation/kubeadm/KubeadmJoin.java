@@ -1,18 +1,18 @@
 package io.kha.internal.simulation.kubeadm;
 
-import io.kha.internal.simulation.objects.ApiPath;
-import io.kha.internal.simulation.kubernetes.ApiServer;
-import io.kha.internal.simulation.kubernetes.ApiServers;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.simulation.base.Json;
-import io.kha.internal.simulation.kubernetes.Kubelet;
-import io.kha.internal.simulation.host.KubernetesPrograms;
 import io.kha.internal.simulation.faults.OpFailure;
-import io.kha.testing.Program;
-import io.kha.internal.simulation.objects.Selectors;
-import io.kha.testing.SimulatedHost;
+import io.kha.internal.simulation.host.KubernetesPrograms;
 import io.kha.internal.simulation.host.StaticPods;
 import io.kha.internal.simulation.host.Trust;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.simulation.kubernetes.ApiServer;
+import io.kha.internal.simulation.kubernetes.ApiServers;
+import io.kha.internal.simulation.kubernetes.Kubelet;
+import io.kha.internal.simulation.objects.ApiPath;
+import io.kha.internal.simulation.objects.Selectors;
+import io.kha.testing.Program;
+import io.kha.testing.SimulatedHost;
 import io.kha.transport.CommandAnswer;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +89,9 @@ public final class KubeadmJoin implements Program {
         var cluster = Json.read(host.text(path)).at("/clusters/0/cluster");
         var endpoint = cluster.path("server").asText().replaceFirst("^https://", "");
         var node = new KubeadmNode(host, "join", Json.object());
-        var api = ApiServers.in(host.fleet()).at(host, endpoint).orElseThrow(() -> node.timedOut("no answer at " + endpoint));
+        var api = ApiServers.in(host.fleet())
+                .at(host, endpoint)
+                .orElseThrow(() -> node.timedOut("no answer at " + endpoint));
         var ca = api.host().text(Trust.PKI + "ca.crt");
         if (!cluster.path("certificate-authority-data").asText().equals(Json.base64(ca))) {
             throw new OpFailure(1, "x509: certificate signed by unknown authority (" + path + ")");

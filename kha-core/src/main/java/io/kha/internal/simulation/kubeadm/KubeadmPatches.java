@@ -1,12 +1,12 @@
 package io.kha.internal.simulation.kubeadm;
 
-import io.kha.internal.simulation.base.Json;
-import io.kha.internal.simulation.objects.Merges;
-import io.kha.internal.simulation.faults.OpFailure;
-import io.kha.testing.SimulatedHost;
-import io.kha.internal.simulation.host.StaticPods;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.internal.render.Patches;
+import io.kha.internal.simulation.base.Json;
+import io.kha.internal.simulation.faults.OpFailure;
+import io.kha.internal.simulation.host.StaticPods;
+import io.kha.internal.simulation.objects.Merges;
+import io.kha.testing.SimulatedHost;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Matcher;

@@ -1,11 +1,11 @@
 package io.kha.internal.simulation.kubeadm;
 
 import io.kha.internal.simulation.base.Flags;
-import io.kha.internal.simulation.kubernetes.Kubelet;
 import io.kha.internal.simulation.host.KubernetesPrograms;
+import io.kha.internal.simulation.host.StaticPods;
+import io.kha.internal.simulation.kubernetes.Kubelet;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedHost;
-import io.kha.internal.simulation.host.StaticPods;
 import io.kha.transport.CommandAnswer;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package io.kha.internal.simulation.kubeadm;
 
-import io.kha.internal.simulation.base.Json;
-import io.kha.internal.simulation.faults.OpFailure;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.simulation.base.Json;
+import io.kha.internal.simulation.faults.OpFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,19 +1,19 @@
 package io.kha.internal.simulation.kubernetes;
 
-import io.kha.internal.simulation.objects.ApiObjects;
+import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.simulation.base.Changes;
 import io.kha.internal.simulation.etcd.EtcdClusters;
+import io.kha.internal.simulation.faults.OpFailure;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.KubernetesPrograms;
-import io.kha.testing.Launch;
-import io.kha.internal.simulation.faults.OpFailure;
 import io.kha.internal.simulation.host.Processes;
-import io.kha.testing.SimulatedFleet;
-import io.kha.testing.SimulatedHost;
 import io.kha.internal.simulation.host.StaticPods;
 import io.kha.internal.simulation.host.Trust;
-import io.kha.internal.render.ControlPlaneFiles;
+import io.kha.internal.simulation.objects.ApiObjects;
+import io.kha.testing.Launch;
+import io.kha.testing.SimulatedFleet;
+import io.kha.testing.SimulatedHost;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -117,9 +117,8 @@ public final class ApiServers {
 
     /** The apiserver that answers for an address: a host's own, the one behind a VIP, or any behind an address nobody here has. */
     public Optional<ApiServer> at(String address, int port) {
-        var own = fleet.hosts().stream()
-                .filter(h -> h.address().equals(address))
-                .findFirst();
+        var own =
+                fleet.hosts().stream().filter(h -> h.address().equals(address)).findFirst();
         if (own.isPresent()) {
             return of(own.get()).stream()
                     .filter(s -> (s.host() == own.get() && s.port() == port)

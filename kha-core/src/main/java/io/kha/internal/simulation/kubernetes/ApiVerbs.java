@@ -1,17 +1,17 @@
 package io.kha.internal.simulation.kubernetes;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.simulation.base.Json;
+import io.kha.internal.simulation.host.KubernetesPrograms;
 import io.kha.internal.simulation.objects.Admission;
 import io.kha.internal.simulation.objects.ApiGroups;
 import io.kha.internal.simulation.objects.ApiKinds;
 import io.kha.internal.simulation.objects.ApiObjects;
 import io.kha.internal.simulation.objects.ApiPath;
-import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.objects.JsonPatch;
-import io.kha.internal.simulation.host.KubernetesPrograms;
 import io.kha.internal.simulation.objects.Merges;
 import io.kha.internal.simulation.objects.Selectors;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.Op;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.kha.internal.simulation.kubernetes;
 
-import io.kha.internal.simulation.objects.ApiObjects;
-import io.kha.internal.simulation.objects.Selectors;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.model.InitializedNodes;
+import io.kha.internal.simulation.objects.ApiObjects;
+import io.kha.internal.simulation.objects.Selectors;
 import java.util.Collection;
 
 /** A cloud's controller: any ready pod that is named after one. It finds the machine of every node. */

@@ -1,22 +1,22 @@
 package io.kha.internal.simulation.kubernetes;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.releases.Architecture;
+import io.kha.internal.simulation.base.Json;
+import io.kha.internal.simulation.etcd.FlannelDaemon;
+import io.kha.internal.simulation.host.FleetParts;
+import io.kha.internal.simulation.host.HostParts;
+import io.kha.internal.simulation.host.KubernetesPrograms;
+import io.kha.internal.simulation.host.StaticPods;
 import io.kha.internal.simulation.objects.Admission;
 import io.kha.internal.simulation.objects.ApiDefaults;
 import io.kha.internal.simulation.objects.ApiObjects;
 import io.kha.internal.simulation.objects.ApiPath;
-import io.kha.internal.simulation.etcd.FlannelDaemon;
-import io.kha.internal.simulation.host.FleetParts;
-import io.kha.internal.simulation.host.HostParts;
-import io.kha.internal.simulation.base.Json;
-import io.kha.internal.simulation.host.KubernetesPrograms;
 import io.kha.testing.Launch;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
-import io.kha.internal.simulation.host.StaticPods;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.kha.internal.model.Architecture;
 import io.kha.transport.Digests;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -98,13 +98,14 @@ public final class Controllers {
     }
 
     private boolean alive(String node) {
-        return living.computeIfAbsent(node, name -> Stream.ofNullable(FleetParts.of(fleet).named.get(name))
-                .anyMatch(h -> h.reachable()
-                        && !ApiServers.in(fleet).isElsewhere(h, objects)
-                        && !NodeProxies.cutOff(h)
-                        && h.unit("kubelet.service").isActive()
-                        && h.file(Kubelet.KUBECONFIG)
-                                .isFile())); // with less it asks for a certificate, and posts nothing
+        return living.computeIfAbsent(
+                node, name -> Stream.ofNullable(FleetParts.of(fleet).named.get(name))
+                        .anyMatch(h -> h.reachable()
+                                && !ApiServers.in(fleet).isElsewhere(h, objects)
+                                && !NodeProxies.cutOff(h)
+                                && h.unit("kubelet.service").isActive()
+                                && h.file(Kubelet.KUBECONFIG)
+                                        .isFile())); // with less it asks for a certificate, and posts nothing
     }
 
     /** Whether a host has a network for pods: its own configuration, or one that a DaemonSet puts there. */
@@ -164,7 +165,8 @@ public final class Controllers {
                 next.withObject("/status").set("nodeInfo", nodeInfo(fleet.host(name)));
                 if (next.at("/status/addresses/0") instanceof ObjectNode address) {
                     address.put(
-                            "address", HostParts.of(fleet.host(name)).kubeletOptions.address(fleet.host(name)));
+                            "address",
+                            HostParts.of(fleet.host(name)).kubeletOptions.address(fleet.host(name)));
                     secondAddress(next.withArray("/status/addresses"), fleet.host(name));
                 }
                 Kubelet.rotate(fleet.host(name));

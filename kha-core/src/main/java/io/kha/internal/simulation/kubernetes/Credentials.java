@@ -1,11 +1,11 @@
 package io.kha.internal.simulation.kubernetes;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.simulation.base.Json;
+import io.kha.internal.simulation.host.Trust;
 import io.kha.internal.simulation.objects.ApiObjects;
 import io.kha.internal.simulation.objects.ApiPath;
-import io.kha.internal.simulation.base.Json;
 import io.kha.testing.SimulatedFleet;
-import io.kha.internal.simulation.host.Trust;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package io.kha.internal.simulation.kubernetes;
 
-import io.kha.internal.simulation.objects.ApiObjects;
-import io.kha.internal.simulation.base.Json;
-import io.kha.internal.simulation.faults.OpFailure;
-import io.kha.internal.simulation.objects.Selectors;
-import io.kha.testing.SimulatedHost;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.recipe.workloads.Budgets;
+import io.kha.internal.simulation.base.Json;
+import io.kha.internal.simulation.faults.OpFailure;
+import io.kha.internal.simulation.objects.ApiObjects;
+import io.kha.internal.simulation.objects.Selectors;
+import io.kha.testing.SimulatedHost;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.stream.Collectors;

@@ -1,16 +1,16 @@
 package io.kha.internal.simulation.kubernetes;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.simulation.base.Flags;
+import io.kha.internal.simulation.base.Json;
+import io.kha.internal.simulation.host.Defaults;
+import io.kha.internal.simulation.host.HostParts;
+import io.kha.internal.simulation.host.Processes;
+import io.kha.internal.simulation.host.Trust;
 import io.kha.internal.simulation.objects.ApiObjects;
 import io.kha.internal.simulation.objects.ApiPath;
-import io.kha.internal.simulation.host.Defaults;
-import io.kha.internal.simulation.base.Flags;
-import io.kha.internal.simulation.host.HostParts;
-import io.kha.internal.simulation.base.Json;
-import io.kha.internal.simulation.host.Processes;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedHost;
-import io.kha.internal.simulation.host.Trust;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.transport.CommandAnswer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -97,7 +97,8 @@ public final class KubectlProgram implements Program {
                 return host.unit(program.getKey() + ".service").isActive();
             }
         }
-        return ApiServers.in(host.fleet()).at(host, server)
+        return ApiServers.in(host.fleet())
+                .at(host, server)
                 .filter(api -> !Trust.differ(host, api.host(), "ca.crt"))
                 .isPresent();
     }

@@ -1,30 +1,30 @@
 package io.kha.internal.simulation.kubernetes;
 
-import io.kha.internal.simulation.objects.ApiObjects;
-import io.kha.internal.simulation.objects.ApiPath;
-import io.kha.internal.simulation.base.ClientCertificates;
-import io.kha.internal.simulation.host.Containerd;
-import io.kha.testing.Daemon;
-import io.kha.internal.simulation.base.Flags;
-import io.kha.internal.simulation.host.FleetParts;
-import io.kha.internal.simulation.host.HostParts;
-import io.kha.internal.simulation.base.Json;
-import io.kha.internal.simulation.host.KubeletOptions;
-import io.kha.internal.simulation.host.KubernetesPrograms;
-import io.kha.testing.Launch;
-import io.kha.internal.simulation.objects.Merges;
-import io.kha.testing.SimulatedFleet;
-import io.kha.testing.SimulatedHost;
-import io.kha.internal.simulation.host.Trust;
-import java.util.Map;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.render.KubeletUnit;
+import io.kha.internal.simulation.base.ClientCertificates;
+import io.kha.internal.simulation.base.Flags;
+import io.kha.internal.simulation.base.Json;
+import io.kha.internal.simulation.host.Containerd;
+import io.kha.internal.simulation.host.FleetParts;
+import io.kha.internal.simulation.host.HostParts;
+import io.kha.internal.simulation.host.KubeletOptions;
+import io.kha.internal.simulation.host.KubernetesPrograms;
+import io.kha.internal.simulation.host.Trust;
+import io.kha.internal.simulation.objects.ApiObjects;
+import io.kha.internal.simulation.objects.ApiPath;
+import io.kha.internal.simulation.objects.Merges;
 import io.kha.internal.util.Lists;
+import io.kha.testing.Daemon;
+import io.kha.testing.Launch;
+import io.kha.testing.SimulatedFleet;
+import io.kha.testing.SimulatedHost;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.Engine;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -51,11 +51,13 @@ public final class Kubelet implements Daemon {
     @Override
     public void started(SimulatedHost host, Launch launch) {
         HostParts.of(host).registers = true;
-        HostParts.of(host).kubeletOptions = new KubeletOptions(Lists.concat(KubeletOptions.stored(host), launch.argv()));
+        HostParts.of(host).kubeletOptions =
+                new KubeletOptions(Lists.concat(KubeletOptions.stored(host), launch.argv()));
         HostParts.of(host).kubeletFiles = Stream.concat(Stream.of(CONFIG), dropIns(host).stream())
                 .map(host::text)
                 .toList();
-        HostParts.of(host).kubeletCertificate = servingFile(host).map(host::text).orElse("");
+        HostParts.of(host).kubeletCertificate =
+                servingFile(host).map(host::text).orElse("");
     }
 
     private static Optional<String> servingFile(SimulatedHost host) {

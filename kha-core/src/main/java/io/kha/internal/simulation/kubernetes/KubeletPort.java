@@ -1,13 +1,13 @@
 package io.kha.internal.simulation.kubernetes;
 
-import io.kha.internal.simulation.host.HostParts;
-import io.kha.internal.simulation.host.Processes;
-import io.kha.testing.SimulatedFleet;
-import io.kha.testing.SimulatedHost;
-import io.kha.internal.model.Ip;
 import io.kha.internal.pki.CertificateText;
 import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.pki.Lifetimes;
+import io.kha.internal.simulation.host.HostParts;
+import io.kha.internal.simulation.host.Processes;
+import io.kha.internal.util.Ip;
+import io.kha.testing.SimulatedFleet;
+import io.kha.testing.SimulatedHost;
 import java.util.Optional;
 
 /** The port on which a kubelet serves. It keeps the certificate that it has started with, as before 1.32. */
@@ -48,7 +48,7 @@ final class KubeletPort {
                 .map(launch -> launch.flag("kubelet-certificate-authority"))
                 .filter(file -> !file.isEmpty())
                 .findFirst()
-                .flatMap(file ->
-                        refusal(kubelet, address, HostParts.of(client.host()).files.followed(file)));
+                .flatMap(file -> refusal(
+                        kubelet, address, HostParts.of(client.host()).files.followed(file)));
     }
 }

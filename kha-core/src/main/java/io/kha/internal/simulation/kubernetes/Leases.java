@@ -1,11 +1,11 @@
 package io.kha.internal.simulation.kubernetes;
 
-import io.kha.internal.simulation.objects.ApiObjects;
-import io.kha.internal.simulation.objects.ApiPath;
+import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
-import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.host.Processes;
+import io.kha.internal.simulation.objects.ApiObjects;
+import io.kha.internal.simulation.objects.ApiPath;
 import io.kha.testing.SimulatedFleet;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.kha.internal.simulation.kubernetes;
 
+import io.kha.internal.render.NginxConfig;
 import io.kha.internal.simulation.host.Processes;
+import io.kha.internal.util.Ip;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
-import io.kha.internal.model.Ip;
-import io.kha.internal.render.NginxConfig;
 import java.util.Optional;
 
 /** kha's proxy for the API on a node. It leads only to the apiservers that the node knows. */

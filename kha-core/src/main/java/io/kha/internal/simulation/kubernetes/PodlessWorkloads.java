@@ -1,8 +1,8 @@
 package io.kha.internal.simulation.kubernetes;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.simulation.objects.ApiObjects;
 import io.kha.internal.simulation.objects.Scheduler;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.function.Predicate;
 

@@ -1,11 +1,11 @@
 package io.kha.internal.simulation.kubernetes;
 
-import io.kha.internal.simulation.objects.Admission;
-import io.kha.internal.simulation.objects.ApiObjects;
-import io.kha.internal.simulation.base.Json;
-import io.kha.internal.simulation.objects.Scheduler;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.simulation.base.Json;
+import io.kha.internal.simulation.objects.Admission;
+import io.kha.internal.simulation.objects.ApiObjects;
+import io.kha.internal.simulation.objects.Scheduler;
 import io.kha.internal.util.Lists;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,25 +1,23 @@
 package io.kha.internal.simulation.kubernetes;
 
-import io.kha.testing.Daemon;
-import io.kha.internal.simulation.host.Defaults;
+import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.etcd.EtcdReleases;
 import io.kha.internal.simulation.etcd.FlannelDaemon;
+import io.kha.internal.simulation.host.Defaults;
 import io.kha.internal.simulation.host.HostParts;
-import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.host.KubernetesPrograms;
-import io.kha.testing.Launch;
 import io.kha.internal.simulation.host.Openssl;
+import io.kha.internal.simulation.host.Trust;
+import io.kha.testing.Daemon;
+import io.kha.testing.Launch;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
-import io.kha.internal.simulation.host.Trust;
 import io.kha.transport.CommandAnswer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 
 /** The programs of a cluster from binaries. They take every flag, and run while the certificates and kubeconfigs that these name exist and have not expired. */
 public final class UnitPrograms {
@@ -52,7 +50,9 @@ public final class UnitPrograms {
         var program = argv.get(0);
         return argv.contains("--version")
                 ? Program.ok("Kubernetes v"
-                        + (program.startsWith("/") ? KubernetesPrograms.versionAt(host, program) : KubernetesPrograms.version(host, program))
+                        + (program.startsWith("/")
+                                ? KubernetesPrograms.versionAt(host, program)
+                                : KubernetesPrograms.version(host, program))
                         + "\n")
                 : Defaults.unknown(argv);
     }

@@ -1,11 +1,11 @@
 package io.kha.internal.simulation.kubernetes;
 
 import io.kha.internal.simulation.host.FleetParts;
-import io.kha.testing.Launch;
 import io.kha.internal.simulation.host.Processes;
+import io.kha.internal.util.Ip;
+import io.kha.testing.Launch;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
-import io.kha.internal.model.Ip;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.kha.internal.simulation.objects;
 
-import io.kha.internal.simulation.base.Json;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.internal.recipe.workloads.Budgets;
+import io.kha.internal.simulation.base.Json;
 import io.kha.internal.util.Lists;
 import java.util.Map;
 import java.util.Objects;
@@ -29,8 +29,7 @@ public record Admission(ApiObjects objects) {
     private static boolean isForNewPods(JsonNode rule) {
         return Json.texts(rule.path("operations")).stream().anyMatch(Set.of("CREATE", "*")::contains)
                 && Json.texts(rule.path("apiGroups")).stream().anyMatch(Set.of("", "*")::contains)
-                && Json.texts(rule.path("resources")).stream()
-                        .anyMatch(Set.of("pods", "pods/*", "*", "*/*")::contains);
+                && Json.texts(rule.path("resources")).stream().anyMatch(Set.of("pods", "pods/*", "*", "*/*")::contains);
     }
 
     private Stream<JsonNode> webhooks() {

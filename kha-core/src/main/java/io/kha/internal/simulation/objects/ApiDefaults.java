@@ -1,9 +1,9 @@
 package io.kha.internal.simulation.objects;
 
-import io.kha.internal.simulation.base.Json;
-import io.kha.testing.SimulatedFleet;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.simulation.base.Json;
 import io.kha.internal.util.Lists;
+import io.kha.testing.SimulatedFleet;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;

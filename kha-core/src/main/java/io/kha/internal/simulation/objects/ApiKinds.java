@@ -1,8 +1,8 @@
 package io.kha.internal.simulation.objects;
 
-import io.kha.internal.simulation.base.Json;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.simulation.base.Json;
 import io.kha.transport.ApiAnswer;
 import java.util.Arrays;
 import java.util.List;

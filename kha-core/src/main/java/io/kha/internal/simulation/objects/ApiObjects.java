@@ -1,7 +1,7 @@
 package io.kha.internal.simulation.objects;
 
-import io.kha.internal.simulation.faults.OpFailure;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.simulation.faults.OpFailure;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

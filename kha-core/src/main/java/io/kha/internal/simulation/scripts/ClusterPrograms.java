@@ -1,33 +1,33 @@
 package io.kha.internal.simulation.scripts;
 
-import io.kha.internal.simulation.kubernetes.ApiServers;
-import io.kha.testing.Daemon;
-import io.kha.internal.simulation.host.Defaults;
-import io.kha.internal.simulation.host.Dockerd;
+import io.kha.internal.nodes.RunningPods;
+import io.kha.internal.recipe.endpoint.VipTaken;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.internal.simulation.etcd.EtcdDaemon;
 import io.kha.internal.simulation.etcd.EtcdReleases;
 import io.kha.internal.simulation.etcd.EtcdTxn;
 import io.kha.internal.simulation.etcd.EtcdctlProgram;
 import io.kha.internal.simulation.etcd.FlannelDaemon;
+import io.kha.internal.simulation.host.Defaults;
+import io.kha.internal.simulation.host.Dockerd;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
+import io.kha.internal.simulation.host.KubernetesPrograms;
 import io.kha.internal.simulation.kubeadm.KubeadmCertificates;
 import io.kha.internal.simulation.kubeadm.KubeadmEtcd;
 import io.kha.internal.simulation.kubeadm.KubeadmInit;
 import io.kha.internal.simulation.kubeadm.KubeadmJoin;
 import io.kha.internal.simulation.kubeadm.KubeadmReset;
+import io.kha.internal.simulation.kubernetes.ApiServers;
 import io.kha.internal.simulation.kubernetes.KubectlProgram;
 import io.kha.internal.simulation.kubernetes.Kubelet;
-import io.kha.internal.simulation.host.KubernetesPrograms;
+import io.kha.internal.simulation.kubernetes.UnitPrograms;
+import io.kha.internal.simulation.kubernetes.Vips;
+import io.kha.testing.Daemon;
 import io.kha.testing.Launch;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
-import io.kha.internal.simulation.kubernetes.UnitPrograms;
-import io.kha.internal.simulation.kubernetes.Vips;
-import io.kha.internal.nodes.RunningPods;
-import io.kha.internal.recipe.endpoint.VipTaken;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.RunState;
 import java.util.List;
@@ -89,7 +89,8 @@ public final class ClusterPrograms {
         }
         return switch (argv.size() > 3 ? argv.get(3) : "") {
             case "helm-ended" ->
-                new CommandAnswer(HostParts.of(host).runs.state("helm").status() == RunState.Status.RUNNING ? 1 : 0, "", "");
+                new CommandAnswer(
+                        HostParts.of(host).runs.state("helm").status() == RunState.Status.RUNNING ? 1 : 0, "", "");
             case RunningPods.NAME -> Program.ok(HostParts.of(host).pods.running(host));
             case "etcd-pod" -> KubeadmEtcd.etcdctl(host, argv, input);
             case "etcd-log" -> Snapshots.log(host, argv.get(4));

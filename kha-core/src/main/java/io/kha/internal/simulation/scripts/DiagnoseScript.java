@@ -1,12 +1,12 @@
 package io.kha.internal.simulation.scripts;
 
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.diagnosis.Listing;
 import io.kha.internal.simulation.host.Defaults;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedHost;
-import io.kha.internal.recipe.base.Notes;
-import io.kha.internal.recipe.diagnosis.Listing;
 import io.kha.transport.CommandAnswer;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;

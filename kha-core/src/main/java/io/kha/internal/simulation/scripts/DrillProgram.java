@@ -1,9 +1,9 @@
 package io.kha.internal.simulation.scripts;
 
 import io.kha.internal.simulation.host.HostParts;
+import io.kha.internal.simulation.host.StaticPods;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedHost;
-import io.kha.internal.simulation.host.StaticPods;
 import io.kha.transport.CommandAnswer;
 import java.util.List;
 

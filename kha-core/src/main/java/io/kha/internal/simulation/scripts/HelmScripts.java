@@ -1,17 +1,17 @@
 package io.kha.internal.simulation.scripts;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.simulation.base.Flags;
+import io.kha.internal.simulation.base.Json;
+import io.kha.internal.simulation.faults.OpFailure;
+import io.kha.internal.simulation.host.HostParts;
+import io.kha.internal.simulation.kubernetes.ApiServers;
+import io.kha.internal.simulation.kubernetes.Controllers;
 import io.kha.internal.simulation.objects.ApiKinds;
 import io.kha.internal.simulation.objects.ApiObjects;
 import io.kha.internal.simulation.objects.ApiPath;
-import io.kha.internal.simulation.kubernetes.ApiServers;
-import io.kha.internal.simulation.kubernetes.Controllers;
-import io.kha.internal.simulation.base.Flags;
-import io.kha.internal.simulation.host.HostParts;
-import io.kha.internal.simulation.base.Json;
-import io.kha.internal.simulation.faults.OpFailure;
 import io.kha.testing.SimulatedHost;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,14 +1,14 @@
 package io.kha.internal.simulation.scripts;
 
-import io.kha.internal.simulation.host.HostParts;
-import io.kha.internal.simulation.faults.OpFailure;
-import io.kha.testing.Program;
-import io.kha.testing.SimulatedHost;
-import io.kha.internal.simulation.host.StaticPods;
-import io.kha.internal.simulation.host.Trust;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.state.ResetFiles;
 import io.kha.internal.render.UnitFiles;
+import io.kha.internal.simulation.faults.OpFailure;
+import io.kha.internal.simulation.host.HostParts;
+import io.kha.internal.simulation.host.StaticPods;
+import io.kha.internal.simulation.host.Trust;
+import io.kha.testing.Program;
+import io.kha.testing.SimulatedHost;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.FileState;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.kha.internal.simulation.scripts;
 
-import io.kha.internal.simulation.etcd.EtcdClusters;
-import io.kha.internal.simulation.host.HostParts;
-import io.kha.internal.simulation.base.Json;
-import io.kha.internal.simulation.faults.OpFailure;
-import io.kha.internal.simulation.host.Processes;
-import io.kha.testing.SimulatedHost;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.simulation.base.Json;
+import io.kha.internal.simulation.etcd.EtcdClusters;
+import io.kha.internal.simulation.faults.OpFailure;
+import io.kha.internal.simulation.host.HostParts;
+import io.kha.internal.simulation.host.Processes;
 import io.kha.internal.util.Lists;
+import io.kha.testing.SimulatedHost;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;

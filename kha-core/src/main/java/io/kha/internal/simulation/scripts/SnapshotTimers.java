@@ -1,18 +1,18 @@
 package io.kha.internal.simulation.scripts;
 
-import io.kha.testing.Daemon;
-import io.kha.internal.simulation.host.Defaults;
+import io.kha.internal.recipe.backup.TimerFiles;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.simulation.base.Flags;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.internal.simulation.etcd.EtcdctlProgram;
-import io.kha.internal.simulation.base.Flags;
-import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.faults.OpFailure;
+import io.kha.internal.simulation.host.Defaults;
+import io.kha.internal.simulation.host.HostParts;
+import io.kha.internal.simulation.host.UnitFile;
+import io.kha.testing.Daemon;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
-import io.kha.internal.simulation.host.UnitFile;
-import io.kha.internal.recipe.backup.TimerFiles;
-import io.kha.internal.recipe.base.Notes;
 import io.kha.transport.CommandAnswer;
 import java.time.Duration;
 import java.time.Instant;

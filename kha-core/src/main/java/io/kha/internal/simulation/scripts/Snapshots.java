@@ -1,17 +1,17 @@
 package io.kha.internal.simulation.scripts;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.simulation.base.Flags;
+import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.etcd.EtcdCluster;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.internal.simulation.etcd.EtcdSettings;
-import io.kha.internal.simulation.base.Flags;
-import io.kha.internal.simulation.host.HostParts;
-import io.kha.internal.simulation.base.Json;
-import io.kha.testing.Launch;
 import io.kha.internal.simulation.faults.OpFailure;
+import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.Processes;
+import io.kha.testing.Launch;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedHost;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Digests;
 import java.io.ByteArrayInputStream;

@@ -1,13 +1,13 @@
 package io.kha.internal.simulation.transport;
 
+import io.kha.internal.logs.LastErrors;
+import io.kha.internal.pki.CertificateText;
+import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
-import io.kha.internal.logs.LastErrors;
-import io.kha.internal.pki.CertificateText;
-import io.kha.internal.recipe.base.HostFiles;
 import io.kha.transport.ContainerState;
 import io.kha.transport.Engine;
 import io.kha.transport.Read;

@@ -1,12 +1,12 @@
 package io.kha.internal.simulation.transport;
 
+import io.kha.internal.simulation.faults.OpFailure;
 import io.kha.internal.simulation.host.Containers;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
-import io.kha.internal.simulation.faults.OpFailure;
+import io.kha.internal.simulation.host.Units;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
-import io.kha.internal.simulation.host.Units;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Content;
 import io.kha.transport.Digests;

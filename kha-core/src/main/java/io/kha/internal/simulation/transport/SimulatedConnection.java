@@ -1,12 +1,12 @@
 package io.kha.internal.simulation.transport;
 
-import io.kha.internal.simulation.host.Copies;
-import io.kha.testing.Failure;
 import io.kha.internal.simulation.faults.Faults;
+import io.kha.internal.simulation.faults.PowerLost;
+import io.kha.internal.simulation.host.Copies;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
+import io.kha.testing.Failure;
 import io.kha.testing.Point;
-import io.kha.internal.simulation.faults.PowerLost;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
 import io.kha.transport.Batch;
@@ -78,8 +78,7 @@ public final class SimulatedConnection implements Connection {
         synchronized (shared.lock) {
             requireOpen();
             var op = batch.ops().get(i);
-            var failure =
-                    shared.faults.at(host.name(), op, shared.traffic.next(host.name()));
+            var failure = shared.faults.at(host.name(), op, shared.traffic.next(host.name()));
             requireOpen(); // much can happen while things go wrong
             if (failure == null) {
                 Copies.bring(host, op, watch);
@@ -152,7 +151,8 @@ public final class SimulatedConnection implements Connection {
     }
 
     private boolean fenced(Batch batch) {
-        return shared.flaws().fencing() && batch.epoch() != HostParts.of(host).lease.epoch();
+        return shared.flaws().fencing()
+                && batch.epoch() != HostParts.of(host).lease.epoch();
     }
 
     /** Does an operation unless another writer has taken over. */

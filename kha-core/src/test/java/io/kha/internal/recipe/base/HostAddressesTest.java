@@ -2,7 +2,7 @@ package io.kha.internal.recipe.base;
 
 import static org.junit.jupiter.api.Assertions.*;
 
-import io.kha.internal.model.Ip;
+import io.kha.internal.util.Ip;
 import io.kha.transport.CommandAnswer;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.fixtures.Sample;
 import com.google.gson.JsonObject;
+import io.kha.fixtures.Sample;
 import io.kha.k8s.BringUp;
 import io.kha.k8s.Effects;
 import io.kha.k8s.Effects.Moment;

@@ -1,0 +1,140 @@
+package io.kha.internal.checks;
+
+import io.kha.Addon;
+import io.kha.Chart;
+import io.kha.CloudProvider;
+import io.kha.Cni;
+import io.kha.Manifests;
+import io.kha.internal.model.Charts;
+import io.kha.internal.model.Draft;
+import io.kha.internal.releases.Architecture;
+import io.kha.internal.remedy.Remedy;
+import io.kha.internal.util.NameForms;
+import io.kha.internal.util.Shown;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Checks the add-ons, and the charts of the pods' network and of a cloud's controller. */
+final class AddonCheck implements Check {
+    private static final int LONGEST_NAME = 53; // Helm's limit
+
+    @Override
+    public void check(Draft draft, Findings findings) {
+        var names = new HashSet<String>();
+        var all = all(draft);
+        all.forEach((where, addon) -> {
+            if (name(where + ".name", addon.name(), findings) && !names.add(addon.name())) {
+                findings.error(
+                        where + ".name",
+                        "another add-on has the name " + Shown.quoted(addon.name()),
+                        "give each add-on a name of its own");
+            }
+            if (addon instanceof Chart chart) {
+                ChartCheck.check(where, chart, findings);
+            } else if (addon instanceof Manifests manifests) {
+                manifests(where, manifests, draft, findings);
+            }
+        });
+        for (var name : draft.addons().purged()) {
+            if (name("addons.purge", name, findings) && names.contains(name)) {
+                findings.error(
+                        "addons.purge",
+                        Shown.quoted(name) + " is still an add-on of the definition",
+                        "drop the add-on, or remove its name from purge");
+            }
+        }
+        names.addAll(draft.addons().purged());
+        for (var name : draft.addons().kept()) {
+            if (name("addons.keep", name, findings) && names.contains(name)) {
+                findings.error(
+                        "addons.keep",
+                        Shown.quoted(name) + " cannot stay as it is, because the definition also installs or purges it",
+                        "remove its name from keep");
+            }
+        }
+        helm(draft, all.values().stream().anyMatch(Chart.class::isInstance), findings);
+    }
+
+    /** The add-ons by their places in the definition. */
+    private static Map<String, Addon> all(Draft draft) {
+        var all = new LinkedHashMap<String, Addon>();
+        Optional.ofNullable(draft.cloudProvider())
+                .flatMap(CloudProvider::controllerChart)
+                .ifPresent(chart -> all.put("cloudProvider.controller", chart));
+        Optional.ofNullable(draft.network()).flatMap(Cni::chart).ifPresent(chart -> all.put("network.chart", chart));
+        var listed = draft.addons().all();
+        for (int i = 0; i < listed.size(); i++) {
+            all.put("addons.install[" + i + "]", listed.get(i));
+        }
+        return all;
+    }
+
+    private static boolean name(String where, String name, Findings findings) {
+        boolean good = NameForms.label(name) && name.length() <= LONGEST_NAME;
+        if (!good) {
+            findings.error(
+                    where,
+                    Shown.quoted(name) + " is not a name for an add-on",
+                    NameForms.LABEL_REMEDY.replace("63", String.valueOf(LONGEST_NAME)));
+        }
+        return good;
+    }
+
+    static void timeout(String where, Duration timeout, Findings findings) {
+        if (timeout.compareTo(Duration.ofSeconds(1)) < 0 || timeout.toHours() >= 24) {
+            findings.error(
+                    where + ".timeout",
+                    "the timeout is shorter than a second, or a day or longer",
+                    "use a time between these, such as 10 minutes");
+        }
+    }
+
+    private static void manifests(String where, Manifests manifests, Draft draft, Findings findings) {
+        timeout(where, manifests.timeout(), findings);
+        if (draft.version().filter(v -> !v.atLeast(1, 16)).isPresent()) {
+            findings.error(
+                    where,
+                    "manifests need server-side apply, which Kubernetes has from 1.16 on",
+                    "use a later version, or drop the add-on");
+        }
+        if (!manifests.trouble().isEmpty()) {
+            findings.error(
+                    where + ".manifests",
+                    Shown.reason(manifests.trouble()),
+                    "give a file, a folder, a URL or a text with Kubernetes objects");
+        }
+    }
+
+    private static void helm(Draft draft, boolean needed, Findings findings) {
+        var helm = draft.addons().helm();
+        if ((needed || helm.isPresent())
+                && draft.version().filter(v -> !Charts.arePossible(v)).isPresent()) {
+            findings.error(
+                    "addons",
+                    "kha installs no charts on Kubernetes before 1.20",
+                    "use a later version, or give the output of `helm template` as manifests");
+        }
+        if (needed && helm.isEmpty() && draft.effectiveDownloads().isEmpty()) {
+            findings.error(
+                    "addons.helm",
+                    "the cluster has a chart, but no Helm program is given",
+                    "download Helm for the masters from https://helm.sh, and name its file: "
+                            + findings.syntax(Remedy.HELM)
+                            + "; or let kha download it: " + findings.syntax(Remedy.DOWNLOADS));
+        }
+        helm.filter(path -> isArchive(path) || !Architecture.all(path).stream().allMatch(Files::isRegularFile))
+                .ifPresent(path -> findings.error(
+                        "addons.helm",
+                        Shown.quoted(path.toString()) + (isArchive(path) ? " is an archive" : " is not a file"),
+                        "give the path of the program helm, unpacked from its archive"));
+    }
+
+    private static boolean isArchive(Path path) {
+        return path.toString().matches("(?is).*\\.(tar\\.gz|tgz|zip)");
+    }
+}

@@ -1,0 +1,116 @@
+package io.kha.internal.checks;
+
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.kha.Kubeadm;
+import io.kha.Kubeadm.Component;
+import io.kha.Secret;
+import io.kha.internal.model.Draft;
+import io.kha.internal.releases.Release;
+import io.kha.internal.util.Shown;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Checks the audit policy, the keys for Secrets, and the volumes of the control plane. */
+final class ApiserverCheck implements Check {
+    private static final String POLICY = "kubeadm.auditPolicy";
+    private static final String KEYS = "kubeadm.encryptionKeys";
+    private static final List<String> LEVELS = List.of("None", "Metadata", "Request", "RequestResponse");
+
+    @Override
+    public void check(Draft draft, Findings findings) {
+        var kubeadm = draft.kubeadm();
+        if (!kubeadm.auditPolicy().isEmpty()) {
+            offered(POLICY, draft, findings);
+            replaces(POLICY, "audit-policy-file", kubeadm, findings);
+            policy(kubeadm.auditPolicy(), findings);
+        }
+        if (!kubeadm.encryptionKeys().isEmpty()) {
+            offered(KEYS, draft, findings);
+            replaces(KEYS, "encryption-provider-config", kubeadm, findings);
+            keys(kubeadm.encryptionKeys(), findings);
+        }
+        Stream.of(Component.values())
+                .filter(component -> !kubeadm.extraVolumes(component).isEmpty())
+                .forEach(component -> volumes(component, draft, findings));
+    }
+
+    static void offered(String where, Draft draft, Findings findings) {
+        if (draft.version()
+                .filter(version -> !new Release(version).isMaintained())
+                .isPresent()) {
+            findings.error(where, "the setting needs Kubernetes 1.15 or later", "remove the setting");
+        }
+    }
+
+    static void replaces(String where, String flag, Kubeadm kubeadm, Findings findings) {
+        if (kubeadm.extraArgs(Component.APISERVER).containsKey(flag)) {
+            findings.error(
+                    where,
+                    "the apiserver's flag " + flag + " names another file",
+                    "remove either the flag or this setting");
+        }
+    }
+
+    private static void policy(String text, Findings findings) {
+        GivenDocuments.all(POLICY, "policy", text, findings).ifPresent(documents -> {
+            var policy = documents.isEmpty() ? MissingNode.getInstance() : documents.get(0);
+            var rules = policy.path("rules");
+            if (!policy.path("kind").asText().equals("Policy")
+                    || !policy.path("apiVersion").asText().equals("audit.k8s.io/v1")
+                    || rules.isEmpty()) {
+                findings.error(
+                        POLICY,
+                        "the text is not an audit policy of version v1",
+                        "give a document with apiVersion audit.k8s.io/v1, kind Policy, and at least one rule");
+            }
+            for (int i = 0; i < rules.size(); i++) {
+                var level = rules.path(i).path("level").asText();
+                if (!LEVELS.contains(level)) {
+                    findings.error(
+                            POLICY,
+                            "rule " + (i + 1) + " has the level " + Shown.quoted(level),
+                            "use one of " + String.join(", ", LEVELS));
+                }
+            }
+        });
+    }
+
+    private static void keys(List<Secret> keys, Findings findings) {
+        for (int i = 0; i < keys.size(); i++) {
+            if (!keys.get(i).revealText().matches("[A-Za-z0-9+/]{43}=")) {
+                findings.error(
+                        KEYS + "[" + i + "]",
+                        "the key is not 32 bytes in base64",
+                        "make a key with `head -c 32 /dev/urandom | base64`");
+            } else if (keys.indexOf(keys.get(i)) < i) {
+                findings.error(KEYS + "[" + i + "]", "the key is given twice", "give each key once");
+            }
+        }
+    }
+
+    private static void volumes(Component component, Draft draft, Findings findings) {
+        var where = "kubeadm.extraVolumes." + component.name().toLowerCase(Locale.ROOT);
+        offered(where, draft, findings);
+        if (component == Component.KUBELET || draft.binaries() != null) {
+            findings.error(where, "the program runs in no pod, and sees all files of its host", "remove the volumes");
+        }
+        var mounted = new HashSet<String>();
+        for (var volume : draft.kubeadm().extraVolumes(component)) {
+            for (var path : new TreeSet<>(List.of(volume.hostPath(), volume.mountPath()))) {
+                findings.text(where, path);
+                if (!path.startsWith("/")) {
+                    findings.error(where, Shown.quoted(path) + " is not an absolute path", "begin the path with /");
+                }
+            }
+            if (!mounted.add(volume.mountPath())) {
+                findings.error(
+                        where,
+                        "two volumes have the mountPath " + Shown.quoted(volume.mountPath()),
+                        "give each volume its own");
+            }
+        }
+    }
+}

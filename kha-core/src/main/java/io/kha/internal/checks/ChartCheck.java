@@ -1,0 +1,109 @@
+package io.kha.internal.checks;
+
+import io.kha.Chart;
+import io.kha.internal.model.ChartValues;
+import io.kha.internal.util.NameForms;
+import io.kha.internal.util.Shown;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Checks one chart. */
+final class ChartCheck {
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,249}");
+    private static final Pattern VERSION =
+            Pattern.compile("v?[0-9]{1,20}\\.[0-9]{1,20}\\.[0-9]{1,20}([-+][0-9A-Za-z.+-]{1,100})?");
+
+    private ChartCheck() {}
+
+    static void check(String where, Chart chart, Findings findings) {
+        chart.path()
+                .ifPresentOrElse(path -> local(where + ".chart", path, findings), () -> remote(where, chart, findings));
+        if (!NameForms.label(chart.namespace())) {
+            findings.error(
+                    where + ".namespace",
+                    Shown.quoted(chart.namespace()) + " is not a namespace",
+                    NameForms.LABEL_REMEDY);
+        }
+        if (!chart.trouble().isEmpty()) {
+            findings.error(
+                    where + ".values",
+                    Shown.plain(chart.trouble()),
+                    "give the values as one mapping in YAML, in UTF-8");
+        }
+        for (var key : ChartValues.exposed(chart)) {
+            findings.warning(
+                    where + ".values",
+                    Shown.quoted(key) + " seems to be a secret, and whoever has the definition can read it",
+                    "move it to secretValue");
+        }
+        AddonCheck.timeout(where, chart.timeout(), findings);
+        chart.secretValues().keySet().forEach(path -> secret(where + ".secretValue", path, chart, findings));
+    }
+
+    private static void local(String where, Path path, Findings findings) {
+        findings.text(where, path.toString());
+        if (!Files.isRegularFile(path) && !Files.isRegularFile(path.resolve("Chart.yaml"))) {
+            findings.error(
+                    where,
+                    Shown.quoted(path.toString()) + " is neither a file nor a folder with Chart.yaml",
+                    "give a chart's archive or folder; or its name together with a repository and a version");
+        } else if (Files.isRegularFile(path) && path.toString().matches("(?is).*\\.(ya?ml|json)")) {
+            findings.error(
+                    where,
+                    Shown.quoted(path.toString()) + " is not the archive of a chart",
+                    "give the folder that has Chart.yaml, or an archive from `helm package`; give plain objects as manifests");
+        }
+    }
+
+    private static void remote(String where, Chart chart, Findings findings) {
+        if (chart.repository().contains("@")) {
+            // The message does not repeat the URL: the part before the @ may have a password.
+            findings.error(
+                    where + ".repository",
+                    "the URL contains a user name",
+                    "download the chart with `helm pull`, and give its archive");
+        } else if (!NameForms.web(chart.repository().replaceFirst("^oci://", "https://"))) {
+            findings.error(
+                    where + ".repository",
+                    Shown.quoted(chart.repository()) + " is not an http, https or oci URL without a query",
+                    "write it as https://charts.example.org or oci://registry.example.org/charts");
+        }
+        if (!NAME.matcher(chart.chart()).matches()) {
+            findings.error(
+                    where + ".chart",
+                    Shown.quoted(chart.chart()) + " is not the name of a chart",
+                    "write the name alone, such as cert-manager");
+        }
+        if (!VERSION.matcher(chart.version()).matches()) {
+            findings.error(
+                    where + ".version",
+                    Shown.quoted(chart.version()) + " is not an exact version",
+                    "write all three parts, such as 1.18.2, so that every apply installs the same chart");
+        }
+    }
+
+    private static void secret(String where, String path, Chart chart, Findings findings) {
+        var keys = ChartValues.keys(path);
+        findings.text(where, path);
+        if (keys.contains("") || path.contains("[")) {
+            findings.error(
+                    where,
+                    Shown.quoted(path) + " is not a path of keys",
+                    "write keys with dots between them, such as auth.password; an item of a list cannot be a secret value");
+        } else if (isTaken(keys, chart.values())
+                || chart.secretValues().keySet().stream().anyMatch(other -> other.startsWith(path + "."))) {
+            findings.error(
+                    where, Shown.quoted(path) + " would replace another value of the chart", "remove one of the two");
+        }
+    }
+
+    private static boolean isTaken(List<String> keys, Map<?, ?> values) {
+        var value = values.get(keys.get(0));
+        return (keys.size() > 1 && value instanceof Map<?, ?> beneath)
+                ? isTaken(keys.subList(1, keys.size()), beneath)
+                : (value != null && !value.equals(""));
+    }
+}

@@ -1,0 +1,86 @@
+package io.kha.internal.checks;
+
+import io.kha.Problem;
+import io.kha.Wording;
+import io.kha.internal.remedy.Remedy;
+import io.kha.internal.util.NameForms;
+import io.kha.internal.util.Shown;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Collects the problems of a cluster's definition, and has the checks that many settings share. */
+final class Findings {
+    private static final int LONGEST = 4096;
+
+    private final List<Problem> problems = new ArrayList<>();
+    final boolean document;
+    final Wording wording;
+
+    /** Creates an empty collection. The remedies are for an author of a document, or for a programmer. */
+    Findings(boolean document) {
+        this(document, Wording.JAVA);
+    }
+
+    Findings(boolean document, Wording wording) {
+        this.document = document || wording == Wording.COMMAND;
+        this.wording = wording;
+    }
+
+    /** Returns what a remedy tells to write: Java, or the same in a document. */
+    String syntax(Remedy setting, Object... arguments) {
+        return document ? setting.inDocument(arguments) : setting.in(wording, arguments);
+    }
+
+    void error(String where, String what, String remedy) {
+        problems.add(Problem.error(where, what, remedy));
+    }
+
+    void warning(String where, String what, String remedy) {
+        problems.add(Problem.warning(where, what, remedy));
+    }
+
+    /** Adds the problems of files as problems of the setting that names the files. */
+    void beneath(String where, Findings files) {
+        files.problems.forEach(
+                p -> problems.add(new Problem(p.severity(), where, p.where() + ": " + p.what(), p.remedy())));
+    }
+
+    void port(String where, int port) {
+        if (port < 1 || port > 65535) {
+            error(where, port + " is not a port", "use 1 to 65535");
+        }
+    }
+
+    /** Checks that a value is one line of printable text. */
+    void text(String where, String value) {
+        if (value.length() > LONGEST) {
+            error(where, "the text has " + value.length() + " characters", "use at most " + LONGEST);
+        } else if (value.codePoints().anyMatch(Shown::isControl)) {
+            error(where, Shown.quoted(value) + " holds control characters", "use printable text of one line");
+        }
+    }
+
+    void image(String where, String value) {
+        if (!NameForms.image(value)) {
+            error(where, Shown.quoted(value) + " is not an image name with a tag", NameForms.IMAGE_REMEDY);
+        }
+    }
+
+    /** Checks the names and values of a program's flags. */
+    void flags(String where, Map<String, String> flags) {
+        flags.forEach((name, value) -> {
+            if (!NameForms.flag(name)) {
+                error(
+                        where,
+                        Shown.quoted(name) + " is not a flag name",
+                        "write the name without leading dashes, in a-z, 0-9 and -");
+            }
+            text(where + "." + Shown.plain(name), value);
+        });
+    }
+
+    List<Problem> all() {
+        return List.copyOf(problems);
+    }
+}

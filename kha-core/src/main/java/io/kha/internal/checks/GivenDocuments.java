@@ -1,0 +1,47 @@
+package io.kha.internal.checks;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.internal.util.Shown;
+import io.kha.internal.util.UnreadableYaml;
+import io.kha.internal.util.YamlTrees;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads the YAML or JSON that a setting has as its text. Problems quote nothing of it. */
+final class GivenDocuments {
+    private GivenDocuments() {}
+
+    /**
+     * The documents of a text; empty, with a problem, if it is not YAML.
+     *
+     * @param what what the remedy calls the text
+     */
+    static Optional<List<JsonNode>> all(String where, String what, String text, Findings findings) {
+        try {
+            return Optional.of(YamlTrees.read(text));
+        } catch (UnreadableYaml e) {
+            findings.error(where, "the text is not YAML", "correct the " + what + " near its line " + e.line());
+            return Optional.empty();
+        }
+    }
+
+    /** The only document of a text; empty, with a problem, unless it has the kind and one of the versions. */
+    static Optional<JsonNode> configuration(
+            String where, String text, String kind, List<String> versions, Findings findings) {
+        return all(where, "configuration", text, findings).flatMap(documents -> {
+            var remedy = "give one document with apiVersion " + versions.get(0) + " and kind " + kind;
+            if (documents.size() != 1 || !documents.get(0).path("kind").asText().equals(kind)) {
+                findings.error(where, "the text is not one " + kind, remedy);
+                return Optional.empty();
+            }
+            var version = documents.get(0).path("apiVersion").asText();
+            if (!versions.contains(version)) {
+                findings.error(
+                        where,
+                        "this version of Kubernetes does not read the apiVersion " + Shown.quoted(version),
+                        remedy);
+            }
+            return Optional.of(documents.get(0));
+        });
+    }
+}

@@ -1,0 +1,144 @@
+package io.kha.internal.checks;
+
+import io.kha.Kubeadm;
+import io.kha.internal.model.Draft;
+import io.kha.internal.releases.KubeProxyFlags;
+import io.kha.internal.releases.KubeletFields;
+import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Remedy;
+import io.kha.internal.util.Ip;
+import io.kha.internal.util.NameForms;
+import io.kha.internal.util.Shown;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Checks the settings that go into kubeadm's documents. */
+final class KubeadmCheck implements Check {
+    /** Flags of an apiserver that the definition cannot replace before 1.12. */
+    private static final Pattern OWN =
+            Pattern.compile("authorization-mode|advertise-address|etcd-(servers|cafile|certfile|keyfile)");
+
+    private static final Pattern PREFLIGHT = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
+    private static final Pattern USER = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.@-]{0,127}");
+
+    @Override
+    public void check(Draft draft, Findings findings) {
+        Kubeadm kubeadm = draft.kubeadm();
+        for (String name : kubeadm.ignorePreflight()) {
+            if (!PREFLIGHT.matcher(name).matches()) {
+                findings.error(
+                        "kubeadm.ignorePreflight",
+                        Shown.quoted(name) + " is not the name of a preflight check",
+                        "write the name as kubeadm prints it, for example Swap");
+            } else if (name.equalsIgnoreCase("all")) { // kubeadm accepts "all" only alone, and 1.20 not in a document
+                findings.error(
+                        "kubeadm.ignorePreflight",
+                        "\"" + name + "\" skips every check, including those that protect the host",
+                        "list the checks by name as kubeadm prints them, for example Swap");
+            }
+        }
+        for (String san : kubeadm.certSans()) {
+            if (Ip.trouble(san).isPresent() && !NameForms.dnsName(san.startsWith("*.") ? san.substring(2) : san)) {
+                findings.error(
+                        "kubeadm.certSans",
+                        Shown.quoted(san) + " is neither an address nor a DNS name",
+                        "give an address, a name, or *. and a domain, each without https:// and without a port");
+            }
+        }
+        for (String user : kubeadm.kubectlUsers()) {
+            if (!USER.matcher(user).matches()) {
+                findings.error(
+                        "kubeadm.kubectlUsers",
+                        Shown.quoted(user) + " is not the name of a user",
+                        "write the name as `id -un` prints it on the host");
+            }
+        }
+        findings.port("kubeadm.bindPort", kubeadm.bindPort());
+        kubeadm.certificatesDir().ifPresent(folder -> certificatesDir(folder, draft, findings));
+        for (var component : Kubeadm.Component.values()) {
+            findings.flags(
+                    "kubeadm.extraArgs." + component.name().toLowerCase(Locale.ROOT), kubeadm.extraArgs(component));
+        }
+        draft.version().map(Release::new).ifPresent(release -> ofRelease(release, draft, findings));
+        kubelet("kubeadm.kubelet", kubeadm.kubelet(), findings);
+        if (kubeadm.kubelet().containsKey("cgroupDriver")
+                && draft.version().filter(v -> v.atLeast(1, 38)).isPresent()) {
+            findings.warning(
+                    "kubeadm.kubelet.cgroupDriver",
+                    "kubelets do not start with this field from 1.38 on, because they ask the container runtime",
+                    "remove the field, or also set the kubelet's feature gate LegacyCgroupDriverFallback");
+        }
+        tree("kubeadm.kubeProxy", kubeadm.kubeProxy(), findings);
+    }
+
+    static void kubelet(String where, Map<String, Object> fields, Findings findings) {
+        tree(where, fields, findings);
+        fields.keySet().forEach(name -> KubeletFields.meantBy(name)
+                .ifPresent(field -> findings.warning(
+                        where + "." + name, "the kubelet has no field of this spelling", "write " + field)));
+    }
+
+    private static void certificatesDir(String folder, Draft draft, Findings findings) {
+        var where = "kubeadm.certificatesDir";
+        if (!folder.matches("/etc/kubernetes/(?!(manifests|tmp)$)[\\w-]+")) { // which a reset deletes
+            findings.error(
+                    where,
+                    Shown.quoted(folder) + " is not a folder of its own in /etc/kubernetes",
+                    "use a path such as /etc/kubernetes/ssl");
+        }
+        if (draft.binaries() != null
+                || draft.version().filter(version -> !version.atLeast(1, 22)).isPresent()) {
+            findings.error(where, "the setting needs kubeadm, and Kubernetes 1.22 or later", "remove the setting");
+        }
+        if (!draft.kubeadm().auditPolicy().isEmpty()
+                || !draft.kubeadm().encryptionKeys().isEmpty()) {
+            findings.error(
+                    where,
+                    "with this folder the apiserver would not see the files of auditPolicy and encryptionKeys",
+                    "remove certificatesDir");
+        }
+    }
+
+    /** Settings that old releases would ignore. */
+    private static void ofRelease(Release release, Draft draft, Findings findings) {
+        var kubeadm = draft.kubeadm();
+        var units = draft.binaries() != null;
+        var unknown = KubeProxyFlags.unknown(kubeadm.kubeProxy());
+        if (!release.hasProxyFile() && !unknown.isEmpty()) {
+            findings.error(
+                    "kubeadm.kubeProxy",
+                    "kube-proxy " + release.version() + " has no flag for " + Shown.plain(String.join(", ", unknown)),
+                    "remove these fields, or use Kubernetes 1.9 or later");
+        }
+        if (!kubeadm.kubelet().isEmpty() && !(units ? release.hasKubeletFile() : release.joins())) {
+            findings.error(
+                    "kubeadm.kubelet",
+                    "kubelets before " + (units ? "1.10" : "1.12")
+                            + " are configured by flags, not by a KubeletConfiguration",
+                    "use " + findings.syntax(Remedy.MAX_PODS) + " beneath kubeadm");
+        }
+        kubeadm.extraArgs(Kubeadm.Component.APISERVER).keySet().stream()
+                .filter(flag -> !units && !release.joins() && OWN.matcher(flag).matches())
+                .forEach(flag -> findings.error(
+                        "kubeadm.extraArgs.apiserver",
+                        "kubeadm before 1.12 sets " + flag + " itself, after the flags of the definition",
+                        "remove the flag, or use Kubernetes 1.12 or later"));
+    }
+
+    private static void tree(String where, Object node, Findings findings) {
+        if (node instanceof Map<?, ?> map) {
+            map.forEach((k, v) -> {
+                findings.text(where, k.toString());
+                tree(where + "." + Shown.plain(k.toString()), v, findings);
+            });
+        } else if (node instanceof List<?> list) {
+            for (int i = 0; i < list.size(); i++) {
+                tree(where + "[" + i + "]", list.get(i), findings);
+            }
+        } else {
+            findings.text(where, node.toString());
+        }
+    }
+}

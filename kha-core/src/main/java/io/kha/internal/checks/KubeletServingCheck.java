@@ -1,0 +1,67 @@
+package io.kha.internal.checks;
+
+import io.kha.Kubeadm.Component;
+import io.kha.internal.model.Draft;
+import io.kha.internal.model.KubeletServing;
+import io.kha.internal.releases.Release;
+import io.kha.internal.util.Ip;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Checks that nothing else in a definition decides on the serving certificates that kha is to give the kubelets. */
+final class KubeletServingCheck implements Check {
+    private static final String KHAS = "kha gives the kubelets their serving certificates, and ";
+
+    @Override
+    public void check(Draft draft, Findings findings) {
+        if (!KubeletServing.isOn(draft)) {
+            return;
+        }
+        if (draft.binaries() == null
+                && draft.version().filter(v -> !new Release(v).isMaintained()).isPresent()) {
+            findings.error(
+                    KubeletServing.SETTING,
+                    "with kubeadm, serving certificates for kubelets need Kubernetes 1.15 or later",
+                    "remove the setting, or use a later version");
+        }
+        var kubeadm = draft.kubeadm();
+        if (kubeadm.extraArgs(Component.APISERVER).containsKey(KubeletServing.FLAG)) {
+            findings.error(
+                    "kubeadm.extraArgs.apiserver." + KubeletServing.FLAG,
+                    KHAS + "sets this flag once all have one",
+                    "remove the flag");
+        }
+        fields("kubeadm.kubelet", kubeadm.kubelet(), findings);
+        flags("kubeadm.extraArgs.kubelet", kubeadm.extraArgs(Component.KUBELET), findings);
+        for (int i = 0; i < draft.pools().size(); i++) {
+            fields("pools[" + i + "].kubelet", draft.pools().get(i).kubelet(), findings);
+            flags("pools[" + i + "].kubeletArgs", draft.pools().get(i).kubeletArgs(), findings);
+        }
+    }
+
+    private static void fields(String where, Map<String, ?> fields, Findings findings) {
+        others(where, fields, List.of("tlsCertFile", "tlsPrivateKeyFile"), "serverTLSBootstrap", findings);
+    }
+
+    private static void flags(String where, Map<String, String> flags, Findings findings) {
+        others(where, flags, List.of("tls-cert-file", "tls-private-key-file"), "rotate-server-certificates", findings);
+        Stream.of(flags.getOrDefault("node-ip", "").split(","))
+                .filter(word ->
+                        Ip.address(word).filter(address -> address.isZero()).isPresent())
+                .forEach(word -> findings.error(
+                        where + ".node-ip",
+                        KHAS + "cannot know the address that a kubelet chooses for " + word,
+                        "remove the flag; kha sets the host's address"));
+    }
+
+    private static void others(
+            String where, Map<String, ?> given, List<String> files, String requests, Findings findings) {
+        Stream.concat(
+                        files.stream().filter(given::containsKey),
+                        Stream.of(requests)
+                                .filter(name -> String.valueOf(given.get(name)).equals("true")))
+                .forEach(name ->
+                        findings.error(where + "." + name, KHAS + "this setting would replace them", "remove it"));
+    }
+}

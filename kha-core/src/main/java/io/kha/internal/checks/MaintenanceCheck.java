@@ -1,0 +1,100 @@
+package io.kha.internal.checks;
+
+import io.kha.SnapshotTimer;
+import io.kha.internal.model.Draft;
+import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Remedy;
+import io.kha.internal.util.NameForms;
+import io.kha.internal.util.Shown;
+import io.kha.internal.util.YesNo;
+import java.time.Duration;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Checks the settings for taking nodes out of service, and the timer for snapshots. */
+final class MaintenanceCheck implements Check {
+    static void share(String where, String most, Findings findings) {
+        if (!most.matches("[1-9][0-9]{0,8}|([1-9][0-9]?|100) ?%")) {
+            findings.error(
+                    where,
+                    Shown.quoted(most) + " is not a number or a share of workers",
+                    "give a number from 1 on, or a share from 1% to 100%");
+        }
+    }
+
+    private static void snapshots(SnapshotTimer timer, Draft draft, Findings findings) {
+        var where = "maintenance.snapshots";
+        if (draft.etcd().existing().isPresent()) {
+            findings.error(
+                    where,
+                    "kha does not run an existing etcd, so it cannot give its members a timer",
+                    "remove snapshots, and let whoever runs that etcd take them");
+        }
+        // Only then does a calendar repeat it evenly, so that the members keep their distance through reboots.
+        if (IntStream.rangeClosed(1, 60)
+                .noneMatch(n -> 60 % n == 0 && timer.every().equals(Duration.ofMinutes(n))
+                        || 24 % n == 0 && timer.every().equals(Duration.ofHours(n)))) {
+            findings.error(
+                    where + ".every",
+                    "a timer cannot take a snapshot every " + timer.every().toSeconds() + " seconds",
+                    "give whole minutes that divide an hour, or whole hours that divide a day, such as 30 minutes or 6 hours");
+        }
+        if (timer.keep() < 1 || timer.keep() > 1000) {
+            findings.error(
+                    where + ".keep",
+                    "a member cannot keep " + timer.keep() + " snapshots",
+                    "give a number from 1 to 1000");
+        }
+        timer.folder().ifPresent(folder -> {
+            var remedy = "use a folder such as /srv/snapshots, or give none";
+            if (!NameForms.path(folder)) {
+                findings.error(
+                        where + ".folder",
+                        Shown.quoted(folder) + " is not an absolute path of letters, digits, ., _ and -",
+                        remedy);
+            } else if (EtcdCheck.isVolatile(folder)) {
+                findings.error(where + ".folder", folder + " does not survive a reboot", remedy);
+            } else {
+                Stream.of(draft.etcd().dataDir(), "/etc", "/var/lib/kha", "/var/lib/kubelet")
+                        .filter(taken -> (folder + "/").startsWith(taken + "/"))
+                        .limit(1)
+                        .forEach(
+                                taken -> findings.error(where + ".folder", taken + " is used for other files", remedy));
+            }
+        });
+    }
+
+    @Override
+    public void check(Draft draft, Findings findings) {
+        var maintenance = draft.maintenance();
+        share("maintenance.maxUnavailable", maintenance.maxUnavailable(), findings);
+        var seconds = maintenance.drainTimeout().toSeconds();
+        if (seconds < 1 || seconds > Duration.ofDays(7).toSeconds()) {
+            findings.error(
+                    "maintenance.drainTimeout",
+                    "a drain cannot take " + seconds + " seconds",
+                    "give a time from a second to a week");
+        }
+        maintenance.snapshots().ifPresent(timer -> snapshots(timer, draft, findings));
+        maintenance.hostUpdate().ifPresent(name -> {
+            if (YesNo.declines(name)) {
+                findings.error(
+                        "maintenance.hostUpdate",
+                        Shown.quoted(name)
+                                + " would be the name of an update, for which every host is drained and updated",
+                        "remove the " + findings.syntax(Remedy.SETTER) + " if you want no update");
+            } else if (!name.matches("[A-Za-z0-9][A-Za-z0-9 ._:-]{0,99}")) {
+                findings.error(
+                        "maintenance.hostUpdate",
+                        Shown.quoted(name) + " is not a name of up to 100 letters, digits, blanks, ., _, : and -",
+                        "use a name such as 2026-12");
+            }
+            if (draft.version().filter(v -> !new Release(v).isMaintained()).isPresent()) {
+                findings.error(
+                        "maintenance.hostUpdate",
+                        "nodes before Kubernetes 1.15 cannot be drained by kha",
+                        "remove the setting");
+            }
+        });
+    }
+}

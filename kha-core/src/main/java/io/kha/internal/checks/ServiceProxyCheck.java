@@ -1,0 +1,54 @@
+package io.kha.internal.checks;
+
+import io.kha.Cni;
+import io.kha.internal.model.Draft;
+import io.kha.internal.model.EndpointPlaced;
+import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Remedy;
+
+/** Checks that a cluster without kube-proxy has a network that can replace it. */
+final class ServiceProxyCheck implements Check {
+    private static final String WHERE = "serviceProxy";
+
+    @Override
+    public void check(Draft draft, Findings findings) {
+        var network = draft.network();
+        if (draft.serviceProxy().isKubeProxy()) {
+            return;
+        }
+        if (network != null && network.kind() != Cni.Kind.NONE) {
+            findings.error(
+                    WHERE,
+                    (network.kind() == Cni.Kind.BRIDGE ? "the bridge network" : "flannel")
+                            + " does not replace kube-proxy, so no Service would answer",
+                    "remove serviceProxy, or use a network that does, such as Cilium: "
+                            + findings.syntax(Remedy.NETWORK_MANIFEST));
+        }
+        if (!draft.kubeadm().kubeProxy().isEmpty()) {
+            findings.error(
+                    "kubeadm.kubeProxy",
+                    "the cluster has no kube-proxy that could take these fields",
+                    "remove the fields, or remove serviceProxy");
+        }
+        if (draft.binaries() == null
+                && draft.version()
+                        .filter(v -> !new Release(v).worksWithoutKubeProxy())
+                        .isPresent()) {
+            findings.error(
+                    WHERE,
+                    "kubeadm before 1.19 installs kube-proxy at every upgrade",
+                    "use Kubernetes 1.19 or later, or remove serviceProxy");
+        }
+        if (network != null
+                && network.trouble().isEmpty()
+                && network.manifest()
+                        .filter(text -> !text.contains(EndpointPlaced.HOST))
+                        .isPresent()) {
+            findings.warning(
+                    "network.manifest",
+                    "the manifest has no place for the endpoint, and without kube-proxy the network cannot reach the API by its Service",
+                    "write \"" + EndpointPlaced.HOST + "\" and \"" + EndpointPlaced.PORT
+                            + "\" where the manifest names the API, for Cilium as k8sServiceHost and k8sServicePort");
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.kha.internal.checks;
+
+import io.kha.Problem;
+import io.kha.Wording;
+import io.kha.internal.model.Draft;
+import java.time.Instant;
+import java.util.List;
+
+/** Finds all problems of a cluster's definition. */
+public final class Validation {
+    private Validation() {}
+
+    /**
+     * All problems, errors and warnings, in the order of the settings.
+     *
+     * @param now the time that given certificates must be valid at
+     */
+    public static List<Problem> of(Draft draft, Instant now, Wording wording) {
+        return of(draft, now, new Findings(false, wording));
+    }
+
+    /** The same for a cluster from a document: the remedies tell what to write there. */
+    public static List<Problem> ofDocument(Draft draft, Instant now, Wording wording) {
+        return of(draft, now, new Findings(true, wording));
+    }
+
+    private static List<Problem> of(Draft draft, Instant now, Findings findings) {
+        List<Check> checks = List.of(
+                new NameCheck(),
+                new VersionCheck(),
+                new HostCheck(),
+                new EtcdCheck(),
+                new ExistingEtcdCheck(now),
+                new EndpointCheck(),
+                new NetworkCheck(),
+                new DnsCheck(),
+                new ServiceProxyCheck(),
+                new CloudCheck(),
+                new AddonCheck(),
+                new DualStackCheck(),
+                new ProgramCheck(),
+                new DownloadCheck(),
+                new SystemCheck(),
+                new MaintenanceCheck(),
+                new PoolCheck(),
+                new ImageCheck(),
+                new AccessCheck(),
+                new KubeadmCheck(),
+                new ApiserverCheck(),
+                new AuthenticationCheck(),
+                new ConfigurationCheck(),
+                new FilesCheck(),
+                new PatchCheck(),
+                new BinariesCheck(),
+                new PkiCheck(now),
+                new KubeletServingCheck(),
+                new HardeningCheck(),
+                new PortCheck());
+        checks.forEach(c -> c.check(draft, findings));
+        return findings.all();
+    }
+}

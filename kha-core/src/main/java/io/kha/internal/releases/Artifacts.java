@@ -1,0 +1,101 @@
+package io.kha.internal.releases;
+
+import io.kha.AptPrograms;
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.Version;
+import io.kha.internal.model.Charts;
+import io.kha.internal.model.Draft;
+import io.kha.internal.userfiles.ProgramFolder;
+import io.kha.internal.util.Lists;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** What kha downloads for a cluster, and for which of its hosts. */
+public final class Artifacts {
+    /** Those that the projects release for. */
+    public static final List<Architecture> ARCHITECTURES =
+            List.of(Architecture.AMD64, Architecture.ARM64, Architecture.PPC64LE, Architecture.S390X);
+
+    /** Begins the names of the runtime's programs in an inventory. */
+    public static final String RUNTIME = "runtime/";
+
+    private Artifacts() {}
+
+    /** The key that an inventory has among its machines if an artifact is downloaded for the hosts that need it. */
+    public static String mark(Artifact artifact) {
+        return "@download " + artifact;
+    }
+
+    /** The same for a file whose programs the inventory has. The value is the file's digest, or empty for a stand-in. */
+    public static String mark(ReleaseFile file) {
+        return "@download " + file.id();
+    }
+
+    /** Whether kha downloads a release's programs. pkgs.k8s.io begins with the same release. */
+    public static boolean existFor(Version kubernetes) {
+        return kubernetes.atLeast(1, 24);
+    }
+
+    /** Whether Kubernetes' own programs are downloaded. */
+    public static boolean includeKubernetes(Cluster cluster) {
+        return Draft.namesNoSource(cluster.programs());
+    }
+
+    /** The repository that the hosts install Kubernetes from; empty if kha sends the programs, or the hosts have them. */
+    public static Optional<AptPrograms> packages(Cluster cluster) {
+        return cluster.programs() instanceof AptPrograms apt && !Draft.namesNoSource(apt)
+                ? Optional.of(apt)
+                : Optional.empty();
+    }
+
+    /** Whether the masters get a Helm, named or downloaded. */
+    public static boolean sendsHelm(Cluster cluster) {
+        return cluster.addons().helm().isPresent() || !Charts.of(cluster).isEmpty();
+    }
+
+    /**
+     * All that a cluster may need; nothing if it does not download. Only some hosts need those of the {@linkplain Artifact#isRuntime runtime},
+     * and an etcd in the folder of Kubernetes' programs goes before the download.
+     */
+    public static List<Artifact> of(Cluster cluster) {
+        var all = new ArrayList<Artifact>();
+        if (cluster.downloads().isEmpty()) {
+            return all;
+        }
+        if (includeKubernetes(cluster)) {
+            ProgramFolder.needed(cluster.binaries(), cluster.serviceProxy())
+                    .forEach(name -> all.add(Artifact.named(name)));
+            all.add(Artifact.CNI);
+            if (cluster.binaries().isEmpty() && Release.of(cluster).needsCrictl()) {
+                all.add(Artifact.CRICTL);
+            }
+        }
+        var etcd = cluster.etcd();
+        if (etcd.existing().isEmpty() && !etcd.isStacked() && etcd.programs().isEmpty()) {
+            all.add(Artifact.ETCD);
+        }
+        if (sendsHelm(cluster) && cluster.addons().helm().isEmpty()) {
+            all.add(Artifact.HELM);
+        }
+        all.addAll(List.of(Artifact.CONTAINERD, Artifact.RUNC));
+        return all;
+    }
+
+    /** All files that a cluster may need for hosts of an architecture. */
+    public static List<ReleaseFile> files(Cluster cluster, Architecture architecture) {
+        return of(cluster).stream()
+                .map(artifact -> ReleaseFile.of(cluster, artifact, architecture))
+                .toList();
+    }
+
+    /** The hosts that may get an artifact. */
+    public static List<Host> hosts(Artifact artifact, Cluster cluster) {
+        return switch (artifact) {
+            case ETCD -> Lists.concat(cluster.etcdMembers(), cluster.masters()); // masters take the snapshots
+            case HELM, KUBE_APISERVER, KUBE_CONTROLLER_MANAGER, KUBE_SCHEDULER -> cluster.masters();
+            default -> Lists.concat(cluster.masters(), cluster.workers());
+        };
+    }
+}

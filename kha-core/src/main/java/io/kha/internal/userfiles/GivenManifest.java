@@ -1,0 +1,172 @@
+package io.kha.internal.userfiles;
+
+import io.kha.Cluster;
+import io.kha.KhaException;
+import io.kha.Manifests;
+import io.kha.internal.util.GivenText;
+import io.kha.internal.util.Logins;
+import io.kha.internal.util.ManifestObjects;
+import io.kha.internal.util.Tabs;
+import io.kha.internal.util.UnreadableYaml;
+import io.kha.internal.util.YamlDocuments;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.yaml.snakeyaml.error.YAMLException;
+
+/**
+ * A manifest, read or downloaded when the definition named it: a plan and its apply have the same text.
+ *
+ * @param source the file or the URL; empty for a given text
+ * @param text empty if it could not be had
+ * @param trouble why it could not be had or is no manifest; else empty
+ */
+public record GivenManifest(String source, String text, String trouble) {
+    public static final int LIMIT = YamlDocuments.LONGEST;
+    private static final String EMPTY = "the manifest is empty";
+
+    /** Begins the trouble of a URL that did not answer. A definition has its troubles only as texts. */
+    public static final String NOT_DOWNLOADED = "cannot download ";
+
+    private static final int CONNECT = 10_000;
+    private static final int READ = 30_000;
+
+    /** A text. It ends with a line end, by which a definition tells it from the name of a file. */
+    public static GivenManifest of(String text) {
+        if (Objects.requireNonNull(text, "manifest").length() > LIMIT) {
+            return new GivenManifest("", "", "the manifest has more than " + LIMIT + " characters");
+        }
+        return checked("", GivenText.unmarked(text.endsWith("\n") ? text : text + "\n"));
+    }
+
+    public static GivenManifest read(Path file) {
+        var given = GivenFile.read(Objects.requireNonNull(file, "manifest"), LIMIT);
+        return of(file.toAbsolutePath().toString(), given.bytes(), given.trouble());
+    }
+
+    /** Reads a file, or the manifests in a folder in the order of their names, but not those in its folders. */
+    public static GivenManifest readAll(Path path) {
+        if (!Files.isDirectory(Objects.requireNonNull(path, "manifests"))) {
+            return read(path);
+        }
+        var source = path.toAbsolutePath().toString();
+        var text = new StringBuilder();
+        try (var files = Files.list(path)) {
+            var manifests = files.filter(file ->
+                            file.getFileName().toString().matches("[^.].*\\.(ya?ml|json)") && !Files.isDirectory(file))
+                    .sorted()
+                    .toList();
+            for (var file : manifests) { // first, because its patches are no whole objects
+                if (file.getFileName().toString().startsWith("kustomization.")) {
+                    var trouble =
+                            "the folder has " + file.getFileName() + ", but kha takes only the output of kustomize";
+                    return new GivenManifest(source, "", trouble);
+                }
+            }
+            for (var file : manifests) {
+                var one = read(file);
+                var trouble = one.troubleInFolder();
+                if (!trouble.isEmpty()) {
+                    return new GivenManifest(source, "", file.getFileName() + ": " + trouble);
+                }
+                text.append("---\n").append(one.text()).append(one.text().endsWith("\n") ? "" : "\n");
+            }
+        } catch (IOException e) {
+            return new GivenManifest(source, "", "the folder cannot be read: " + path + " (" + e + ")");
+        }
+        return text.isEmpty()
+                ? new GivenManifest(source, "", "the folder has no file that ends in .yaml, .yml or .json: " + path)
+                : checked(source, text.toString());
+    }
+
+    /** A file may be empty there. Its objects are checked now, because a plan no longer knows which file has them. */
+    private String troubleInFolder() {
+        if (!trouble.isEmpty()) {
+            return trouble.equals(EMPTY) ? "" : trouble;
+        }
+        try {
+            ManifestObjects.of(text);
+            return "";
+        } catch (KhaException e) {
+            return String.valueOf(e.getMessage());
+        }
+    }
+
+    /** The texts of all manifests that a definition gives: for its network, its cloud's controller and its add-ons. */
+    public static Stream<String> textsOf(Cluster cluster) {
+        return allOf(cluster).map(GivenManifest::text);
+    }
+
+    /** The same with their sources. */
+    public static Stream<GivenManifest> allOf(Cluster cluster) {
+        var network = cluster.network();
+        return Stream.of(
+                        network.manifest().map(text -> new GivenManifest(network.manifestSource(), text, "")).stream(),
+                        cluster.cloudProvider().stream().flatMap(cloud -> cloud.controller().stream()
+                                .map(text -> new GivenManifest(cloud.controllerSource(), text, ""))),
+                        cluster.addons().all().stream()
+                                .filter(Manifests.class::isInstance)
+                                .map(Manifests.class::cast)
+                                .map(addon -> new GivenManifest(addon.source(), addon.text(), "")))
+                .flatMap(some -> some);
+    }
+
+    public boolean isFromUrl() {
+        return source.matches("(?i)https?://.*");
+    }
+
+    /** Downloads one by http or https, with the JVM's settings for proxies. */
+    public static GivenManifest download(URI url) {
+        var source = Objects.requireNonNull(url, "manifest").toString();
+        var shown = Logins.masked(source);
+        if (!source.matches("(?i)https?://[^/]+.*") || url.getPort() > 65_535) {
+            return new GivenManifest(source, "", "not an http or https URL: " + shown);
+        }
+        try {
+            var connection = (HttpURLConnection) url.toURL().openConnection();
+            connection.setConnectTimeout(CONNECT);
+            connection.setReadTimeout(READ);
+            int status = connection.getResponseCode();
+            if (status != HttpURLConnection.HTTP_OK) {
+                return new GivenManifest(source, "", shown + " answered " + status);
+            }
+            try (var in = connection.getInputStream()) {
+                var bytes = in.readNBytes(LIMIT + 1);
+                return bytes.length > LIMIT
+                        ? new GivenManifest(source, "", shown + " has more than " + (LIMIT >> 20) + " MiB")
+                        : of(source, bytes, "");
+            }
+        } catch (IOException | IllegalArgumentException e) {
+            return new GivenManifest(source, "", NOT_DOWNLOADED + shown + " (" + Logins.masked(e.toString()) + ")");
+        }
+    }
+
+    /** The content of a file or a URL, unless there was trouble getting it. */
+    public static GivenManifest of(String source, byte[] bytes, String trouble) {
+        var unreadable =
+                trouble.isEmpty() ? GivenText.trouble(bytes).map("the manifest's "::concat) : Optional.of(trouble);
+        if (unreadable.isPresent()) {
+            return new GivenManifest(source, "", unreadable.get());
+        }
+        return checked(source, GivenText.of(bytes));
+    }
+
+    private static GivenManifest checked(String source, String text) {
+        if (GivenText.isWebPage(text)) {
+            return new GivenManifest(source, text, "the manifest is a web page, not YAML");
+        }
+        try {
+            var trouble = YamlDocuments.read(text).isEmpty() ? EMPTY : "";
+            return new GivenManifest(source, Tabs.readable(text), trouble);
+        } catch (UnreadableYaml e) {
+            return new GivenManifest(source, text, e.about("the manifest"));
+        } catch (YAMLException e) {
+            return new GivenManifest(source, text, ""); // its tabs are those of JSON
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package io.kha.internal.userfiles;
+
+import io.kha.internal.util.Given;
+import io.kha.internal.util.GivenText;
+import io.kha.internal.util.UnreadableYaml;
+import io.kha.internal.util.YamlDocuments;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The values of a chart, read when the definition named them.
+ *
+ * @param source the file; empty for given values
+ * @param tree maps sorted by their keys, lists and scalars; a value can be null
+ * @param trouble why the values could not be read; else empty
+ */
+public record GivenValues(String source, Map<String, Object> tree, String trouble) {
+    public static final GivenValues NONE = new GivenValues("", Map.of(), "");
+
+    public static GivenValues of(Map<String, ?> values) {
+        return new GivenValues("", mapping("values", Objects.requireNonNull(values, "values")), "");
+    }
+
+    public static GivenValues of(String yaml) {
+        return parsed("", GivenText.unmarked(Objects.requireNonNull(yaml, "values")));
+    }
+
+    public static GivenValues read(Path file) {
+        var source = Objects.requireNonNull(file, "values").toAbsolutePath().toString();
+        var given = GivenFile.read(file).asText(file);
+        return given.trouble().isEmpty()
+                ? parsed(source, GivenText.of(given.bytes()))
+                : new GivenValues(source, Map.of(), given.trouble());
+    }
+
+    private static GivenValues parsed(String source, String text) {
+        if (GivenText.isWebPage(text)) {
+            return new GivenValues(source, Map.of(), "the text of the values is a web page, not YAML");
+        }
+        try {
+            Map<?, ?> all = Map.of();
+            for (var document : YamlDocuments.ofValues(text)) {
+                if (!(document instanceof Map<?, ?> map)) {
+                    return new GivenValues(source, Map.of(), "the values are not a mapping");
+                }
+                all = merged(all, map);
+            }
+            return new GivenValues(source, mapping("values", all), "");
+        } catch (UnreadableYaml e) {
+            return new GivenValues(source, Map.of(), e.about("the text of the values"));
+        }
+    }
+
+    /** Helm merges the mappings of several documents, and replaces all else. */
+    private static Map<?, ?> merged(Map<?, ?> earlier, Map<?, ?> later) {
+        var all = new HashMap<Object, @Nullable Object>(earlier);
+        later.forEach((key, value) -> all.put(
+                key,
+                all.get(key) instanceof Map<?, ?> old && value instanceof Map<?, ?> map ? merged(old, map) : value));
+        return all;
+    }
+
+    private static Map<String, Object> mapping(String name, Map<?, ?> given) {
+        var copy = new TreeMap<String, Object>();
+        given.forEach((key, value) -> copy.put(String.valueOf(key), node(name + "." + key, value)));
+        return Collections.unmodifiableMap(copy);
+    }
+
+    @Nullable
+    private static Object node(String name, @Nullable Object value) {
+        if (value instanceof Map<?, ?> map) {
+            return mapping(name, map);
+        }
+        if (value instanceof Collection<?> list) {
+            var copy = new ArrayList<@Nullable Object>();
+            list.forEach(each -> copy.add(node(name + "[" + copy.size() + "]", each)));
+            return Collections.unmodifiableList(copy);
+        }
+        return value == null ? null : Given.node(name, value);
+    }
+}

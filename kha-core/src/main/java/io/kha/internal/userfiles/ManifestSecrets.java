@@ -1,0 +1,51 @@
+package io.kha.internal.userfiles;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.internal.util.YamlTrees;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** The Secrets among the objects of a manifest, such as the private keys that {@code helm template} makes for Cilium. */
+public final class ManifestSecrets {
+    /** A value in the {@code data} or {@code stringData} of a Secret, with the name of that Secret. */
+    public record Found(String secret, String value) {
+        @Override
+        public String toString() {
+            return secret;
+        }
+    }
+
+    private ManifestSecrets() {}
+
+    /** Returns the values of all Secrets in the manifest of a valid cluster. */
+    public static List<Found> in(String manifest) {
+        var found = new ArrayList<Found>();
+        if (manifest.contains("Secret")) {
+            eachObject(manifest, object -> add(object, found));
+        }
+        return found;
+    }
+
+    /** Goes through the objects of a manifest, and those in its lists. */
+    public static void eachObject(String manifest, Consumer<JsonNode> action) {
+        YamlTrees.ifReadable(manifest).forEach(document -> visit(document, action));
+    }
+
+    private static void visit(JsonNode object, Consumer<JsonNode> action) {
+        object.path("items").forEach(item -> visit(item, action));
+        action.accept(object);
+    }
+
+    private static void add(JsonNode object, List<Found> found) {
+        if (object.path("kind").asText().equals("Secret")) {
+            for (var field : List.of("data", "stringData")) {
+                for (var value : object.path(field)) {
+                    if (!value.isNull() && !value.asText().isEmpty()) {
+                        found.add(new Found(object.at("/metadata/name").asText(), value.asText()));
+                    }
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package io.kha.internal.userfiles;
+
+import io.kha.internal.pki.CertificateText;
+import io.kha.internal.pki.DerText;
+import io.kha.internal.pki.PemText;
+import io.kha.internal.util.GivenText;
+import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The certificates that outside authorities have signed, as read from the controller.
+ *
+ * @param certificates PEM by the path in the folder, such as {@code etcd/ca.crt}
+ */
+public record SignedFolder(Path path, Map<String, String> certificates, List<String> troubles) {
+    public static final List<String> AUTHORITIES = List.of("cluster", "etcd", "front-proxy");
+
+    /** Reads all certificates. Keys and other text in the files are left out, because plans show the rest. */
+    public static SignedFolder read(Path folder) {
+        var certificates = new TreeMap<String, String>();
+        var troubles = new TreeSet<String>();
+        for (var authority : AUTHORITIES) {
+            if (!Files.isDirectory(folder.resolve(authority))) {
+                continue; // the check names the missing ca.crt
+            }
+            try (var files = Files.newDirectoryStream(folder.resolve(authority), "[!.]*.crt")) {
+                for (var path : files) {
+                    var file = GivenFile.read(path);
+                    var text = PemText.of(GivenText.of(DerText.pem(file.bytes())));
+                    certificates.put(
+                            authority + "/" + path.getFileName(),
+                            CertificateText.in(text).replaceAll("\\R", "\n"));
+                    troubles.add(file.trouble());
+                }
+            } catch (IOException | DirectoryIteratorException e) {
+                troubles.add(folder.resolve(authority) + " cannot be read: " + e);
+            }
+        }
+        troubles.remove("");
+        return new SignedFolder(folder, Collections.unmodifiableMap(certificates), List.copyOf(troubles));
+    }
+}

@@ -1,0 +1,114 @@
+package io.kha.internal.util;
+
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/**
+ * Makes unmodifiable copies of a caller's values. A null is refused with the name of the setting. Lists and maps of strings keep the
+ * caller's order. Trees are sorted by name: Map.of has another order in each JVM, and documents are compared.
+ */
+public final class Given {
+    private Given() {}
+
+    /** A text without the blanks around it. */
+    public static String word(String name, String value) {
+        return Objects.requireNonNull(value, name).strip();
+    }
+
+    /** A path without blanks around it and without slashes at its end. */
+    public static String path(String name, String value) {
+        return word(name, value).replaceFirst("(?<=[^/])/+$", "");
+    }
+
+    /** A copy of a list. */
+    public static <T> List<T> list(String name, Collection<? extends T> values) {
+        Objects.requireNonNull(values, name);
+        var copy = new ArrayList<T>(values.size());
+        for (T value : values) {
+            copy.add(Objects.requireNonNull(value, name + "[" + copy.size() + "]"));
+        }
+        return Collections.unmodifiableList(copy);
+    }
+
+    /** A copy of a list of addresses and DNS names, without blanks around them and in small letters. */
+    public static List<String> names(String name, Collection<String> values) {
+        return list(name, values).stream()
+                .map(v -> v.strip().toLowerCase(Locale.ROOT))
+                .toList();
+    }
+
+    /** A copy of a map of strings. */
+    public static Map<String, String> strings(String name, Map<String, String> values) {
+        Objects.requireNonNull(values, name);
+        var copy = new LinkedHashMap<String, String>();
+        values.forEach((k, v) ->
+                copy.put(Objects.requireNonNull(k, name + " key"), Objects.requireNonNull(v, name + "[" + k + "]")));
+        return Collections.unmodifiableMap(copy);
+    }
+
+    /**
+     * A deep copy of a tree of maps, lists, strings, numbers and booleans.
+     *
+     * @throws IllegalArgumentException when the tree has a value of another type, or a number that is not finite
+     */
+    public static Map<String, Object> tree(String name, Map<String, ?> values) {
+        Objects.requireNonNull(values, name);
+        var copy = new TreeMap<String, Object>();
+        values.forEach((k, v) -> copy.put(Objects.requireNonNull(k, name + " key"), node(name + "." + k, v)));
+        return Collections.unmodifiableMap(copy);
+    }
+
+    public static Object node(String name, Object value) {
+        Objects.requireNonNull(value, name);
+        if (value instanceof String || value instanceof Boolean) {
+            return value;
+        }
+        if (value instanceof Number number) {
+            return number(name, number);
+        }
+        if (value instanceof Map<?, ?> map) {
+            var copy = new TreeMap<String, Object>();
+            map.forEach((k, v) -> {
+                if (!(k instanceof String key)) {
+                    throw new IllegalArgumentException(name + ": a field name must be a string, not " + k);
+                }
+                copy.put(key, node(name + "." + key, v));
+            });
+            return Collections.unmodifiableMap(copy);
+        }
+        if (value instanceof Collection<?> list) {
+            var copy = new ArrayList<Object>(list.size());
+            for (Object each : list) {
+                copy.add(node(name + "[" + copy.size() + "]", each));
+            }
+            return Collections.unmodifiableList(copy);
+        }
+        throw new IllegalArgumentException(
+                name + ": a value must be a string, a number, a boolean, a list or a map, not a "
+                        + value.getClass().getName());
+    }
+
+    /** Equal numbers as one type, the smallest that holds them, so that definitions with equal numbers are equal. */
+    private static Number number(String name, Number value) {
+        var text = value.toString();
+        if (!text.matches("-?[0-9]+")) {
+            var decimal = Double.valueOf(text);
+            if (decimal.isInfinite() || decimal.isNaN()) {
+                throw new IllegalArgumentException(name + ": " + text + " is not a number that kha can write");
+            }
+            return decimal;
+        }
+        var whole = new BigInteger(text);
+        return whole.bitLength() < 32
+                ? (Number) whole.intValue()
+                : whole.bitLength() < 64 ? (Number) whole.longValue() : whole;
+    }
+}

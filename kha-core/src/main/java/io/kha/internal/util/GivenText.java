@@ -1,0 +1,69 @@
+package io.kha.internal.util;
+
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.CoderResult;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Text files as editors and shells save them: UTF-8 or UTF-16, with or without a byte-order mark. */
+public final class GivenText {
+    private static final char MARK = '\ufeff';
+
+    /** What to do about {@link #trouble}. */
+    public static final String REMEDY = "save the file as UTF-8";
+
+    private static final Pattern WEB_PAGE = Pattern.compile("(?i)\\s*<(!doctype|html|head|body|\\?xml|!--)");
+
+    private GivenText() {}
+
+    /** Names the first line that {@link #of} would garble, such as one with an umlaut in Windows-1252. */
+    public static Optional<String> trouble(byte[] bytes) {
+        var charset = charset(bytes);
+        var decoder = charset.newDecoder();
+        var in = ByteBuffer.wrap(bytes);
+        var out = CharBuffer.allocate(8192);
+        int line = 1;
+        for (var end = CoderResult.OVERFLOW; end.isOverflow(); out.clear()) {
+            end = decoder.decode(in, out, true);
+            boolean zero = false; // as in UTF-32, and in what is no text at all
+            for (int i = 0; i < out.position() && !zero; i++) {
+                zero = out.get(i) == 0;
+                line += out.get(i) == '\n' ? 1 : 0;
+            }
+            if (zero || end.isError()) {
+                return Optional.of("line " + line + " is not UTF-8");
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether a text is HTML or XML, as a download leaves it that ended at an error page or a login. */
+    public static boolean isWebPage(String text) {
+        return WEB_PAGE.matcher(text).lookingAt();
+    }
+
+    /** The text of a file's bytes, without a byte-order mark. */
+    public static String of(byte[] bytes) {
+        return unmarked(new String(bytes, charset(bytes)));
+    }
+
+    /** Removes a leading byte-order mark. */
+    public static String unmarked(String text) {
+        return text.indexOf(MARK) == 0 ? text.substring(1) : text;
+    }
+
+    /** Detects the charset by the byte-order mark, or by the zero bytes that UTF-16 has in plain characters. */
+    private static Charset charset(byte[] bytes) {
+        if (bytes.length < 2 || bytes.length % 2 != 0) {
+            return StandardCharsets.UTF_8;
+        }
+        int first = (bytes[0] & 0xff) << 8 | bytes[1] & 0xff;
+        if (first == 0xfeff || first > 0 && first < 0x80) {
+            return StandardCharsets.UTF_16BE;
+        }
+        return first == 0xfffe || bytes[0] > 0 && bytes[1] == 0 ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_8;
+    }
+}

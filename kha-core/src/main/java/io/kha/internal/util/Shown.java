@@ -1,0 +1,92 @@
+package io.kha.internal.util;
+
+import java.util.regex.Pattern;
+
+/** Prepares values for messages: in quotes, with control characters escaped, and long ones cut. */
+public final class Shown {
+    private static final int LIMIT = 200;
+
+    private static final Pattern PASSWORD = Pattern.compile("((?<![^\\s/=])[^\\s/=:@]+:)(?!//)\\S+(?=@(?!sha256:))");
+
+    private Shown() {}
+
+    /** A value in quotes. */
+    public static String quoted(String value) {
+        return '"' + plain(value) + '"';
+    }
+
+    /** A value without quotes, and without the password of {@code user:password@host}. */
+    public static String plain(String given) {
+        return cut(given, LIMIT);
+    }
+
+    /** The same for the reason why a file cannot be had, which may name a long address and end with a remedy. */
+    public static String reason(String given) {
+        return cut(given, 5 * LIMIT);
+    }
+
+    private static String cut(String given, int limit) {
+        var value = given.indexOf('@') < 0 ? given : withoutPassword(given);
+        if (value.codePointCount(0, value.length()) <= limit) {
+            return visible(value);
+        }
+        return visible(value.substring(0, value.offsetByCodePoints(0, limit))) + "...";
+    }
+
+    /** People put a login in front of any address. Only the part that is shown is searched, with room for a long password. */
+    private static String withoutPassword(String value) {
+        return PASSWORD.matcher(value.substring(0, Math.min(value.length(), 20 * LIMIT)))
+                .replaceAll("$1******");
+    }
+
+    /** Escapes control characters. */
+    public static String visible(String value) {
+        return escaped(value, "");
+    }
+
+    /** Escapes control characters except tabs. */
+    public static String line(String value) {
+        return escaped(value, "\t");
+    }
+
+    /** Escapes control characters except line ends and tabs. */
+    public static String lines(String value) {
+        return escaped(value, "\n\t");
+    }
+
+    private static boolean isPlain(String value) {
+        for (int i = 0; i < value.length(); i++) {
+            if (value.charAt(i) < ' ' || value.charAt(i) >= 0x7f) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static String escaped(String value, String kept) {
+        if (isPlain(value)) {
+            return value; // the usual case
+        }
+        var out = new StringBuilder();
+        value.codePoints().forEach(c -> {
+            if (isControl(c) && kept.indexOf(c) < 0) {
+                out.append(String.format("\\u%04x", c));
+            } else {
+                out.appendCodePoint(c);
+            }
+        });
+        return out.toString();
+    }
+
+    /** Whether a character could break a line, move a cursor, reorder text, or is no character at all. */
+    public static boolean isControl(int codePoint) {
+        return switch (Character.getType(codePoint)) {
+            case Character.CONTROL,
+                    Character.FORMAT,
+                    Character.LINE_SEPARATOR,
+                    Character.PARAGRAPH_SEPARATOR,
+                    Character.SURROGATE -> true;
+            default -> false;
+        };
+    }
+}
