@@ -24,7 +24,7 @@ final class FirstFailure {
     private volatile Failure failure;
 
     /** Whether the failure is that the API does not answer. */
-    private volatile boolean silentApi;
+    private boolean silentApi;
 
     FirstFailure(Consumer<Event> listener, Redactor redactor, Wording wording) {
         this.wording = wording;

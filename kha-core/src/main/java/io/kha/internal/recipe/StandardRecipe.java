@@ -170,7 +170,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The order of work for a highly available cluster, in the phases that {@link #phases} lists. Each host takes the steps from top to bottom, and waits for other hosts
+ * The order of work for a highly available cluster, in the phases that {@code phases()} lists. Each host takes the steps from top to bottom, and waits for other hosts
  * only where a step says so. A step that a cluster does not need has no hosts there.
  */
 public final class StandardRecipe {

@@ -148,11 +148,6 @@ public enum StepId {
         return Optional.ofNullable(BY_ID.get(id));
     }
 
-    /** The ids as {@link io.kha.step.Placement#after} takes them. */
-    public static String[] ids(StepId... steps) {
-        return Stream.of(steps).map(StepId::id).toArray(String[]::new);
-    }
-
     /** The id as users, recipes and plans have it. */
     public String id() {
         return id;

@@ -24,7 +24,7 @@ public final class ExpiredCertificates {
     private final boolean central;
     private final Predicate<Finding> dependent;
 
-    /** @param dependent whether a finding comes from a check that needs a working control plane */
+    /** {@code dependent} tells whether a finding comes from a check that needs a working control plane. */
     public ExpiredCertificates(List<Symptom> symptoms, Cluster cluster, Predicate<Finding> dependent) {
         this.expired = symptoms.stream()
                 .filter(symptom -> symptom.is(Sign.EXPIRED))

@@ -50,103 +50,99 @@ public final class RestoreRecipe {
         if (!ids.containsAll(needed)) {
             throw new KhaException("a restore needs a recipe with the standard steps " + String.join(", ", needed));
         }
-        var origin =
-                restore.backup().map(backup -> backup.contents().identity()).orElse(ClusterIdentity.NONE);
-        var replaces = restore.backup().isPresent() || (restore.kind() == Restore.Kind.UNDO && restore.swaps());
         var all = new ArrayList<Placement>();
         for (var placement : recipe.placements()) {
-            var id = StepId.of(placement.step().id());
-            if (id.isEmpty()) {
-                all.add(placement);
-                continue;
-            }
-            all.addAll(
-                    switch (id.get()) {
-                        case ETCD_WHOLE, KUBELET_REGISTERED, NODES_ROLES, KUBELET_RUNS -> List.of();
-                        case CLUSTER_FOUNDING, ETCD_UNDIVIDED, ETCD_QUORUM, SNAPSHOT_UPGRADE_AWAITED ->
-                            restore.swaps() ? List.of() : List.of(placement);
-                        case ETCD_DATA ->
-                            List.of(
-                                    on(Where.when(cluster -> replaces, Cluster::hosts), new RestoreAllowed(origin)),
-                                    with(placement, new EtcdDataChecked(restore.swaps())));
-
-                        case TIMER_SET -> List.of(with(placement, new TimerSet(false)));
-                        case TIMER_TRIED -> List.of(with(placement, new TimerTried(false)));
-                        case HOST_CLAIM ->
-                            List.of(with(
-                                    placement, new HostClaim(restore.backup().isPresent())));
-                        case NODES_MARKS -> List.of(with(placement, new NodesMarked(true)));
-                        case HOST_IDENTITY -> List.of(with(placement, new HostIdentity(origin)));
-                        case SNAPSHOT_UPGRADE ->
-                            !restore.swaps()
-                                    ? List.of(placement)
-                                    : restore.backup().isEmpty()
-                                            ? List.of()
-                                            : SnapshotBefore.placements(
-                                                    new BeforeRestore(restore),
-                                                    placement.after().toArray(String[]::new));
-                        case PKI_SERVICE_ACCOUNTS ->
-                            List.of(
-                                    on(Where.when(cluster -> replaces, Cluster::masters), new RestoredKeys(restore)),
-                                    placement.after(StepId.RESTORE_KEYS.id()));
-                        case ETCD_FORMED ->
-                            Lists.with(swapping(restore), placement.after(StepId.RESTORE_COMMITTED.id()));
-                        case ETCD_JOINED ->
-                            List.of(
-                                    on(placement.where(), new RestoredQuorumAwaited())
-                                            .after(StepId.ETCD_FORMED.id()),
-                                    placement.after(StepId.RESTORE_QUORUM.id()));
-                        case ENDPOINT_KEEPALIVED ->
-                            List.of(
-                                    placement.step() instanceof KeepalivedRuns
-                                            ? with(placement, KeepalivedRuns.withoutFormerPeers())
-                                            : placement);
-                        case KUBEADM_INIT ->
-                            List.of(
-                                    recipe.placements()
-                                            .get(ids.indexOf(StepId.KUBELET_RUNS.id()))
-                                            .after(StepId.RESTORE_COMMITTED.id(), StepId.ETCD_HEALTHY.id()),
-                                    on(Where.kubeadm(Cluster::masters), new RestoreStage(restore, Stage.SERVING))
-                                            .after(
-                                                    StepId.KUBELET_RUNS
-                                                            .id()), // a stacked etcd needs other kubelets for its
-                                    // quorum
-                                    placement);
-                        // A newly restored etcd has only members that live.
-                        case STACKED_DEAD_MEMBERS ->
-                            List.of(
-                                    restore.swaps() && restore.kind() == Restore.Kind.RESTORE
-                                            ? on(cluster -> List.of(), placement.step())
-                                            : with(placement, new RestoredMembersRemoved(placement.step()))
-                                                    .after(StepId.RESTORE_SERVING.id()));
-                        case KUBEADM_JOIN_STACKED ->
-                            List.of(
-                                    on(
-                                                    Where.when(
-                                                            cluster -> restore.kind() == Restore.Kind.UNDO,
-                                                            Cluster::masters),
-                                                    new RestoreStage(restore, Stage.RESTARTED))
-                                            .after(StepId.KUBEADM_INIT.id(), StepId.BINARIES_NODE.id()),
-                                    onApi(new RestoredNodesDeleted(restore))
-                                            .after(
-                                                    StepId.KUBEADM_INIT.id(),
-                                                    StepId.BINARIES_NODE.id(),
-                                                    StepId.RESTORE_RESTARTED.id()),
-                                    placement.after(StepId.RESTORE_NODES.id()));
-                        case KUBEADM_JOIN_CONTROL_PLANE, KUBEADM_JOIN ->
-                            List.of(placement.after(StepId.RESTORE_NODES.id()));
-                        default ->
-                            List.of(
-                                    Trait.NEEDS_PRESENT_DATA.isOf(
-                                                    placement.step().id())
-                                            ? on(cluster -> List.of(), placement.step())
-                                            : placement);
-                    });
+            all.addAll(StepId.of(placement.step().id())
+                    .map(id -> instead(id, placement, recipe, restore))
+                    .orElse(List.of(placement)));
         }
         // Last of all: after any failure, the next restore has to go on instead of beginning anew.
         all.add(on(Cluster::etcdMembers, new RestoreStage(restore, Stage.DONE))
                 .after(all.stream().map(p -> p.step().id()).toArray(String[]::new)));
         return Recipe.of(all);
+    }
+
+    /** What a restore has in the place of a standard step. */
+    private static List<Placement> instead(StepId id, Placement placement, Recipe recipe, Restore restore) {
+        var origin =
+                restore.backup().map(backup -> backup.contents().identity()).orElse(ClusterIdentity.NONE);
+        var replaces = restore.backup().isPresent() || (restore.kind() == Restore.Kind.UNDO && restore.swaps());
+        return switch (id) {
+            case ETCD_WHOLE, KUBELET_REGISTERED, NODES_ROLES, KUBELET_RUNS -> List.of();
+            case CLUSTER_FOUNDING, ETCD_UNDIVIDED, ETCD_QUORUM, SNAPSHOT_UPGRADE_AWAITED ->
+                restore.swaps() ? List.of() : List.of(placement);
+            case ETCD_DATA ->
+                List.of(
+                        on(Where.when(cluster -> replaces, Cluster::hosts), new RestoreAllowed(origin)),
+                        with(placement, new EtcdDataChecked(restore.swaps())));
+            case TIMER_SET -> List.of(with(placement, new TimerSet(false)));
+            case TIMER_TRIED -> List.of(with(placement, new TimerTried(false)));
+            case HOST_CLAIM ->
+                List.of(with(placement, new HostClaim(restore.backup().isPresent())));
+            case NODES_MARKS -> List.of(with(placement, new NodesMarked(true)));
+            case HOST_IDENTITY -> List.of(with(placement, new HostIdentity(origin)));
+            case SNAPSHOT_UPGRADE ->
+                !restore.swaps()
+                        ? List.of(placement)
+                        : restore.backup().isEmpty()
+                                ? List.of()
+                                : SnapshotBefore.placements(
+                                        new BeforeRestore(restore),
+                                        placement.after().toArray(String[]::new));
+            case PKI_SERVICE_ACCOUNTS ->
+                List.of(
+                        on(Where.when(cluster -> replaces, Cluster::masters), new RestoredKeys(restore)),
+                        placement.after(StepId.RESTORE_KEYS.id()));
+            case ETCD_FORMED -> Lists.with(swapping(restore), placement.after(StepId.RESTORE_COMMITTED.id()));
+            case ETCD_JOINED ->
+                List.of(
+                        on(placement.where(), new RestoredQuorumAwaited()).after(StepId.ETCD_FORMED.id()),
+                        placement.after(StepId.RESTORE_QUORUM.id()));
+            case ENDPOINT_KEEPALIVED ->
+                List.of(
+                        placement.step() instanceof KeepalivedRuns
+                                ? with(placement, KeepalivedRuns.withoutFormerPeers())
+                                : placement);
+            case KUBEADM_INIT ->
+                List.of(
+                        kubelet(recipe).after(StepId.RESTORE_COMMITTED.id(), StepId.ETCD_HEALTHY.id()),
+                        // A stacked etcd needs other kubelets for its quorum.
+                        on(Where.kubeadm(Cluster::masters), new RestoreStage(restore, Stage.SERVING))
+                                .after(StepId.KUBELET_RUNS.id()),
+                        placement);
+            // A newly restored etcd has only members that live.
+            case STACKED_DEAD_MEMBERS ->
+                List.of(
+                        restore.swaps() && restore.kind() == Restore.Kind.RESTORE
+                                ? on(cluster -> List.of(), placement.step())
+                                : with(placement, new RestoredMembersRemoved(placement.step()))
+                                        .after(StepId.RESTORE_SERVING.id()));
+            case KUBEADM_JOIN_STACKED ->
+                List.of(
+                        on(
+                                        Where.when(cluster -> restore.kind() == Restore.Kind.UNDO, Cluster::masters),
+                                        new RestoreStage(restore, Stage.RESTARTED))
+                                .after(StepId.KUBEADM_INIT.id(), StepId.BINARIES_NODE.id()),
+                        onApi(new RestoredNodesDeleted(restore))
+                                .after(
+                                        StepId.KUBEADM_INIT.id(),
+                                        StepId.BINARIES_NODE.id(),
+                                        StepId.RESTORE_RESTARTED.id()),
+                        placement.after(StepId.RESTORE_NODES.id()));
+            case KUBEADM_JOIN_CONTROL_PLANE, KUBEADM_JOIN -> List.of(placement.after(StepId.RESTORE_NODES.id()));
+            default ->
+                List.of(
+                        Trait.NEEDS_PRESENT_DATA.isOf(id.id())
+                                ? on(cluster -> List.of(), placement.step())
+                                : placement);
+        };
+    }
+
+    private static Placement kubelet(Recipe recipe) {
+        return recipe.placements().stream()
+                .filter(p -> p.step().id().equals(StepId.KUBELET_RUNS.id()))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static Placement with(Placement placement, Step step) {
