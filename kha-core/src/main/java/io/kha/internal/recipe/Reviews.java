@@ -16,9 +16,12 @@ import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.Reviewer.Review;
 import io.kha.internal.step.Reviewer.Topic;
+import io.kha.step.Placement;
+import io.kha.step.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** The refusals and warnings of a whole plan: those that its recipe's steps bring, and those of every plan. */
 public final class Reviews {
@@ -43,9 +46,14 @@ public final class Reviews {
     /** The problems by their topics. {@code refused} tells whether the plan has an error already. */
     public static List<Problem> of(Draft plan, Review ofOperation, boolean refused) {
         var reviews = new ArrayList<>(OF_EVERY_PLAN);
+        // A user's step that wraps one of kha's has only its id, and must keep its refusals.
+        var standard = StandardRecipe.placements(null).stream()
+                .map(Placement::step)
+                .collect(Collectors.toMap(Step::id, step -> step));
         for (var placement : plan.recipe().placements()) {
-            if (placement.step() instanceof Reviewer step) {
-                reviews.add(step.review());
+            var step = placement.step();
+            if ((step instanceof Reviewer ? step : standard.get(step.id())) instanceof Reviewer reviewer) {
+                reviews.add(reviewer.review());
             }
         }
         reviews.add(ofOperation);
