@@ -36,7 +36,9 @@ final class Init extends Subcommand {
             var found = Inventory.read(inventory, Wording.COMMAND);
             found.warnings()
                     .forEach(warning -> terminal().err().println(terminal().shown(warning)));
-            var cluster = Definition.parse(text).with(c -> found.addTo(c.etcd(Etcd.external())));
+            // A parsed text has Java's wording, so the inner build is what reports errors with a file's keys.
+            var cluster = Definition.parse(text)
+                    .with(c -> found.addTo(c.etcd(Etcd.external())).build(Wording.COMMAND));
             var onMasters = cluster.etcd().members().isEmpty();
             text = resource("from-inventory.yaml")
                     + Definition.toYaml(onMasters ? cluster.with(c -> c.etcd(Etcd.stacked())) : cluster);

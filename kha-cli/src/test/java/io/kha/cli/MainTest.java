@@ -308,6 +308,13 @@ class MainTest {
     }
 
     @Test
+    void anInventoryThatDoesNotFitTheFirstDefinitionNamesKeys() throws IOException {
+        Files.writeString(
+                folder.resolve("hosts.ini"), "[kube_control_plane]\n10.0.0.1\n[kube_node]\nw[1:300].example.org\n");
+        kha(1, "init --inventory ./hosts.ini").says("a longer nodePrefix");
+    }
+
+    @Test
     void remediesNameOptionsInWrappedLinesToo() throws IOException {
         window = new Window(40);
         kha(0, "init");
