@@ -26,7 +26,12 @@ count_passed() { results | awk '$1 == "passed" { n++ } END { print n + 0 }'; }
 
 failed_tests() { results | awk '$1 == "failed" { print $2 }' | sort -u; }
 
-has_run() { results | awk -v name="$1" '$2 == name || index($2, name "#") == 1 || index($2, name "$") == 1 { found = 1 } END { exit !found }'; } # CLASS[#METHOD]
+# As for Maven, METHOD may have stars, and several are joined by plus signs.
+has_run() { # CLASS[#METHOD]
+  local methods='.*'
+  [[ $1 != *#* ]] || methods=$(sed 's/\*/.*/g; s/+/|/g' <<<"${1#*#}")
+  [ "$(results | cut -f2 | grep -cE "^${1%%#*}(\\\$.*|#($methods))?\$")" != 0 ]
+}
 
 # The tests that could not run on this machine, as "TEST: WHY".
 skipped() { results | awk -F'\t' '$1 == "skipped" && $3 != "slow" { print $2 ": " $3 }' | sort -u; }

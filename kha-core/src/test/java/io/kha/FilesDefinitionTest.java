@@ -261,7 +261,9 @@ class FilesDefinitionTest {
                 text -> ControlPlaneFiles.all(cluster("1.34.3", c -> c.kubeadm(k -> k.schedulerConfig(head + text))));
         assertEquals(
                 sent.apply("enableProfiling: false\nprofiles: [{a: 1, b: [x]}, {a: 2, b: [x]}, {b: [x]}]"),
-                sent.apply("enableProfiling: no\nprofiles: [&p {a: 1, b: &b [x]}, {a: 2, <<: *p}, {b: *b}]"));
+                sent.apply("enableProfiling: no\nprofiles: [&p {a: 1, b: &b [x]}, {<<: *p, a: 2}, {b: *b}]"));
+        // Kubernetes lets a merge replace the keys before it.
+        assertEquals(sent.apply("profiles: [{a: 1}, {a: 1}]"), sent.apply("profiles: [&p {a: 1}, {a: 2, <<: *p}]"));
         refused("1.34.3", k -> k.schedulerConfig(head + "profiles: *none"), "near its line 3");
         refused("1.34.3", k -> k.schedulerConfig(head + "profiles: &p [*p]"), "not YAML");
     }

@@ -323,7 +323,7 @@ class QuorumGateTest {
 
     @SlowAfterFirstCase
     @ParameterizedTest
-    @ValueSource(ints = {1, 3, 4, 5, 7})
+    @ValueSource(ints = {3, 1, 4, 5, 7})
     void nothingCostsTheQuorum(int n) throws Exception {
         var all = orders(n);
         assertTrue(n > 5 || all.size() == 1 << 2 * n);

@@ -83,7 +83,7 @@ class RacesTest {
         var calm = Calm.all();
         var name = "RacesTest#" + test.getTestMethod().orElseThrow().getName();
         long seed =
-                Seeds.finding(flaws, Long.getLong("kha.race.first", known), name, each -> !race(each, test, flaws, calm)
+                Seeds.finding(flaws, known, name, each -> !race(each, test, flaws, calm)
                         .run()
                         .isEmpty());
         var line = race(seed, test, flaws, calm).run();

@@ -1,5 +1,6 @@
 package io.kha.testing;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
@@ -33,16 +34,21 @@ final class Seeds {
                                 + "' -Dkha.search=2000");
     }
 
-    /** Says how long it took. */
+    /** Tells each minute how far it is, and returns how long it took. */
     static String each(long first, long count, LongConsumer work) throws Exception {
         int processors = Runtime.getRuntime().availableProcessors();
         var next = new AtomicLong(first);
         long began = System.nanoTime();
+        var told = new AtomicLong();
         var threads = Executors.newFixedThreadPool(processors);
         try {
             Callable<Void> task = () -> {
                 for (long seed = next.getAndIncrement(); seed < first + count; seed = next.getAndIncrement()) {
                     work.accept(seed);
+                    long minutes = Duration.ofNanos(System.nanoTime() - began).toMinutes();
+                    if (minutes > told.getAndAccumulate(minutes, Math::max)) {
+                        System.out.printf("Seed %d is done, about %d of %d%n", seed, seed - first + 1, count);
+                    }
                 }
                 return null;
             };

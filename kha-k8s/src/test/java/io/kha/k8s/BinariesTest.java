@@ -117,7 +117,7 @@ class BinariesTest {
 
     @SlowAfterFirstCase
     @ParameterizedTest
-    @ValueSource(strings = {"1.7.0", "1.14.10", "1.36.2"})
+    @ValueSource(strings = {"1.36.2", "1.14.10", "1.7.0"})
     void everyReleaseComesUpAndCostsOneExecutionAHost(String version) {
         cluster = cluster.with(c -> c.kubernetes(version));
         bareHosts();

@@ -168,7 +168,7 @@ class KeptClusterTest {
 
     @SlowAfterFirstCase
     @ParameterizedTest
-    @ValueSource(strings = {"1.20.2", "1.35.6"})
+    @ValueSource(strings = {"1.35.6", "1.20.2"})
     void mastersComeAndGo(String version) {
         var base = cluster.with(c -> c.kubernetes(version).network(Cni.bridge("10.244.0.0/16")));
         given(base.with(c -> c.masters(masters.get(0))));
