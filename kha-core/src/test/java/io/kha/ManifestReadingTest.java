@@ -8,6 +8,7 @@ import io.kha.internal.util.ManifestObjects;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,6 +70,37 @@ class ManifestReadingTest {
         var message = assertThrows(KhaException.class, () -> Definition.toYaml(cluster))
                 .getMessage();
         assertTrue(message.contains("the Secret \"db\"") && !message.contains("swordfish"), message);
+    }
+
+    /** _ is a non-breaking space. */
+    @Test
+    void aDefinitionKeepsTheNonBreakingSpacesOfItsContent_unlessYamlNeedsBlanksThere() {
+        var definition = """
+                name:_prod
+                kubernetes: 1.36.2
+                masters: [10.0.0.11]
+                network: {bridge: 10.244.0.0/16}
+                system: {files: {/etc/motd: {text: "5_km"}}}
+                addons:
+                  install:
+                    - {name: web, repository: "https://charts.example.org", chart: web, version: 1.0.0, values: {far: [6_km]}}
+                    - name: written
+                      manifests: |
+                        {apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {far: 7_km, says: "a:_b"}}
+                    - name: pasted
+                      manifests: |
+                        {apiVersion: v1, kind:_ConfigMap, metadata: {name: b}, data: {far: 8_km}}
+                    - name: indented
+                ______manifests: |
+                ________{apiVersion: v1, kind: ConfigMap, metadata: {name: c}, data: {far: 9_km}}
+                """.replace('_', '\u00a0');
+
+        for (var text : List.of(definition, definition.replace("\n", "\t\r\n"))) {
+            var json = Definition.toJson(Definition.parse(text)).replace("\\u00a0", "_");
+            for (var expected : List.of("5_km", "6_km", "7_km", "a:_b", "8 km", "9 km")) {
+                assertTrue(json.contains(expected), () -> expected + " in " + json);
+            }
+        }
     }
 
     @Test

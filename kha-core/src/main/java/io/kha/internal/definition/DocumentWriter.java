@@ -24,7 +24,7 @@ import org.yaml.snakeyaml.nodes.Tag;
 final class DocumentWriter {
     private static final JsonMapper JSON = new JsonMapper();
 
-    /** Is written as an escape, because reading takes the character itself for a blank. */
+    /** Is written as an escape, because reading may take the character itself for a blank. */
     private static final String NO_BREAK = "\u00a0";
 
     private DocumentWriter() {}

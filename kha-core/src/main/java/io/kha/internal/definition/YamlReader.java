@@ -37,12 +37,17 @@ final class YamlReader {
             Tag.MAP, Tag.SEQ, Tag.STR, Tag.INT, Tag.FLOAT, Tag.BOOL, Tag.NULL, Tag.TIMESTAMP, Tag.MERGE, Tag.YAML);
     static final Pattern CURLY_QUOTES = Pattern.compile("[\u201c\u201e\u2018].*[\u201c\u201d\u2019]");
 
+    /** The places of manifests, charts' values and files, which are passed on as they are written. */
+    private static final Pattern CONTENT = Pattern.compile(".*\\.(manifests?|controller|text|values(\\..*)?)");
+
+    private final String source;
     private final ReadContext context;
     private int parsed;
     private int values;
     private long characters;
 
-    private YamlReader(ReadContext context) {
+    private YamlReader(String source, ReadContext context) {
+        this.source = source;
         this.context = context;
     }
 
@@ -57,7 +62,7 @@ final class YamlReader {
             return Optional.empty();
         }
         try {
-            return new YamlReader(context).document(Whitespace.plain(text, context));
+            return new YamlReader(Whitespace.plain(text, context), context).document();
         } catch (TooMuchException e) {
             context.error(
                     e.position, "", e.what, "check that this is the right file, and that no anchor repeats itself");
@@ -69,7 +74,8 @@ final class YamlReader {
         return Optional.empty();
     }
 
-    private Optional<Value.Fields> document(String text) {
+    private Optional<Value.Fields> document() {
+        var text = Whitespace.breaking(source);
         var options = new LoaderOptions();
         options.setCodePointLimit(LONGEST);
         options.setNestingDepthLimit(DEEPEST);
@@ -162,7 +168,11 @@ final class YamlReader {
             return new Value.Fields(where, position, fields(mapping, where, depth));
         }
         var scalar = (ScalarNode) node;
-        var text = new Value.Scalar(where, position, scalar.getValue(), scalar.getScalarStyle() == ScalarStyle.PLAIN);
+        var written = source.substring(
+                node.getStartMark().getIndex(), node.getEndMark().getIndex());
+        var content =
+                CONTENT.matcher(where).matches() ? Whitespace.unbroken(written, scalar.getValue()) : scalar.getValue();
+        var text = new Value.Scalar(where, position, content, scalar.getScalarStyle() == ScalarStyle.PLAIN);
         if (ValueNames.isPrivateKey(text.text())) {
             ContentCodec.refuse(text, context);
         } else if (text.plain() && CURLY_QUOTES.matcher(text.text()).matches()) {

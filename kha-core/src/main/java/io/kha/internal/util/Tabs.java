@@ -1,22 +1,26 @@
 package io.kha.internal.util;
 
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.scanner.ScannerImpl;
 import org.yaml.snakeyaml.tokens.ScalarToken;
 import org.yaml.snakeyaml.tokens.Token;
 
-/** YAML allows tabs between the tokens of a line, but SnakeYAML does not. */
+/** YAML allows tabs between the tokens of a line, and kubectl an escaped tab or single quote, but SnakeYAML does not. */
 public final class Tabs {
+    private static final Pattern ESCAPE = Pattern.compile("(?<!\\\\)((?:\\\\\\\\)*+)\\\\(['\t])");
+
     private Tabs() {}
 
     /**
-     * The text itself if SnakeYAML takes its tabs; else with blanks for those that belong to no value.
+     * The text itself if SnakeYAML takes it; else with blanks for the tabs that belong to no value, and without these two escapes.
      *
      * @throws YAMLException if the text is not YAML
      */
     public static String readable(String text) {
-        if (text.indexOf('\t') < 0) {
+        if (text.indexOf('\t') < 0 && !text.contains("\\'")) {
             return text;
         }
         try {
@@ -26,39 +30,44 @@ public final class Tabs {
             }
             return text;
         } catch (YAMLException e) {
-            return blanked(text, scalar -> true);
+            return blanked(text, blank -> blank.replace("\\'", "_'"), scalar -> true);
         }
     }
 
     /**
      * Replaces tabs by blanks, except where they indent a line.
      *
+     * @param scannable replaces single characters that would keep SnakeYAML from finding the values
      * @param keeps chooses the values whose tabs stay
      * @throws YAMLException if the text is not YAML
      */
-    public static String blanked(String text, Predicate<ScalarToken> keeps) {
-        var result = new StringBuilder(text);
+    public static String blanked(String text, UnaryOperator<String> scannable, Predicate<ScalarToken> keeps) {
+        var blank = new StringBuilder(text);
         boolean indentation = true;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             indentation = c == '\n' || c == '\r' || (indentation && (c == ' ' || c == '\t'));
             if (c == '\t' && !indentation) {
-                result.setCharAt(i, ' ');
+                blank.setCharAt(i, ' ');
             }
         }
-        var tokens = new ScannerImpl(new YamlText(result.toString()), YamlText.unlimited());
+        var tokens = new ScannerImpl(new YamlText(scannable.apply(blank.toString())), YamlText.unlimited());
+        var result = new StringBuilder();
+        int done = 0;
         while (!tokens.checkToken(Token.ID.StreamEnd)) {
             if (tokens.getToken() instanceof ScalarToken scalar && keeps.test(scalar)) {
                 int start = scalar.getStartMark().getIndex();
-                boolean header = "|>".indexOf(text.charAt(start)) >= 0; // the first line of a block
-                for (int i = start; i < scalar.getEndMark().getIndex(); i++) {
-                    header &= text.charAt(i) != '\n' && text.charAt(i) != '\r';
-                    if (!header) {
-                        result.setCharAt(i, text.charAt(i));
-                    }
-                }
+                int end = scalar.getEndMark().getIndex();
+                var value = text.substring(start, end).replaceFirst("^[|>].*", ""); // not the first line of a block
+                result.append(blank, done, end - value.length());
+                result.append(
+                        text.charAt(start) == '"'
+                                ? ESCAPE.matcher(value)
+                                        .replaceAll(found -> found.group(2).equals("'") ? "$1'" : "$1\\\\t")
+                                : value);
+                done = end;
             }
         }
-        return result.toString();
+        return result.append(blank, done, blank.length()).toString();
     }
 }

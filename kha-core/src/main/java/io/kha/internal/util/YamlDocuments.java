@@ -17,6 +17,7 @@ import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.events.AliasEvent;
 import org.yaml.snakeyaml.events.CollectionStartEvent;
+import org.yaml.snakeyaml.events.DocumentEndEvent;
 import org.yaml.snakeyaml.events.Event;
 import org.yaml.snakeyaml.events.MappingStartEvent;
 import org.yaml.snakeyaml.events.NodeEvent;
@@ -36,6 +37,7 @@ public final class YamlDocuments {
     private static final int DEEPEST = 200;
     private static final Pattern SEPARATOR = Pattern.compile("(?md)^---[ \t\r]*(#.*)?\n");
     private static final Pattern JSON = Pattern.compile("\\s*[{\\[]");
+    private static final Pattern MORE = Pattern.compile(":|---");
     private static final Object UNFINISHED = new Object();
 
     private enum Use {
@@ -94,11 +96,18 @@ public final class YamlDocuments {
             return;
         }
         try {
-            var parser = new ParserImpl(new YamlText(Tabs.readable(text)), YamlText.unlimited());
+            var readable = Tabs.readable(text);
+            var parser = new ParserImpl(new YamlText(readable), YamlText.unlimited());
             while (!parser.checkEvent(Event.ID.StreamEnd)) {
-                if (parser.getEvent().is(Event.ID.DocumentStart)) {
+                var event = parser.getEvent();
+                int end = event.getEndMark().getIndex();
+                if (event.is(Event.ID.DocumentStart)) {
                     anchors.clear();
                     documents.add(value(parser, 0));
+                } else if (event instanceof DocumentEndEvent dots
+                        && dots.getExplicit()
+                        && !MORE.matcher(readable).find(end)) {
+                    return; // kubectl ignores what follows three dots; so does kha, unless keys would be lost
                 }
             }
         } catch (MarkedYAMLException e) {

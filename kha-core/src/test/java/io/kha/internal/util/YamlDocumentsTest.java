@@ -48,6 +48,8 @@ class YamlDocumentsTest {
             ---|# a|--- # b|v: 1|...|---|~|---                              => {"v":1}
             BOMv: 1|---|BOMv: 2                                             => {"v":1} {"v":2}
             {"v": "\\/"}{"v": 2}|---|{|→"v": 3, "v": 4}|---|{v: y}          => {"v":"/"} {"v":2} {"v":4} {"v":true}
+            v: "a\\'b\\\\'c\\→"|w: ['d\\', e\\'f]                           => {"v":"a'b\\\\'c\\t","w":["d\\\\","e\\\\'f"]}
+            v: 1|...|the end|---|v: 2|... too                               => {"v":1} {"v":2}
             `# nothing`                                                     => ``
             """)
     void documentsAreThoseOfKubectl_withAnyLineEnds(String row, String json) {
@@ -78,6 +80,12 @@ class YamlDocumentsTest {
     @Test
     void aBlockKeepsItsTabsWhereLinesEndWithACarriageReturn() {
         assertEquals(List.of(Map.of("v", "a\tb\n")), YamlDocuments.read("v: |\t# c\r  a\tb\r"));
+    }
+
+    /** kubectl would lose them in silence. */
+    @Test
+    void keysAfterThreeDotsAreRefused() {
+        assertThrows(UnreadableYaml.class, () -> YamlDocuments.read("v: 1\n...\nw: 2"));
     }
 
     @Test
