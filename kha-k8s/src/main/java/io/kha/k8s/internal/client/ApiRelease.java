@@ -59,11 +59,6 @@ public record ApiRelease(Version version) {
         return since(16) ? "/readyz" : "/healthz";
     }
 
-    /** Whether server-side apply takes a port without a protocol. */
-    public boolean applyDefaultsProtocols() {
-        return since(20);
-    }
-
     public boolean leadersHaveLeases() {
         return since(20);
     }

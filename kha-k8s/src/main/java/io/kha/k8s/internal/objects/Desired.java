@@ -51,15 +51,11 @@ public record Desired(String name, String list, String path, String digest, Stri
         return of(object, resource, digest, Doc.parse(body));
     }
 
-    /**
-     * An object without the nulls that mean nothing, such as {@code creationTimestamp: null}, and with the protocols that go without saying.
-     * Neither is a reason to apply it again, and the digests in running clusters were made so.
-     */
+    /** An object without the nulls that mean nothing, such as {@code creationTimestamp: null}. They are no reason to apply it again. */
     private static JsonObject compared(Doc object, Kinds kinds) {
         var custom =
                 kinds.defined(object.text("apiVersion"), object.text("kind")).isPresent();
         var copy = object.json().getAsJsonObject().deepCopy();
-        PortProtocols.name(copy);
         copy.asMap().values().removeIf(JsonElement::isJsonNull);
         copy.asMap().forEach((key, value) -> {
             if (custom ? key.equals("metadata") : !key.equals("data") && !key.equals("stringData")) {
@@ -141,18 +137,12 @@ public record Desired(String name, String list, String path, String digest, Stri
 
     /** Makes it so: by server-side apply if the API has that, else by a merge or by creating it. */
     public Op op(ApiRelease release, BooleanSupplier exists) {
-        var sent = Content.of(release.applyDefaultsProtocols() ? body : withProtocols());
+        var sent = Content.of(body);
         if (release.hasServerSideApply()) {
             return ObjectOps.apply("apply " + name, path, sent);
         }
         return exists.getAsBoolean()
                 ? ObjectOps.merge("apply " + name, path, sent)
                 : ObjectOps.create("apply " + name, list, path, sent);
-    }
-
-    private String withProtocols() {
-        var object = Doc.parse(body).json().getAsJsonObject();
-        PortProtocols.name(object);
-        return object.toString();
     }
 }

@@ -31,6 +31,7 @@ public final class ManifestText {
         if (objects.isEmpty()) {
             throw new KhaException("the manifest has no objects");
         }
+        objects.forEach(PortProtocols::name);
         objects.sort(Comparator.comparingInt(ManifestText::turn)); // stable: else the manifest's own order
         return List.copyOf(objects);
     }

@@ -4,13 +4,16 @@ import com.google.gson.JsonObject;
 import io.kha.k8s.internal.json.Doc;
 import java.util.stream.Stream;
 
-/** The protocol of a port that names none is TCP. Before Kubernetes 1.20, server-side apply refuses such a port. */
+/**
+ * The protocol of a port that names none is TCP. Before Kubernetes 1.20, server-side apply refuses such a port. Later releases get the
+ * protocol too, because saved plans and running clusters have digests of objects with it.
+ */
 final class PortProtocols {
     private PortProtocols() {}
 
     /** Writes the protocol into the ports of a Service or of containers, if the object is of one of Kubernetes' own kinds. */
-    static void name(JsonObject object) {
-        for (var port : ports(new Doc(object)).toList()) {
+    static void name(Doc object) {
+        for (var port : ports(object).toList()) {
             if (port.json() instanceof JsonObject fields && !port.has("protocol")) {
                 fields.remove("protocol"); // a null, whose place would change the object's digest
                 fields.addProperty("protocol", "TCP");

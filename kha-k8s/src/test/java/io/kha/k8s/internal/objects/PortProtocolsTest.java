@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** An object is sent as it was written. Only where @ stands do old releases get a protocol. */
+/** An object is sent as it was written. Only where @ stands does it get a protocol. */
 class PortProtocolsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -28,13 +28,12 @@ class PortProtocolsTest {
     void onlyPortsOfKubernetesOwnKindsGetOne_andTheDigestIsTheSameForAllReleases(
             String version, String kind, String rest) {
         var text = "{apiVersion: %s, kind: %s, metadata: {name: a}, %s}".formatted(version, kind, rest);
-        var written = Yamls.read(text.replace("@", ""));
         var named = Yamls.read(text.replace("@", ", protocol: TCP"));
 
         var object = ManifestText.objects(text.replace("@", "")).get(0);
         var desired = Desired.digested(object, new Kinds(List.of()), Kinds.assumed(object));
 
-        assertEquals(written, sent(desired, "1.20.0"));
+        assertEquals(named, sent(desired, "1.20.0"));
         assertEquals(named, sent(desired, "1.19.16"));
         assertEquals(Digests.sha256(named.toString().getBytes(StandardCharsets.UTF_8)), desired.digest());
     }
