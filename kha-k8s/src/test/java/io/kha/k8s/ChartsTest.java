@@ -3,6 +3,7 @@ package io.kha.k8s;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Addon;
@@ -12,6 +13,7 @@ import io.kha.CloudProvider;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Definition;
+import io.kha.KhaException;
 import io.kha.Loss;
 import io.kha.Manifests;
 import io.kha.Outcome;
@@ -19,16 +21,23 @@ import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Secret;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.k8s.internal.json.Doc;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -108,9 +117,39 @@ class ChartsTest extends WithSnapshots {
                 .found());
     }
 
+    /** Adds a text to the objects in Helm's record of the first revision. */
+    private void addToRecord(String text) throws IOException {
+        var stored = Doc.parse(fleet.ask("GET", RECORD + 1, "", "").body()).text("data", "release");
+        var packed = Base64.getDecoder().decode(Base64.getDecoder().decode(stored));
+        var json = new GZIPInputStream(new ByteArrayInputStream(packed)).readAllBytes();
+        var release = Doc.parse(new String(json, StandardCharsets.UTF_8));
+        release.json().getAsJsonObject().addProperty("manifest", release.text("manifest") + text);
+        var changed = new ByteArrayOutputStream();
+        try (var out = new GZIPOutputStream(changed)) {
+            out.write(release.json().toString().getBytes(StandardCharsets.UTF_8));
+        }
+        var encoded = Base64.getEncoder().encodeToString(Base64.getEncoder().encode(changed.toByteArray()));
+        fleet.ask("PATCH", RECORD + 1, "application/merge-patch+json", "{data: {release: '" + encoded + "'}}");
+    }
+
     private void showsNoSecret(Plan plan) {
         var shown = plan.diff() + plan.toJson() + fleet.log();
         assertFalse(shown.contains(PASSWORD), shown);
+    }
+
+    @Test
+    void aDocumentThatCannotBeReadIsNamedWhereDataCouldBeDeleted() throws IOException {
+        build("units");
+        apply(kha.plan(with(shop)));
+        addToRecord("---\n# Source: shop/templates/odd.yaml\nkind: [\n");
+        var named = "shop/templates/odd.yaml of the release shop is not YAML: line ";
+
+        assertTrue(kha.plan(with(shop)).isUpToDate());
+        says(named, kha.plan(with(shop.values("replicas: 3"))).diff());
+        var dropped = kha.plan(with());
+        says(named, dropped.problems().toString());
+        assertThrows(KhaException.class, () -> apply(dropped));
+        assertTrue(has(CLAIM) && has(DEPLOYMENT));
     }
 
     @SlowAfterFirstCase

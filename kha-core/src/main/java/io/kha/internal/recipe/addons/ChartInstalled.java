@@ -22,6 +22,7 @@ import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** {@code chart/NAME}: a release has the definition's chart and values. One master runs Helm. */
 final class ChartInstalled extends NamedStep {
@@ -53,7 +54,7 @@ final class ChartInstalled extends NamedStep {
             return takenOver(foreign.get(), seen, fleet);
         }
         return ChartState.difference(chart, fleet)
-                .map(reason -> Decision.change(reason, Lists.concat(prepared(revisions), installed(seen, fleet))))
+                .map(reason -> change(reason, revisions, seen, fleet))
                 .orElse(Decision.satisfied());
     }
 
@@ -73,23 +74,22 @@ final class ChartInstalled extends NamedStep {
                     "wait until that Helm has ended; if it was killed, run `kubectl -n " + chart.namespace()
                             + " delete secret sh.helm.release.v1." + chart.name() + ".v" + foreign.number() + "`");
         }
-        return Decision.change(
-                "the release is taken over: " + String.join("; ", ChartState.changes(foreign, chart, fleet)),
-                Lists.concat(prepared(List.of(foreign)), installed(seen, fleet)));
+        var changes = String.join("; ", ChartState.changes(foreign, chart, fleet));
+        return change("the release is taken over: " + changes, List.of(foreign), seen, fleet);
     }
 
     /** An upgrade deletes what the templates no longer give, unless the object itself is marked as kept. */
-    private static List<Op> prepared(List<Revision> revisions) {
+    private Decision change(String reason, List<Revision> revisions, Seen seen, Fleet fleet) {
         var last = Revision.last(revisions);
-        return Lists.concat(
-                Helm.objects(
-                        "delete",
-                        last.filter(one -> !one.is("deployed")).stream().flatMap(Revision::blockingHooks)),
-                Helm.objects(
-                        "keep",
-                        ChartState.deployed(revisions).or(() -> last).stream()
-                                .flatMap(Revision::objects)
-                                .filter(ChartObject::holdsData)));
+        var deployed = ChartState.deployed(revisions).or(() -> last);
+        var unknown = Stream.concat(deployed.stream(), last.stream())
+                .flatMap(one -> one.unreadable().stream())
+                .findFirst()
+                .map(why -> "; kha cannot keep Helm from deleting what it cannot read, and " + why);
+        var hooks = last.filter(one -> !one.is("deployed")).stream().flatMap(Revision::blockingHooks);
+        var data = deployed.stream().flatMap(Revision::objects).filter(ChartObject::holdsData);
+        var prepared = Lists.concat(Helm.objects("delete", hooks), Helm.objects("keep", data));
+        return Decision.change(reason + unknown.orElse(""), Lists.concat(prepared, installed(seen, fleet)));
     }
 
     @Override

@@ -43,6 +43,18 @@ final class DataSpared extends NamedStep implements MaintenanceStep {
     }
 
     private static Decision sparing(Fleet fleet) {
+        var relied = fleet.cluster().addons().purged().isEmpty()
+                ? ChartsRemoved.dropped(fleet)
+                : Revision.in(fleet, Revision.ALL);
+        var unreadable = relied.stream()
+                .flatMap(revision -> revision.unreadable().stream())
+                .findFirst();
+        if (unreadable.isPresent()) {
+            return Decision.refused(
+                    "addons",
+                    "kha cannot tell which data would be deleted, because " + unreadable.get(),
+                    "correct the chart and apply it first; or keep that add-on and purge nothing, or uninstall it with Helm");
+        }
         return Decision.of(
                 "Helm would delete them",
                 ChartsRemoved.dropped(fleet).stream()

@@ -6,13 +6,15 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Chart;
 import io.kha.KhaException;
 import io.kha.Secret;
-import io.kha.internal.adoption.Documents;
 import io.kha.internal.adoption.FoundAddons;
 import io.kha.internal.model.ChartValues;
 import io.kha.internal.model.ObjectConditions;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.UnreadableYaml;
+import io.kha.internal.util.YamlDocuments;
+import io.kha.internal.util.YamlTrees;
 import io.kha.step.Fleet;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -39,6 +41,7 @@ final class Revision {
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern SEPARATOR = Pattern.compile("(?m)^---");
+    private static final Pattern SOURCE = Pattern.compile("\\A\\s*# Source: (\\S+)");
 
     private final JsonNode secret;
 
@@ -129,11 +132,16 @@ final class Revision {
 
     /** The objects that the templates gave, without hooks. */
     Stream<JsonNode> documents() {
-        return texts().flatMap(text -> Documents.all(text).stream()).flatMap(ChartObject::unlisted);
+        return texts().flatMap(text -> YamlTrees.ifReadable(text).stream()).flatMap(ChartObject::unlisted);
     }
 
     Stream<ChartObject> objects() {
         return documents().map(object -> ChartObject.of(object, namespace()));
+    }
+
+    private Stream<ChartObject> objectsIn(Stream<String> texts) {
+        return texts.flatMap(text -> YamlTrees.ifReadable(text).stream())
+                .map(object -> ChartObject.of(object, namespace()));
     }
 
     private Stream<String> texts() {
@@ -142,24 +150,45 @@ final class Revision {
 
     /** The objects of the chart's folder {@code crds}. Helm does not record those of subcharts. */
     Stream<ChartObject> definitions() {
+        return objectsIn(definitionTexts());
+    }
+
+    private Stream<String> definitionTexts() {
         return Lists.stream(release().at("/chart/files"))
                 .filter(file -> file.path("name").asText().matches("crds/.*\\.(ya?ml|json)"))
                 .map(file ->
-                        new String(Base64.getDecoder().decode(file.path("data").asText("")), StandardCharsets.UTF_8))
-                .flatMap(text -> Documents.all(text).stream())
-                .map(object -> ChartObject.of(object, namespace()));
+                        new String(Base64.getDecoder().decode(file.path("data").asText("")), StandardCharsets.UTF_8));
     }
 
     /** The hooks that Helm deletes only after they have succeeded. If it did not get there, it cannot create them again. */
     Stream<ChartObject> blockingHooks() {
+        return objectsIn(blockingHookTexts())
+                .filter(object -> !object.holdsData() && !object.name().isEmpty());
+    }
+
+    private Stream<String> blockingHookTexts() {
         return Lists.stream(release().path("hooks"))
                 .filter(hook -> {
                     var policies = hook.path("delete_policies").toString();
                     return policies.contains("hook-succeeded") && !policies.contains("before-hook-creation");
                 })
-                .flatMap(hook -> Documents.all(hook.path("manifest").asText()).stream())
-                .map(object -> ChartObject.of(object, namespace()))
-                .filter(object -> !object.holdsData() && !object.name().isEmpty());
+                .map(hook -> hook.path("manifest").asText());
+    }
+
+    /** Names the first document whose objects are unknown, and so are missing from all that this revision tells. */
+    Optional<String> unreadable() {
+        for (var text : Stream.of(texts(), definitionTexts(), blockingHookTexts())
+                .flatMap(some -> some)
+                .toList()) {
+            try {
+                YamlDocuments.read(text);
+            } catch (UnreadableYaml e) {
+                var source = SOURCE.matcher(text);
+                return Optional.of(
+                        e.about((source.find() ? source.group(1) : "a document") + " of the release " + name()));
+            }
+        }
+        return Optional.empty();
     }
 
     /**
@@ -186,7 +215,7 @@ final class Revision {
 
     /** Helm looks at documents, so a list with one such object is kept as a whole. */
     private String spared(String text) {
-        for (var document : Documents.all(text)) {
+        for (var document : YamlTrees.ifReadable(text)) {
             if (ChartObject.unlisted(document).anyMatch(object -> ChartObject.of(object, namespace())
                             .holdsData())
                     && !document.at("/metadata/annotations/helm.sh~1resource-policy")
