@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Kubeadm.Component;
-import io.kha.internal.adoption.Documents;
+import io.kha.internal.util.YamlTrees;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -37,7 +37,7 @@ class HardeningSettingsTest {
     }
 
     private static JsonNode plugins(Cluster cluster) {
-        return Documents.all(cluster.kubeadm().admissionConfig()).get(0).path("plugins");
+        return YamlTrees.ifReadable(cluster.kubeadm().admissionConfig()).get(0).path("plugins");
     }
 
     @Test

@@ -10,9 +10,9 @@ import io.kha.Outcome;
 import io.kha.Pool;
 import io.kha.Progress;
 import io.kha.Version;
-import io.kha.internal.adoption.Documents;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.YamlTrees;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +61,7 @@ class PooledNodesTest extends OnTheLab {
     }
 
     private JsonNode get(String node, String below) {
-        return Documents.all(persistently("get", "--raw", "/api/v1/nodes/" + node + below))
+        return YamlTrees.ifReadable(persistently("get", "--raw", "/api/v1/nodes/" + node + below))
                 .get(0);
     }
 

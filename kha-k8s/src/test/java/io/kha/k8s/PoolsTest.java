@@ -20,9 +20,9 @@ import io.kha.PlannedStep;
 import io.kha.Pool;
 import io.kha.Problem;
 import io.kha.fixtures.SlowAfterFirstCase;
-import io.kha.internal.adoption.Documents;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.YamlTrees;
 import io.kha.step.Fleet;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
@@ -83,7 +83,7 @@ class PoolsTest {
     }
 
     private JsonNode get(Host node, String below) {
-        return Documents.all(fleet.ask("GET", "/api/v1/nodes/" + node + below, "", "")
+        return YamlTrees.ifReadable(fleet.ask("GET", "/api/v1/nodes/" + node + below, "", "")
                         .body())
                 .get(0);
     }

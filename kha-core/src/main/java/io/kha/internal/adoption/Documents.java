@@ -1,7 +1,8 @@
 package io.kha.internal.adoption;
 
+import static io.kha.internal.util.JsonTrees.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.YamlTrees;
 import io.kha.step.Fleet;
@@ -19,14 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the documents that kubeadm keeps in a cluster and on its hosts. */
 public final class Documents {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private Documents() {}
-
-    /** The documents of a text; none if the text is not YAML. */
-    public static List<JsonNode> all(String text) {
-        return YamlTrees.ifReadable(text);
-    }
 
     /** The fields of a text's first document. */
     public static Map<String, Object> fields(String text) {
@@ -34,7 +28,7 @@ public final class Documents {
     }
 
     static JsonNode first(String text) {
-        return all(text).stream().findFirst().orElse(JSON.missingNode());
+        return YamlTrees.ifReadable(text).stream().findFirst().orElse(JSON.missingNode());
     }
 
     /**

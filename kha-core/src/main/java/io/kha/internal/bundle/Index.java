@@ -1,7 +1,8 @@
 package io.kha.internal.bundle;
 
+import static io.kha.internal.util.JsonTrees.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Problem;
 import io.kha.Version;
 import io.kha.internal.releases.Architecture;
@@ -31,8 +32,6 @@ public record Index(
         List<Problem> warnings) {
     static final String NAME = "bundle.json";
     static final int FORMAT = 1;
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     public Index {
         architectures = List.copyOf(architectures);

@@ -1,8 +1,9 @@
 package io.kha.internal.drill;
 
+import static io.kha.internal.util.JsonTrees.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.Batch;
 import io.kha.transport.Connection;
@@ -20,7 +21,6 @@ final class Counter {
     static final String LIST = "/api/v1/namespaces/kube-system/configmaps";
     static final String PATH = LIST + "/kha-drill";
     private static final Read.Api READ = new Read.Api(PATH);
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final AtomicInteger confirmed = new AtomicInteger();
     private final AtomicInteger lost = new AtomicInteger();

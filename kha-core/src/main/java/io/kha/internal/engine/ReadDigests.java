@@ -1,8 +1,9 @@
 package io.kha.internal.engine;
 
+import static io.kha.internal.util.JsonTrees.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Host;
 import io.kha.step.Fleet;
@@ -31,7 +32,6 @@ import java.util.stream.IntStream;
 final class ReadDigests {
     private static final int PARTS = 3;
     private static final int LENGTH = 32;
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final List<String> PASSING = List.of("status", "resourceVersion", "managedFields");
 
     private static final String UNKNOWN = "changed";

@@ -1,8 +1,9 @@
 package io.kha.internal.inventory;
 
+import static io.kha.internal.util.JsonTrees.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.KhaException;
 import io.kha.internal.download.Tar;
 import io.kha.internal.releases.Architecture;
@@ -30,8 +31,6 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
  */
 record ImageArchive(List<String> names, Map<String, String> machines) {
     private static final int LARGEST = 1 << 20; // of a document
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Go's names of machines, as images have them. */
     private static final Map<String, String> MACHINES = Stream.of(Architecture.values())

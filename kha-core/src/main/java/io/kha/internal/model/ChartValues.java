@@ -1,7 +1,8 @@
 package io.kha.internal.model;
 
+import static io.kha.internal.util.JsonTrees.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.kha.Chart;
@@ -15,7 +16,6 @@ import java.util.stream.Stream;
 
 /** The values that Helm gets for a chart. */
 public final class ChartValues {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern NOT_YAML = Pattern.compile("[\\x7f-\\x9f\\u2028\\u2029\\ufeff\\ufffe\\uffff]");
 
     private static final Pattern SECRET_KEY = Pattern.compile(

@@ -1,8 +1,7 @@
 package io.kha.internal.model;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.transport.Digests;
 import io.kha.transport.Op;
@@ -25,7 +24,6 @@ public final class ObjectConditions {
     public static final String LISTED = "io.kha/Listed";
 
     private static final String AUTHORITY = "io.kha/Authority=";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private ObjectConditions() {}
 
@@ -48,7 +46,7 @@ public final class ObjectConditions {
                 && !condition.startsWith(AUTHORITY)) {
             return Optional.empty();
         }
-        var list = read(answer);
+        var list = JsonTrees.orMissing(answer);
         if (!list.has("items")) {
             return Optional.of(List.of("GET " + wait.path() + " answered no list"));
         }
@@ -89,14 +87,6 @@ public final class ObjectConditions {
     public static String name(JsonNode object) {
         return object.at("/metadata/namespace").asText() + "/"
                 + object.at("/metadata/name").asText();
-    }
-
-    static JsonNode read(String answer) {
-        try {
-            return JSON.readTree(answer);
-        } catch (JsonProcessingException e) { // its message would quote the answer
-            return JSON.missingNode();
-        }
     }
 
     /** What a rollout waits for; empty if it has ended, or if the workload replaces no pods by itself. */

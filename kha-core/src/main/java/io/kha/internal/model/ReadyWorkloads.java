@@ -3,6 +3,7 @@ package io.kha.internal.model;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.kha.internal.nodes.NodeRoles;
+import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.transport.Op;
 import java.time.Duration;
@@ -137,7 +138,7 @@ public final class ReadyWorkloads {
                         line
                                 + cause(
                                                 workload,
-                                                path -> Lists.stream(ObjectConditions.read(get.apply(path))
+                                                path -> Lists.stream(JsonTrees.orMissing(get.apply(path))
                                                         .path("items")))
                                         .map("; "::concat)
                                         .orElse(""));

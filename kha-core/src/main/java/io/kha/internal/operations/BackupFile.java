@@ -1,7 +1,8 @@
 package io.kha.internal.operations;
 
+import static io.kha.internal.util.JsonTrees.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Backup;
 import io.kha.Secret;
 import io.kha.Wording;
@@ -37,7 +38,6 @@ import org.bouncycastle.util.io.TeeInputStream;
  * @param bytes the size of the snapshot without compression
  */
 record BackupFile(BackupContents contents, long bytes) {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String ABOUT = "backup.json";
     private static final String SNAPSHOT = "snapshot.db.gz";
     private static final int DIGEST = 32;

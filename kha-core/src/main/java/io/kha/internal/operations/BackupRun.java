@@ -1,6 +1,7 @@
 package io.kha.internal.operations;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static io.kha.internal.util.JsonTrees.JSON;
+
 import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Event;
@@ -123,7 +124,7 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
                 throw new IOException(master + " does not have " + name.path() + " any more; "
                         + Remedy.SNAPSHOTS.in(cluster) + " lists what is there");
             }
-            var about = new ObjectMapper().readTree(text);
+            var about = JSON.readTree(text);
             if (name.byTimer()) {
                 var snapshot = new TimerSnapshot(name, master);
                 var fleet = read(

@@ -1,13 +1,12 @@
 package io.kha.internal.util;
 
+import static io.kha.internal.util.JsonTrees.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
 
 /** What {@link YamlDocuments#read} gives, as trees to look things up in and to change. */
 public final class YamlTrees {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private YamlTrees() {}
 
     /** Throws {@link UnreadableYaml} if the text cannot be read. */

@@ -3,11 +3,11 @@ package io.kha.internal.recipe.addons;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.kha.Chart;
-import io.kha.internal.adoption.Documents;
 import io.kha.internal.model.ChartValues;
 import io.kha.internal.model.Charts;
 import io.kha.internal.util.Logins;
 import io.kha.internal.util.Shown;
+import io.kha.internal.util.YamlTrees;
 import io.kha.step.Fleet;
 import io.kha.transport.Content;
 import java.util.ArrayList;
@@ -95,7 +95,7 @@ final class ChartState {
         }
         var secret = new HashSet<>(chart.secretValues().keySet());
         if (ours) {
-            Documents.all("keys: " + noted[1])
+            YamlTrees.ifReadable("keys: " + noted[1])
                     .forEach(list -> list.path("keys").forEach(key -> secret.add(key.asText())));
         }
         var before = ChartValues.leaves(deployed.values());

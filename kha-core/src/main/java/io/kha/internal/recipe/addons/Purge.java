@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
 import io.kha.Manifests;
 import io.kha.Problem;
-import io.kha.internal.adoption.Documents;
 import io.kha.internal.adoption.FoundAddons;
 import io.kha.internal.model.Charts;
 import io.kha.internal.recipe.base.ApiLists;
@@ -12,6 +11,7 @@ import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.YamlTrees;
 import io.kha.step.ClusterApi;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -117,7 +117,7 @@ public final class Purge {
             }
         }
         var all = new ArrayList<Map.Entry<String, ChartObject>>();
-        texts.forEach((owner, text) -> Documents.all(text).stream()
+        texts.forEach((owner, text) -> YamlTrees.ifReadable(text).stream()
                 .flatMap(ChartObject::unlisted)
                 .forEach(object -> all.add(Map.entry(owner, ChartObject.of(object, "default")))));
         FoundAddons.objects(PlannedFleet.unchanged(fleet).seen(Fleet.API))

@@ -1,7 +1,8 @@
 package io.kha.internal.recipe.addons;
 
+import static io.kha.internal.util.JsonTrees.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Chart;
 import io.kha.KhaException;
@@ -39,7 +40,6 @@ import org.jspecify.annotations.Nullable;
 final class Revision {
     static final Read.Api ALL = FoundAddons.RELEASES;
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern SEPARATOR = Pattern.compile("(?m)^---");
     private static final Pattern SOURCE = Pattern.compile("\\A\\s*# Source: (\\S+)");
 

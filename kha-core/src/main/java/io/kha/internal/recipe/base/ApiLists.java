@@ -1,7 +1,8 @@
 package io.kha.internal.recipe.base;
 
+import static io.kha.internal.util.JsonTrees.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Host;
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.nodes.NodeRoles;
@@ -81,7 +82,7 @@ public final class ApiLists {
     }
 
     public static Content json(Map<String, ?> object) {
-        return Content.of(new ObjectMapper().valueToTree(object).toString());
+        return Content.of(JSON.valueToTree(object).toString());
     }
 
     public static String name(JsonNode object) {

@@ -1,7 +1,6 @@
 package io.kha.internal.recipe.etcdmember;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.transport.CommandAnswer;
 import java.util.List;
@@ -13,7 +12,6 @@ import java.util.regex.Pattern;
  * (members with different data).
  */
 public final class EtcdHealth {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String DESCRIPTION = "desc = ";
     private static final Pattern CORRUPT = Pattern.compile(" is unhealthy: .*Active Alarm\\(s\\):.* CORRUPT");
 
@@ -57,12 +55,8 @@ public final class EtcdHealth {
     }
 
     private static String error(String line) {
-        try {
-            var error = line.startsWith("{") ? JSON.readTree(line).path("error").asText() : "";
-            var at = error.lastIndexOf(DESCRIPTION);
-            return at < 0 ? error : error.substring(at + DESCRIPTION.length()).replace("\"", "");
-        } catch (JsonProcessingException e) {
-            return "";
-        }
+        var error = line.startsWith("{") ? JsonTrees.orMissing(line).path("error").asText() : "";
+        var at = error.lastIndexOf(DESCRIPTION);
+        return at < 0 ? error : error.substring(at + DESCRIPTION.length()).replace("\"", "");
     }
 }

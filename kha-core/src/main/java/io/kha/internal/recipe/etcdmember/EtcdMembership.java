@@ -1,12 +1,11 @@
 package io.kha.internal.recipe.etcdmember;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdArguments;
+import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.transport.CommandAnswer;
@@ -42,8 +41,6 @@ public record EtcdMembership(
         Map<String, String> members,
         Set<String> learners,
         Map<String, String> peers) {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     public EtcdMembership {
         strangers = Collections.unmodifiableMap(new TreeMap<>(strangers));
         otherUrls = Collections.unmodifiableMap(new TreeMap<>(otherUrls));
@@ -54,12 +51,7 @@ public record EtcdMembership(
 
     /** Reads the output of {@code etcdctl member list -w json}. */
     static EtcdMembership of(CommandAnswer list, Cluster cluster) {
-        JsonNode members;
-        try {
-            members = list.ok() ? JSON.readTree(list.out()).path("members") : JSON.missingNode();
-        } catch (JsonProcessingException e) {
-            members = JSON.missingNode();
-        }
+        var members = JsonTrees.orMissing(list.ok() ? list.out() : "").path("members");
         var ours = ours(members, cluster);
         var ids = ours.values().stream().map(EtcdMembership::id).toList();
         var strangers = new TreeMap<String, String>();

@@ -1,8 +1,7 @@
 package io.kha.internal.recipe.etcdmember;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kha.internal.util.JsonTrees;
 import io.kha.transport.CommandAnswer;
 import java.util.List;
 import java.util.Optional;
@@ -36,8 +35,6 @@ public record EtcdStatus(
         String revision,
         Set<String> full,
         Set<String> corrupt) {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     /** From 3.7 on, the number of blanks differs from build to build. */
     private static final Pattern ALARM = Pattern.compile("memberID:\\s*(\\d+)\\s+alarm:\\s*(\\w+)");
 
@@ -47,12 +44,7 @@ public record EtcdStatus(
     }
 
     public static EtcdStatus of(CommandAnswer answer) {
-        JsonNode status;
-        try {
-            status = JSON.readTree(answer.out()).path(0).path("Status");
-        } catch (JsonProcessingException e) {
-            status = JSON.missingNode();
-        }
+        var status = JsonTrees.orMissing(answer.out()).path(0).path("Status");
         var leader = status.path("leader").asText();
         return new EtcdStatus(
                 status.at("/header/cluster_id").asText(),

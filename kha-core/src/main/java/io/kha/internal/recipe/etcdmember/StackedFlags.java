@@ -1,13 +1,13 @@
 package io.kha.internal.recipe.etcdmember;
 
 import io.kha.Host;
-import io.kha.internal.adoption.Documents;
 import io.kha.internal.adoption.StaticPod;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.util.Ip;
+import io.kha.internal.util.YamlTrees;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
@@ -36,7 +36,7 @@ public final class StackedFlags {
         var names = new TreeSet<String>();
         for (var master : fleet.answering(fleet.cluster().masters())) {
             fleet.seen(master).text(NOTE.path()).lines().forEach(names::add);
-            Documents.all(fleet.seen(master).text(Names.INIT_DOCUMENT))
+            YamlTrees.ifReadable(fleet.seen(master).text(Names.INIT_DOCUMENT))
                     .forEach(made -> names.addAll(KubeadmSettings.arguments(made.at("/etcd/local/extraArgs"))
                             .keySet()));
         }

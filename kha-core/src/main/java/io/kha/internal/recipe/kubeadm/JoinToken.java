@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.kubeadm;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static io.kha.internal.util.JsonTrees.JSON;
+
 import io.kha.Secret;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
@@ -110,8 +111,7 @@ public record JoinToken(String key, Secret secret, Instant end) implements Step 
                         "auth-extra-groups", "system:bootstrappers:kubeadm:default-node-token")
                 .forEach((key, value) ->
                         data.put(key, Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8))));
-        return new ObjectMapper()
-                .valueToTree(Map.of(
+        return JSON.valueToTree(Map.of(
                         "apiVersion", "v1",
                         "kind", "Secret",
                         "type", "bootstrap.kubernetes.io/token",

@@ -1,7 +1,8 @@
 package io.kha.internal.recipe.settings;
 
+import static io.kha.internal.util.JsonTrees.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.KhaException;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Unfinished;
@@ -34,7 +35,6 @@ public final class EtcdServersStored extends NamedStep implements MaintenanceSte
     static final Unfinished DUE = new Unfinished("etcd-servers-stored");
 
     private static final String PATH = "/api/v1/namespaces/kube-system/configmaps/kubeadm-config";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     public EtcdServersStored() {
         super(StepId.KUBEADM_ETCD_SERVERS_STORED, "kubeadm-config has etcd's members");

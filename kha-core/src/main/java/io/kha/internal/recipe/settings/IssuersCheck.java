@@ -4,11 +4,11 @@ import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
-import io.kha.internal.adoption.Documents;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.TokenIssuer;
 import io.kha.internal.util.Shown;
+import io.kha.internal.util.YamlTrees;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.CommandAnswer;
@@ -75,7 +75,7 @@ public final class IssuersCheck extends NamedCheck {
                                             answer.err().lines().findFirst().orElse("")),
                             "check that the issuer runs, that masters reach it without a proxy, and that the definition has its authority"));
         }
-        var named = Documents.all(answer.out()).stream()
+        var named = YamlTrees.ifReadable(answer.out()).stream()
                 .map(document -> document.path("issuer").asText())
                 .findFirst()
                 .orElse("");

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Kubeadm;
-import io.kha.internal.adoption.Documents;
 import io.kha.internal.adoption.StaticPod;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.recipe.base.Notes;
@@ -15,6 +14,7 @@ import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.YamlTrees;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;
@@ -151,7 +151,7 @@ public record RunningSettings(Seen master, Cluster cluster) {
 
     public String dnsDomain() {
         return noted("dnsDomain")
-                .or(() -> Documents.all(master.text(KUBELET.path())).stream()
+                .or(() -> YamlTrees.ifReadable(master.text(KUBELET.path())).stream()
                         .map(document -> document.path("clusterDomain"))
                         .filter(JsonNode::isTextual)
                         .map(JsonNode::asText)

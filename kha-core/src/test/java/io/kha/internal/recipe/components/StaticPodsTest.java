@@ -2,7 +2,7 @@ package io.kha.internal.recipe.components;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.kha.internal.adoption.Documents;
+import io.kha.internal.util.YamlTrees;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -52,7 +52,7 @@ class StaticPodsTest {
             var text = with(with(MANIFEST, "a.b", "old"), "a.b", value.toString());
             assertEquals(
                     "--a.b=" + value,
-                    Documents.all(text)
+                    YamlTrees.ifReadable(text)
                             .get(0)
                             .at("/spec/containers/0/command/1")
                             .asText());

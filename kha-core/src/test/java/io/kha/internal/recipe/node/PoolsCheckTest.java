@@ -3,7 +3,7 @@ package io.kha.internal.recipe.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.kha.internal.adoption.Documents;
+import io.kha.internal.util.YamlTrees;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,7 +26,7 @@ class PoolsCheckTest {
             {a: [x, y]}    | {a: [x]}             | false
             """)
     void aKubeletWritesValuesInItsOwnWay(String wanted, String running, boolean agrees) {
-        var fields = new ObjectMapper().convertValue(Documents.all(wanted).get(0), Object.class);
-        assertEquals(agrees, PoolsCheck.agrees(fields, Documents.all(running).get(0)));
+        var fields = new ObjectMapper().convertValue(YamlTrees.ifReadable(wanted).get(0), Object.class);
+        assertEquals(agrees, PoolsCheck.agrees(fields, YamlTrees.ifReadable(running).get(0)));
     }
 }
