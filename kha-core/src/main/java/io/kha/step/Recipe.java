@@ -2,6 +2,7 @@ package io.kha.step;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.recipe.Drains;
 import io.kha.internal.recipe.StandardRecipe;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.Trait;
@@ -101,7 +102,7 @@ public final class Recipe {
                         || removed instanceof MaintenanceStep
                         || Trait.DROPS_WAITS.isOf(p.step().id())
                 ? new Placement(
-                        StandardRecipe.fitted(p.step(), next),
+                        Drains.fitted(p.step(), next),
                         p.where(),
                         p.after().stream().filter(other -> !other.equals(id)).collect(Collectors.toSet()),
                         p.rolling(),

@@ -144,18 +144,10 @@ import io.kha.internal.recipe.settings.StackedFlagsSet;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.upgrade.AddonsSpared;
 import io.kha.internal.recipe.upgrade.AddonsUpgraded;
-import io.kha.internal.recipe.upgrade.ContainerdReplaced;
 import io.kha.internal.recipe.upgrade.ControlPlaneUpgraded;
-import io.kha.internal.recipe.upgrade.DockerProxyChanged;
 import io.kha.internal.recipe.upgrade.DrainingStep;
 import io.kha.internal.recipe.upgrade.KubeletAsked;
-import io.kha.internal.recipe.upgrade.KubeletUpgraded;
-import io.kha.internal.recipe.upgrade.MaintenanceAllowed;
-import io.kha.internal.recipe.upgrade.MovedToContainerd;
-import io.kha.internal.recipe.upgrade.RollingHostUpdate;
 import io.kha.internal.recipe.upgrade.RuntimeAccessSet;
-import io.kha.internal.recipe.workloads.DrainsEnded;
-import io.kha.internal.recipe.workloads.DrainsPaced;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.render.UnitProgram;
@@ -163,7 +155,6 @@ import io.kha.internal.step.StepId;
 import io.kha.step.ClusterApi;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
-import io.kha.step.Step;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -188,13 +179,6 @@ public final class StandardRecipe {
     private static final Function<Cluster, List<Host>> BINARIES_MASTERS = UnitProgram.APISERVER::hosts;
     private static final Function<Cluster, List<Host>> BINARIES_NODES = UnitProgram.KUBELET::hosts;
     private static final Function<Cluster, List<Host>> FLANNELD_NODES = UnitProgram.FLANNELD::hosts;
-
-    private static final DrainingStep RUNTIME = new MovedToContainerd();
-    private static final DrainingStep CONTAINERD = new ContainerdReplaced();
-    private static final DrainingStep KUBELET = new KubeletUpgraded();
-    private static final DrainingStep DOCKER_PROXY = new DockerProxyChanged();
-    private static final DrainingStep HOST_UPDATE = new RollingHostUpdate();
-    private static final List<DrainingStep> DRAINS = List.of(RUNTIME, CONTAINERD, KUBELET, DOCKER_PROXY, HOST_UPDATE);
 
     private record Checked(Done claimed, Done mended) {}
 
@@ -266,7 +250,7 @@ public final class StandardRecipe {
     private Checked checks(Done adopted) {
         steps.on(Where.whileLeaving(MASTERS), new ClusterStays());
         steps.on(MEMBERS, new RestoreFinished());
-        steps.on(theApi, allowed(DRAINS));
+        steps.on(theApi, Drains.allowed(Drains.ALL));
         steps.on(Where.when(AddonsSpared::applies, theApi), new AddonsSpared());
         var deadMasters = steps.on(theApi, new DeadMastersDeleted());
         var settings = steps.on(SettingNotes.on(Where.when(cluster -> api != null, NODES)), new SettingsRecovered());
@@ -424,8 +408,8 @@ public final class StandardRecipe {
                 turn.on(KubeletMoved::nodes, new KubeletMoved()),
                 turn.oneAtATime(SettingNotes.on(NODES), new KubeletSet()),
                 turn.oneAtATime(ServingCertificate::nodes, new ServingCertificateRead()));
-        var runtime = turn.on(DrainingStep::hosts, RUNTIME).rolling(paced);
-        var containerd = turn.on(DrainingStep::hosts, CONTAINERD).rolling(paced);
+        var runtime = turn.on(DrainingStep::hosts, Drains.RUNTIME).rolling(paced);
+        var containerd = turn.on(DrainingStep::hosts, Drains.CONTAINERD).rolling(paced);
         var upgraded = turn.oneAtATime(Pending::upgradableMasters, new ControlPlaneUpgraded());
         var settings = Done.all(back, set,
                 turn.oneAtATime(KubeadmRenewed::masters, new KubeadmRenewed()),
@@ -434,11 +418,11 @@ public final class StandardRecipe {
         var rewritten = turn.oneAtATime(EncryptionStage::masters, EncryptionStage.REWRITTEN);
         var addons = turn.oneAtATime(Pending::upgradableMasters, new AddonsUpgraded());
         var nodes = Done.all(containerd,
-                turn.on(DrainingStep::hosts, KUBELET).rolling(paced),
+                turn.on(DrainingStep::hosts, Drains.KUBELET).rolling(paced),
                 turn.oneAtATime(BINARIES_NODES, new UnitsRestarted(StepId.BINARIES_NODE_SET, "the kubelet and kube-proxy have their settings", UnitProgram.NODE)),
-                turn.on(DrainingStep::hosts, DOCKER_PROXY).rolling(paced),
-                turn.on(DrainingStep::hosts, HOST_UPDATE).rolling(paced));
-        turn.on(theApi, paced(DRAINS));
+                turn.on(DrainingStep::hosts, Drains.DOCKER_PROXY).rolling(paced),
+                turn.on(DrainingStep::hosts, Drains.HOST_UPDATE).rolling(paced));
+        turn.on(theApi, Drains.paced(Drains.ALL));
         var controlPlane = Done.all(settings, started.init(), etcdServers, upgraded);
         return new Changed(settings, controlPlane, nodes, deadMembers, runtime, Done.all(upgraded, addons), rewritten);
     }
@@ -509,30 +493,8 @@ public final class StandardRecipe {
 
     /** The timer's snapshot is tried last, so that its failure holds up nothing else. */
     private void lastWaits(Changed changed, Joined joined, Left left, Done timer, Done addons) {
-        steps.on(theApi, ended(DRAINS)).after(changed.nodes(), changed.runtime());
+        steps.on(theApi, Drains.ended(Drains.ALL)).after(changed.nodes(), changed.runtime());
         steps.oneAtATime(TimerTried::members, new TimerTried(true)).after(changed.nodes(), joined.nodes(), joined.members(), left.hosts(), timer, addons);
     }
     // spotless:on
-
-    private static Step allowed(List<DrainingStep> drains) {
-        return new MaintenanceAllowed(drains, Cluster::leaving);
-    }
-
-    private static Step paced(List<DrainingStep> drains) {
-        return DrainsPaced.ofMaintenance(StepId.DRAINS_PACED, fleet -> DrainingStep.due(drains, fleet));
-    }
-
-    private static Step ended(List<DrainingStep> drains) {
-        return new DrainsEnded(fleet -> DrainingStep.due(drains, fleet));
-    }
-
-    /** A step as a recipe with only these placements needs it: none expects the drains of a step that was left out. */
-    public static Step fitted(Step step, List<Placement> placements) {
-        var steps = placements.stream().map(Placement::step).toList();
-        var drains = DRAINS.stream().filter(steps::contains).toList();
-        return Stream.of(allowed(drains), paced(drains), ended(drains))
-                .filter(anew -> anew.getClass() == step.getClass() && anew.id().equals(step.id()))
-                .findFirst()
-                .orElse(step);
-    }
 }
