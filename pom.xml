@@ -115,6 +115,8 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.6</version>
         <configuration>
+          <!-- Without a locale, Java can name no file with other letters than ASCII's. -->
+          <environmentVariables><LC_ALL>C.UTF-8</LC_ALL></environmentVariables>
           <properties>
             <configurationParameters>
               junit.jupiter.execution.parallel.enabled = ${test.parallel}

@@ -49,6 +49,9 @@ class ChannelEndTest {
 
     @AfterEach
     void close() throws Exception {
+        if (sshd == null) {
+            return; // the test was left out
+        }
         Sshd.signal("CONT", sshd.sessions());
         beside.close();
         shell.close();

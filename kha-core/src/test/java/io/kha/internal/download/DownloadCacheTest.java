@@ -283,7 +283,7 @@ class DownloadCacheTest {
 
     @Test
     void aFullDiskGetsItsRoomBack() throws Exception {
-        assumeTrue("root".equals(System.getProperty("user.name")), "needs root: it mounts a small disk");
+        assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
         try (var site = Site.http(request -> {
             request.write("HTTP/1.1 200 OK\r\n\r\n"); // without a length, so that only writing finds it out
             request.socket().getOutputStream().write(FILE);

@@ -121,7 +121,7 @@ class ImageCacheTest {
     @Test
     void containerdListsTheNamesAndDigests() throws Exception {
         Registry.needs("containerd");
-        assumeTrue("root".equals(System.getProperty("user.name")), "needs root: it starts containerd");
+        assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
         var own = System.getProperty("os.arch").replace("aarch64", "arm64");
         var all = new ArrayList<Pulled>();
         for (var form : List.of("docker", "oci")) {

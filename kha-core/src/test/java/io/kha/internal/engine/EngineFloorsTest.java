@@ -3,6 +3,7 @@ package io.kha.internal.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.internal.step.StepId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +34,7 @@ class EngineFloorsTest {
     @Test
     void theEngineNamesNoStepAndNoScript() throws IOException {
         var names = matches("recipe", "\"[a-z-]+/[a-z-]+\"");
+        Stream.of(StepId.values()).forEach(step -> names.add('"' + step.id() + '"'));
         for (var script : files(SCRIPTS, ".sh")) {
             names.add('"' + script.getFileName().toString().replace(".sh", "") + '"');
         }

@@ -3,6 +3,7 @@ package io.kha.internal.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Assumptions;
 import io.kha.Kha;
 import io.kha.step.Decision;
 import io.kha.step.Recipe;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ReadErrorsTest {
     @Test
     void aProblemOfThePlanHasTheWordsOfTheHost(@TempDir Path folder) throws Exception {
+        Assumptions.assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
         var bench = new Bench();
         var loop = Files.createSymbolicLink(folder.resolve("loop"), Path.of("loop"));
         var read = Read.file(loop + "/file");

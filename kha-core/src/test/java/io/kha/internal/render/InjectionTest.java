@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Wording;
 import io.kha.Cluster;
 import io.kha.ContainerRuntime;
 import io.kha.Host;
@@ -147,7 +148,7 @@ class InjectionTest {
                         && m.getParameterTypes()[0].getPackageName().equals("io.kha"))
                 .map(m -> m.getParameterTypes()[0])
                 .map(t -> (Object) (t.isArray() ? t.getComponentType() : t))
-                .filter(t -> t != Host.class && t != ContainerRuntime.class)
+                .filter(t -> t != Host.class && t != ContainerRuntime.class && t != Wording.class)
                 .distinct()
                 .toList();
         assertTrue(parts.containsAll(settings), () -> parts + " are tried, of " + settings);

@@ -60,7 +60,7 @@ class HandedFileTest {
 
     @BeforeEach
     void begin() throws IOException {
-        assumeTrue(System.getProperty("user.name").equals("root"), "only root can run sshd");
+        assumeTrue(System.getProperty("user.name").equals("root"), "needs root");
         assumeTrue(Files.isExecutable(Path.of("/usr/sbin/sshd")), "needs Debian's package openssh-server");
         Files.createDirectories(Path.of("/run/sshd"));
         folder = Files.createTempDirectory(Path.of("/run"), "kha-test"); // sshd refuses a root below /tmp

@@ -48,7 +48,7 @@ final class Shells {
 
     /** This machine, as it is after some mounts that only the script sees. */
     static LocalShell after(String mounts) {
-        assumeTrue(System.getProperty("user.name").equals("root"), "only root can mount");
+        assumeTrue(System.getProperty("user.name").equals("root"), "needs root");
         var start = mounts + " && exec /bin/sh -c \"$0\"";
         return new LocalShell("here", List.of("unshare", "--mount", "/bin/sh", "-c", start));
     }

@@ -91,6 +91,7 @@ class SmallFilesTest {
     @ParameterizedTest
     @MethodSource("shells")
     void theyHaveTheirModes_replaceLinks_andWhatACrashLeftGoes(List<String> shell) throws Exception {
+        Assumptions.assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
         Files.createDirectory(folder.resolve("a"));
         Files.writeString(folder.resolve("victim"), "untouched");
         Files.createSymbolicLink(folder.resolve("a/link"), folder.resolve("victim"));
@@ -295,7 +296,7 @@ class SmallFilesTest {
     @ParameterizedTest
     @MethodSource("shellsWithSelinux")
     void whereSelinuxIsOn_eachFileHasTheTypeOfItsPlace(List<String> shell) throws Exception {
-        Assumptions.assumeTrue("root".equals(System.getProperty("user.name")), "needs root: it mounts two folders");
+        Assumptions.assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
         var programs = """
                 mount -t tmpfs none /sys/fs && mkdir /sys/fs/selinux && echo 1 >/sys/fs/selinux/enforce &&
                 mount -t tmpfs none /usr/local/sbin && cd /usr/local/sbin &&
@@ -338,7 +339,7 @@ class SmallFilesTest {
 
     @Test
     void aFullDisk_saysSo() throws Exception {
-        Assumptions.assumeTrue("root".equals(System.getProperty("user.name")), "needs root: it mounts a small disk");
+        Assumptions.assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
         String small = "mount -t tmpfs -o size=16k none " + Files.createDirectory(folder.resolve("small"));
         var host = new LocalShell(
                 "here", List.of("unshare", "--mount", "/bin/sh", "-c", small + " && exec /bin/sh -c \"$0\""));

@@ -37,7 +37,7 @@ class DnsLookupTest {
 
     @Test
     void theHostAsksAndThenASecondPodIfTheFirstCannot() throws Exception {
-        assumeTrue(System.getProperty("user.name").equals("root"), "only root may listen on port 53");
+        assumeTrue(System.getProperty("user.name").equals("root"), "needs root");
         standIn("lsns", "printf '%s\\n' '1 /sbin/init' '20 /pause' '21 nginx' '22 /pause' '23 /pause'");
         standIn("nsenter", "[ \"$1\" = --net=/proc/22/ns/net ] && shift && exec \"$@\"");
         var cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
