@@ -68,7 +68,7 @@ class GivenFilesTest {
             repo     | Not Found                    | does not begin with the name of a repository
             list     | 404: Not Found               | does not begin with deb
             manifest | <!DOCTYPE html>~<html>       | the manifest is a web page
-            manifest | kind: A~data: &x {a: *x}     | line 2: the anchor of the alias *x does not end before it
+            manifest | kind: A~data: &x {a: *x}     | line 2: an alias has no anchor that ends before it
             """)
     void isRefusedWithTheCause(String kind, String lines, String cause) {
         refused(cause, () -> read(NAMING.get(kind), lines.replace('~', '\n').getBytes(ISO_8859_1)));

@@ -49,7 +49,7 @@ class ManifestReadingTest {
     void valuesThatHelmRefusesOrLosesAreRefused() {
         assertEquals(
                 "the values are not a mapping", CHART.values("a: 1\n---\n[]").trouble());
-        assertTrue(CHART.values("a: 1\nb: !vault c").trouble().contains("line 2: the tag !vault is unknown"));
+        assertTrue(CHART.values("a: 1\nb: !vault c").trouble().contains("line 2: a tag is unknown"));
     }
 
     @Test

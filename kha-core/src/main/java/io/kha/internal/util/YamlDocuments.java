@@ -174,7 +174,7 @@ public final class YamlDocuments {
         if (event instanceof AliasEvent) {
             var anchored = anchors.getOrDefault(anchor, UNFINISHED);
             if (UNFINISHED.equals(anchored)) {
-                throw refusal("the anchor of the alias *" + anchor + " does not end before it");
+                throw refusal("an alias has no anchor that ends before it; put a value in quotes if it begins with *");
             }
             count(anchored, depth);
             return anchored;
@@ -277,7 +277,7 @@ public final class YamlDocuments {
 
     private void requireKnown(String tag, boolean known) {
         if (!known && use != Use.ANY) {
-            throw refusal("the tag " + shortened(tag) + " is unknown; put the value in quotes if it begins with !");
+            throw refusal("a tag is unknown; put a value in quotes if it begins with !");
         }
     }
 

@@ -85,8 +85,8 @@ class YamlsTest {
     @ParameterizedTest
     @CsvSource(delimiterString = "=>", textBlock = """
             kind: A~kind: B  => line 2: found duplicate key kind; put --- between two objects
-            a: &x {a: *x}    => line 1: the anchor of the alias *x does not end before it
-            a: b~c: !vault d => line 2: the tag !vault is unknown
+            a: &x {a: *x}    => line 1: an alias has no anchor that ends before it
+            a: b~c: !vault d => line 2: a tag is unknown
             a: .inf          => line 1: JSON has no number .inf
             a: {{ name }}    => line 1: a key is empty, a list or a mapping
             a: hidden: b     => line 1: mapping values are not allowed here
