@@ -22,8 +22,10 @@ import java.util.function.Supplier;
 /**
  * Reads the logs of the programs that a batch waits for. Ends a wait when one of them fails for good, and finds the cause of a failed
  * operation. Works on the thread of the batch.
+ *
+ * @param going whether the run has not failed yet
  */
-final class Lookout {
+record Lookout(Cluster cluster, Job job, Connections connections, Supplier<Instant> clock, BooleanSupplier going) {
     /** Most waits are over before the first look, and cost nothing. */
     private static final Duration FIRST = Duration.ofSeconds(12);
 
@@ -37,21 +39,6 @@ final class Lookout {
     private static final int NODES = 3;
 
     private static final String WHY = "a program keeps failing";
-
-    private final Cluster cluster;
-    private final Job job;
-    private final Connections connections;
-    private final Supplier<Instant> clock;
-    private final BooleanSupplier going;
-
-    /** @param going whether the run has not failed yet */
-    Lookout(Cluster cluster, Job job, Connections connections, Supplier<Instant> clock, BooleanSupplier going) {
-        this.cluster = cluster;
-        this.job = job;
-        this.connections = connections;
-        this.clock = clock;
-        this.going = going;
-    }
 
     /** Returns the work of a batch, which leaves in the batch what the logs say of a failure. */
     Tasks.Work<Reply> over(

@@ -15,20 +15,12 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
-/** Asks the steps of a plan what they destroy, and reads what they need for that. Reads nothing for a plan without such steps. */
-final class LossSurvey {
-    private final Graph graph;
-    private final Facts facts;
-    private final Survey survey;
-    private final Fleet fleet;
-
-    /** Takes a fleet without planned changes: what can be lost is what exists now. */
-    LossSurvey(Graph graph, Facts facts, Survey survey, Fleet fleet) {
-        this.graph = graph;
-        this.facts = facts;
-        this.survey = survey;
-        this.fleet = fleet;
-    }
+/**
+ * Asks the steps of a plan what they destroy, and reads what they need for that. Reads nothing for a plan without such steps.
+ *
+ * <p>Takes a fleet without planned changes: what can be lost is what exists now.
+ */
+record LossSurvey(Graph graph, Facts facts, Survey survey, Fleet fleet) {
 
     /**
      * The steps with what they would destroy now.

@@ -4,7 +4,6 @@ import io.kha.Cancellation;
 import io.kha.Host;
 import io.kha.Outcome;
 import io.kha.Plan;
-import io.kha.internal.model.ReadName;
 import io.kha.internal.step.StepSeries;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
@@ -12,11 +11,9 @@ import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
-import io.kha.transport.Read;
 import io.kha.transport.Reply;
 import java.time.Instant;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -45,6 +42,7 @@ final class Runner {
     private final Gates gates;
     private final Awaited awaited;
     private final Recovery recovery;
+    private final LateReads lateReads;
     private final Set<Host> busy = new HashSet<>();
     private final Set<String> changed = new HashSet<>();
     private final SecondCheck secondCheck;
@@ -79,6 +77,7 @@ final class Runner {
         this.gates = new Gates(graph, schedule);
         this.awaited = new Awaited(graph);
         this.secondCheck = new SecondCheck(() -> view(null), survey, facts, failure, this::idle);
+        this.lateReads = new LateReads(graph, survey, facts, failure, busy::add, this::idle);
         this.recovery = new Recovery(plan.cluster(), graph, connections, facts, survey, failure, listener, this::idle);
     }
 
@@ -94,7 +93,7 @@ final class Runner {
             new AbsentHosts(plan.cluster(), graph, facts, job.absent()).skip(schedule, failure);
         }
         if (failure.none()) {
-            var now = new LossSurvey(graph, facts, survey, view(null)).of(plan.steps(), this::unreadable);
+            var now = new LossSurvey(graph, facts, survey, view(null)).of(plan.steps(), lateReads::unreadable);
             LossBounds.refusal(plan, now).ifPresent(failure::of);
         }
         while (true) {
@@ -158,7 +157,7 @@ final class Runner {
             }
             if (gates.outdated(node)) {
                 if (batch.ops.isEmpty()) {
-                    readAnew(node);
+                    lateReads.readAnew(node);
                     return;
                 }
                 break;
@@ -168,7 +167,7 @@ final class Runner {
                 decision = node.decide(fleet);
             } catch (UnknownRead u) {
                 if (batch.ops.isEmpty()) {
-                    unknown(node, u);
+                    lateReads.unknown(node, u);
                     return;
                 }
                 batch.alsoRead(host, u);
@@ -215,46 +214,6 @@ final class Runner {
 
     private FleetView view(@Nullable Overlay overlay) {
         return new FleetView(plan.cluster(), facts, overlay, job.inventory(), cells, clock.get());
-    }
-
-    /** Reads what has not been read yet. A read that is impossible ends the run. */
-    private void unknown(Graph.Node node, UnknownRead u) {
-        var fresh = u.why() == UnknownRead.Why.UNASKED
-                || (u.host().equals(Fleet.API) && !facts.asked(Fleet.API).contains(u.read()));
-        if (!fresh) {
-            unreadable(node, u);
-            return;
-        }
-        busy.add(node.host());
-        var reads = new LinkedHashSet<>(
-                u.host().equals(Fleet.API) ? survey.allReads(Fleet.API, graph) : List.<Read<?>>of());
-        reads.addAll(u.reads());
-        survey.submit(u.host(), reads, () -> readDone(node, u.host()));
-    }
-
-    private void unreadable(Graph.Node node, UnknownRead u) {
-        failure.unreadable(
-                node, "cannot read " + ReadName.of(u.read()) + " of " + u.host(), u, facts.silence(u.host()));
-    }
-
-    /** Reads the state again before a gate decides, because an earlier host has changed. */
-    private void readAnew(Graph.Node node) {
-        var host = node.host();
-        var api = host.equals(Fleet.API);
-        var reads = api ? survey.reads(node) : survey.allReads(host, graph);
-        if (api) {
-            facts.forget(host); // what others need of it is asked for when their turn comes
-        }
-        busy.add(host);
-        survey.submit(host, reads, () -> readDone(node, host));
-    }
-
-    private void readDone(Graph.Node node, Host asked) {
-        idle(node.host());
-        var silence = facts.silence(asked);
-        if (silence != null) {
-            failure.silent(node, asked, silence, facts);
-        }
     }
 
     /** Locks a host that was not locked yet, and reads it again: another run may have changed it since. */

@@ -25,23 +25,9 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /** Runs checks: reads everything they need at once, then asks each for its findings. */
-final class Verifier {
+record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory, Instant now) {
     private static final String ANSWERS = "host/answers";
     private static final int ROUNDS = 5; // of reading what a check finds out that it needs
-
-    private final Cluster cluster;
-    private final Facts facts;
-    private final Survey survey;
-    private final Inventory inventory;
-    private final Instant now;
-
-    Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory, Instant now) {
-        this.cluster = cluster;
-        this.facts = facts;
-        this.survey = survey;
-        this.inventory = inventory;
-        this.now = now;
-    }
 
     /**
      * Makes the checks.

@@ -18,6 +18,7 @@ import io.kha.internal.adoption.Obstacles;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.Remedies;
 import io.kha.internal.recipe.backup.TimerFiles;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.hardening.HostHardened;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.DefinedFiles;
@@ -82,7 +83,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
                 entry,
                 hosts,
                 usual,
-                seen -> List.copyOf(Ownership.ifKnown(() -> new NodeFiles(seen).poolFile()).stream()
+                seen -> List.copyOf(Known.orEmpty(() -> new NodeFiles(seen).poolFile()).stream()
                         .toList()));
         var nodes = new ArrayList<NodeFiles>();
         var obstacles = new ArrayList<Problem>();

@@ -11,6 +11,7 @@ import io.kha.Secret;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.model.Balancer;
 import io.kha.internal.model.KubeletServing;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.binaries.RequestsMade;
 import io.kha.internal.recipe.certificates.CertificatesPart;
@@ -108,12 +109,9 @@ public record Credentials(Engine engine, Cluster cluster) {
     }
 
     private static Optional<Secret> kubeconfig(Seen master) {
-        try {
-            return Optional.ofNullable(master.get(ADMIN).secret())
-                    .filter(config -> !config.revealText().isBlank());
-        } catch (UnknownRead u) {
-            return Optional.empty(); // another master may have one
-        }
+        // Another master may have one.
+        return Known.orEmpty(() -> Optional.ofNullable(master.get(ADMIN).secret())
+                .filter(config -> !config.revealText().isBlank()));
     }
 
     /** Reads the masters, and fails unless they say which cluster is meant. */

@@ -5,6 +5,7 @@ import io.kha.Downloads;
 import io.kha.Host;
 import io.kha.PlannedStep;
 import io.kha.Problem;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.runtime.ContainerdNeed;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.releases.Architecture;
@@ -14,7 +15,6 @@ import io.kha.internal.releases.ReleaseFile;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
-import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -63,20 +63,16 @@ public final class NeededFiles {
     }
 
     private static boolean needsRuntime(Artifact artifact, Fleet fleet, Host host) {
-        try {
-            return ContainerdNeed.of(fleet.seen(host), fleet.cluster()).stream()
-                    .anyMatch(project -> project.artifact() == artifact);
-        } catch (UnknownRead e) {
-            return false; // the step that sends the runtime needs the same answers, and reports it
-        }
+        // The step that sends the runtime needs the same answers, and reports it.
+        return Known.orElse(
+                () -> ContainerdNeed.of(fleet.seen(host), fleet.cluster()).stream()
+                        .anyMatch(project -> project.artifact() == artifact),
+                false);
     }
 
     private static Optional<String> machine(Fleet fleet, Host host) {
-        try {
-            return Optional.of(Machine.of(fleet.seen(host)));
-        } catch (UnknownRead e) {
-            return Optional.empty(); // a step that sends a program needs the same answer, and reports it
-        }
+        // A step that sends a program needs the same answer, and reports it.
+        return Known.orEmpty(() -> Optional.of(Machine.of(fleet.seen(host))));
     }
 
     private static Optional<Architecture> released(String machine) {

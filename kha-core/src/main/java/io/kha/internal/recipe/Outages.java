@@ -4,6 +4,7 @@ import io.kha.Host;
 import io.kha.Problem;
 import io.kha.Taint;
 import io.kha.internal.recipe.base.Disruptive;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Apiservers;
@@ -11,7 +12,6 @@ import io.kha.internal.step.Reviewer.Draft;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
 import io.kha.step.Step;
-import io.kha.step.UnknownRead;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -64,10 +64,6 @@ public final class Outages {
 
     /** A user's own recipe may not read which masters have a control plane; then the definition tells. */
     private static List<Host> apiservers(Fleet fleet) {
-        try {
-            return Apiservers.existing(fleet);
-        } catch (UnknownRead u) {
-            return fleet.cluster().masters();
-        }
+        return Known.orElse(() -> Apiservers.existing(fleet), fleet.cluster().masters());
     }
 }

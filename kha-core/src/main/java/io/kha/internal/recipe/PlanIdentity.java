@@ -4,6 +4,7 @@ import io.kha.Failure;
 import io.kha.Loss;
 import io.kha.Plan;
 import io.kha.Problem;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.removal.HostReset;
 import io.kha.step.Fleet;
@@ -32,7 +33,7 @@ public final class PlanIdentity {
                 .forEach(why ->
                         problems.add(Problem.warning(why.where(), "not reset, because " + why.what(), why.remedy())));
         return plan.with(plan.steps(), problems, plan.executions())
-                .withIdentity(Ownership.ifKnown(
+                .withIdentity(Known.orEmpty(
                                 () -> ownership.witnesses().stream().findFirst().map(ownership::of))
                         .map(identity -> identity.names().collect(Collectors.joining(" ")))
                         .orElse(""));
@@ -44,7 +45,7 @@ public final class PlanIdentity {
         var planned = plan.identity().stream()
                 .flatMap(names -> Stream.of(names.split(" ")))
                 .toList();
-        return Ownership.ifKnown(() -> ownership.witnesses().stream().findFirst())
+        return Known.orEmpty(() -> ownership.witnesses().stream().findFirst())
                 .filter(host -> {
                     var now = ownership.of(host);
                     return planned.isEmpty()

@@ -5,14 +5,8 @@ import io.kha.transport.Read;
 import java.util.List;
 
 /** Finds out why a read has no answer, from the errors of the program that was asked. */
-final class ReadFailures {
+record ReadFailures(Transcript transcript) {
     private static final int LIMIT = 300;
-
-    private final Transcript transcript;
-
-    ReadFailures(Transcript transcript) {
-        this.transcript = transcript;
-    }
 
     /** The reason in one line; empty if no program printed an error. */
     String why(Read<?> read) {

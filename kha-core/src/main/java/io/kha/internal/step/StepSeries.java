@@ -5,9 +5,7 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -16,11 +14,11 @@ import java.util.function.Function;
  * The place in a recipe of steps that depend on the definition, such as those of its add-ons. They run one after the other, on hosts or on
  * the API, and in the API's turn: after the earlier steps on the API, and before the later ones. The series itself does nothing.
  */
-public final class StepSeries extends NamedStep implements MaintenanceStep {
+public final class StepSeries extends FixedReadsStep implements MaintenanceStep {
     private final Function<Cluster, List<Placement>> members;
 
     private StepSeries(StepId id, String title, Function<Cluster, List<Placement>> members) {
-        super(id, title);
+        super(id, title, List.of());
         this.members = members;
     }
 
@@ -63,11 +61,6 @@ public final class StepSeries extends NamedStep implements MaintenanceStep {
 
     private static Placement after(Placement placement, List<String> ids) {
         return placement.after(ids.toArray(String[]::new));
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of();
     }
 
     @Override

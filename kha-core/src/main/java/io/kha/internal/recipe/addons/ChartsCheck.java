@@ -1,8 +1,6 @@
 package io.kha.internal.recipe.addons;
 
-import io.kha.Cluster;
 import io.kha.Finding;
-import io.kha.Host;
 import io.kha.internal.model.Charts;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.step.Fleet;
@@ -14,12 +12,7 @@ import java.util.List;
 /** {@code addons/charts}: each chart's release is as defined, and its workloads have their pods. */
 public final class ChartsCheck extends NamedCheck {
     public ChartsCheck() {
-        super("addons/charts");
-    }
-
-    @Override
-    public List<Host> hosts(Cluster cluster) {
-        return Charts.of(cluster).isEmpty() ? List.of() : List.of(Fleet.API);
+        super("addons/charts", cluster -> Charts.of(cluster).isEmpty() ? List.of() : List.of(Fleet.API));
     }
 
     @Override

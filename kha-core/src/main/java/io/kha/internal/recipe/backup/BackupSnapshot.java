@@ -3,10 +3,10 @@ package io.kha.internal.recipe.backup;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.KhaException;
+import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdContainer;
-import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.etcdmember.EtcdLog;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdProgram;
@@ -78,7 +78,7 @@ public record BackupSnapshot(SnapshotFolder folder, String prefix, Work work) im
         if (scope.cluster().etcdMembers().contains(scope.host())) {
             reads.add(EtcdMember.of(scope).healthRead());
             reads.add(EtcdMember.of(scope).statusRead());
-            reads.add(EtcdData.member(scope.cluster()));
+            reads.add(EtcdFolder.read(scope.cluster()));
         }
         return reads;
     }

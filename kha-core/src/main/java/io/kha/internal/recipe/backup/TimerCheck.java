@@ -5,7 +5,6 @@ import static io.kha.internal.recipe.backup.TimerFiles.TIMER;
 
 import io.kha.Cluster;
 import io.kha.Finding;
-import io.kha.Host;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.render.SnapshotUnits;
@@ -17,7 +16,6 @@ import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,12 +34,7 @@ public final class TimerCheck extends NamedCheck implements NeedsControlPlane {
     private static final Duration GRACE = Duration.ofMinutes(5);
 
     public TimerCheck() {
-        super("etcd/snapshots");
-    }
-
-    @Override
-    public Collection<Host> hosts(Cluster cluster) {
-        return TimerTried.members(cluster);
+        super("etcd/snapshots", TimerTried::members);
     }
 
     @Override

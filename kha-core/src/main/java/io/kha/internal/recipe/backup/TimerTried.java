@@ -5,15 +5,13 @@ import io.kha.Host;
 import io.kha.Loss;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.step.Destructive;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
-import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,12 +21,15 @@ import java.util.Map;
  * Has a new or changed timer take a snapshot at once. That proves it, and earlier snapshots may not fit the cluster any more, as after an
  * upgrade. Only then do the snapshots in a former folder go.
  */
-public final class TimerTried extends NamedStep implements MaintenanceStep, Destructive {
+public final class TimerTried extends FixedReadsStep implements MaintenanceStep, Destructive {
     private final boolean deletes;
 
     /** @param deletes false in a restore, which leaves a change of the folder to the next plan */
     public TimerTried(boolean deletes) {
-        super(StepId.TIMER_TRIED, "the timer has taken a snapshot of the cluster as it is defined");
+        super(
+                StepId.TIMER_TRIED,
+                "the timer has taken a snapshot of the cluster as it is defined",
+                List.of(TimerFiles.FOLDERS, TimerFiles.UNTRIED));
         this.deletes = deletes;
     }
 
@@ -42,11 +43,6 @@ public final class TimerTried extends NamedStep implements MaintenanceStep, Dest
         return TimerFiles.folders(seen).stream()
                 .filter(each -> !each.equals(folder))
                 .toList();
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(TimerFiles.FOLDERS, TimerFiles.UNTRIED);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.base;
 
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
+import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
 
 /** Reads the output of commands that work on every host. A command that failed or timed out makes the answer unknown. */
@@ -19,6 +20,19 @@ public final class CommandOutput {
             throw unknown(seen, command);
         }
         return answer.out();
+    }
+
+    /**
+     * The answer of a command that may fail.
+     *
+     * @throws UnknownRead when the command timed out
+     */
+    public static CommandAnswer inTime(Seen seen, Read.Command command) {
+        var answer = seen.get(command);
+        if (answer.exit() == CommandAnswer.NO_TIME) {
+            throw unknown(seen, command);
+        }
+        return answer;
     }
 
     /** The exception for a command without a usable answer. */

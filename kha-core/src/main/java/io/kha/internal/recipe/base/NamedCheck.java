@@ -1,19 +1,30 @@
 package io.kha.internal.recipe.base;
 
+import io.kha.Cluster;
 import io.kha.Finding;
+import io.kha.Host;
 import io.kha.step.Check;
+import java.util.List;
+import java.util.function.Function;
 
-/** A check that states its id when it is made, and puts it on its findings. */
+/** A check that states its id and its hosts when it is made, and puts the id on its findings. */
 public abstract class NamedCheck implements Check {
     private final String id;
+    private final Function<Cluster, List<Host>> hosts;
 
-    protected NamedCheck(String id) {
+    protected NamedCheck(String id, Function<Cluster, List<Host>> hosts) {
         this.id = id;
+        this.hosts = hosts;
     }
 
     @Override
     public final String id() {
         return id;
+    }
+
+    @Override
+    public final List<Host> hosts(Cluster cluster) {
+        return hosts.apply(cluster);
     }
 
     protected final Finding error(String host, String what, String remedy) {

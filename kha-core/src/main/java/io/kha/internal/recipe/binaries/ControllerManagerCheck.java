@@ -28,12 +28,7 @@ public final class ControllerManagerCheck extends NamedCheck implements NeedsCon
     private record Question(Read.Command read, String expected, String otherwise, String remedy) {}
 
     public ControllerManagerCheck() {
-        super("controller-manager/rights");
-    }
-
-    @Override
-    public List<Host> hosts(Cluster cluster) {
-        return MANAGER.hosts(cluster);
+        super("controller-manager/rights", MANAGER::hosts);
     }
 
     private static List<Question> questions(Host master, Cluster cluster) {

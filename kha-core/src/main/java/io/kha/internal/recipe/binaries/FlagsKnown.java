@@ -82,12 +82,9 @@ public record FlagsKnown(UnitProgram program) implements StepWithId {
             return Decision.satisfied();
         }
         var question = read(path, taken ? List.of() : flags);
-        var answer = seen.get(question);
+        var answer = CommandOutput.inTime(seen, question);
         if (answer.exit() == CommandAnswer.NO_PROGRAM) {
             return Decision.satisfied(); // not sent yet
-        }
-        if (answer.exit() == CommandAnswer.NO_TIME) {
-            throw CommandOutput.unknown(seen, question);
         }
         var said = (answer.err() + answer.out()).strip();
         var last = said.substring(said.lastIndexOf('\n') + 1);
@@ -115,10 +112,7 @@ public record FlagsKnown(UnitProgram program) implements StepWithId {
     private static Decision gatesOfNodes(String scheduler, Seen seen, Fleet fleet) {
         for (var gates : FeatureGates.ofNodes(fleet.cluster()).entrySet()) {
             var question = read(scheduler, List.of("--" + FeatureGates.FLAG + "=" + gates.getValue()));
-            var answer = seen.get(question);
-            if (answer.exit() == CommandAnswer.NO_TIME) {
-                throw CommandOutput.unknown(seen, question);
-            }
+            var answer = CommandOutput.inTime(seen, question);
             if (!answer.ok()) {
                 return Decision.refused(
                         gates.getKey(),

@@ -1,8 +1,6 @@
 package io.kha.internal.recipe.binaries;
 
-import io.kha.Cluster;
 import io.kha.Finding;
-import io.kha.Host;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.NeedsControlPlane;
@@ -18,12 +16,7 @@ import java.util.stream.Stream;
 /** Checks that every program of a cluster from binaries runs, says that it is well, and starts at boot. */
 public final class UnitsCheck extends NamedCheck implements NeedsControlPlane {
     public UnitsCheck() {
-        super("binaries/units");
-    }
-
-    @Override
-    public List<Host> hosts(Cluster cluster) {
-        return UnitProgram.KUBELET.hosts(cluster);
+        super("binaries/units", UnitProgram.KUBELET::hosts);
     }
 
     @Override

@@ -24,7 +24,6 @@ import io.kha.step.Scope;
 import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -63,12 +62,7 @@ public final class CertificatesCheck extends NamedCheck {
             KUBERNETES + "scheduler.conf");
 
     public CertificatesCheck() {
-        super(ID);
-    }
-
-    @Override
-    public Collection<Host> hosts(Cluster cluster) {
-        return cluster.hosts();
+        super(ID, Cluster::hosts);
     }
 
     /** The paths of the files with certificates on a host. */

@@ -11,13 +11,12 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.components.KubeletCertificates;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -30,7 +29,7 @@ import java.util.stream.Stream;
  * Gives a new certificate to a kubelet whose own has expired, as after a year without power. Such a kubelet does not start, and cannot ask
  * for another. kha signs the certificate itself, so no API is needed and the CA's key does not come to the node. The kubelet rotates it.
  */
-public final class KubeletExpired extends NamedStep implements MaintenanceStep {
+public final class KubeletExpired extends FixedReadsStep implements MaintenanceStep {
     private static final String PKI = KubeletCertificates.PKI;
     private static final Unfinished UNFINISHED = new Unfinished("expired-kubelet");
     public static final List<Read.Certificates> CLIENT = List.of(
@@ -51,12 +50,10 @@ public final class KubeletExpired extends NamedStep implements MaintenanceStep {
     }
 
     public KubeletExpired() {
-        super(StepId.KUBELET_EXPIRED, "the kubelet's certificate has not expired");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return Lists.concat(Roles.reads(), READS, List.of(UNFINISHED.read()));
+        super(
+                StepId.KUBELET_EXPIRED,
+                "the kubelet's certificate has not expired",
+                Lists.concat(Roles.reads(), READS, List.of(UNFINISHED.read())));
     }
 
     @Override

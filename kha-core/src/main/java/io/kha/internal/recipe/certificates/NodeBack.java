@@ -4,16 +4,14 @@ import io.kha.internal.logs.Awaiting;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
-import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +20,7 @@ import java.util.List;
  * Waits until a node whose certificates had expired works again. Its Node object proves nothing: after all hosts were off, it still says
  * Ready.
  */
-public final class NodeBack extends NamedStep implements MaintenanceStep {
+public final class NodeBack extends FixedReadsStep implements MaintenanceStep {
     /** Begun by the steps that replace expired certificates, which cannot wait themselves because the API comes back later. */
     static final Unfinished AWAITED = new Unfinished("node-back");
 
@@ -31,12 +29,10 @@ public final class NodeBack extends NamedStep implements MaintenanceStep {
             "was=$(\"$@\") || exit; for turn in 1 2 3 4 5 6; do sleep 2; now=$(\"$@\") || exit; [ \"$was\" = \"$now\" ] || exit 0; done; exit 1";
 
     public NodeBack() {
-        super(StepId.KUBELET_REPORTS, "the node works with its new certificates");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return Lists.with(Roles.reads(), AWAITED.read());
+        super(
+                StepId.KUBELET_REPORTS,
+                "the node works with its new certificates",
+                Lists.with(Roles.reads(), AWAITED.read()));
     }
 
     @Override

@@ -5,27 +5,22 @@ import io.kha.internal.recipe.base.BatchedStep;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.components.ServingCertificate;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
-import io.kha.transport.Read;
 import java.time.Duration;
-import java.util.List;
 
 /** Restarts a kubelet whose serving certificate was renewed. Only from 1.32 on, and with a feature gate, would it notice the new file. */
-public final class ServingCertificateRead extends NamedStep implements BatchedStep {
+public final class ServingCertificateRead extends FixedReadsStep implements BatchedStep {
     public ServingCertificateRead() {
-        super(StepId.KUBELET_CERTIFICATE_READ, "the kubelet serves with its renewed certificate");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return Lists.with(Roles.reads(), ServingCertificate.UNREAD.read());
+        super(
+                StepId.KUBELET_CERTIFICATE_READ,
+                "the kubelet serves with its renewed certificate",
+                Lists.with(Roles.reads(), ServingCertificate.UNREAD.read()));
     }
 
     @Override

@@ -1,8 +1,6 @@
 package io.kha.internal.recipe.certificates;
 
-import io.kha.Cluster;
 import io.kha.Finding;
-import io.kha.Host;
 import io.kha.internal.model.KubeletServing;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.components.ServingCertificate;
@@ -12,7 +10,6 @@ import io.kha.step.Scope;
 import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 
 /** Checks that each kubelet of kubeadm has the right serving certificate and is set to use it, and that the apiservers check it. */
@@ -20,12 +17,7 @@ public final class ServingCertificatesCheck extends NamedCheck {
     private static final String REMEDY = "apply a plan";
 
     public ServingCertificatesCheck() {
-        super("pki/kubelets");
-    }
-
-    @Override
-    public Collection<Host> hosts(Cluster cluster) {
-        return ServingCertificate.nodes(cluster);
+        super("pki/kubelets", ServingCertificate::nodes);
     }
 
     @Override

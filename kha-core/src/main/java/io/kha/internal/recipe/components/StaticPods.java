@@ -6,6 +6,7 @@ import io.kha.Host;
 import io.kha.Rotation;
 import io.kha.internal.logs.Awaiting;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Where;
@@ -260,8 +261,7 @@ public record StaticPods(Cluster cluster) implements Components {
                 .awaiting(Awaiting.KUBEADM.toTheEnd())
                 .with(argv);
         if (cluster.etcd().isStacked() && cluster.masters().contains(node)) {
-            script = script.defining(
-                    "etcd_size", List.of("du", "-sb", cluster.etcd().dataDir() + "/member"));
+            script = script.defining("etcd_size", List.of("du", "-sb", EtcdFolder.path(cluster)));
         }
         return script.detached(Duration.ofMinutes(25), makes);
     }

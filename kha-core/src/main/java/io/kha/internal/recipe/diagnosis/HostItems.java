@@ -2,13 +2,13 @@ package io.kha.internal.recipe.diagnosis;
 
 import io.kha.Cluster;
 import io.kha.Secret;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.diagnosis.Item.Kind;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.ProxyFiles;
 import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
-import io.kha.step.UnknownRead;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -126,11 +126,8 @@ public final class HostItems {
     }
 
     private static boolean mayExist(BooleanSupplier exists) {
-        try {
-            return exists.getAsBoolean();
-        } catch (UnknownRead e) {
-            return true; // the item will tell what is wrong, and journalctl needs no systemd that answers
-        }
+        // The item will tell what is wrong, and journalctl needs no systemd that answers.
+        return Known.orElse(exists::getAsBoolean, true);
     }
 
     private static String output(Seen seen, Read.Command read, String what, Consumer<String> missing) {

@@ -8,12 +8,11 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.NginxConfig;
 import io.kha.internal.render.ReadyApiservers;
-import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -27,17 +26,15 @@ import java.util.stream.Stream;
  * Notes on the masters which masters the proxy of an absent node knows, because the node misses their changes. Refuses to let the last of
  * these leave: the node would not find the cluster when it comes back.
  */
-public final class AbsentProxiesNoted extends NamedStep {
+public final class AbsentProxiesNoted extends FixedReadsStep {
     /** A line for each node: its name, and the addresses of the masters that it knows. */
     private static final String NOTE = ReadyApiservers.FOLDER + "/absent";
 
     public AbsentProxiesNoted() {
-        super(StepId.ENDPOINT_ABSENT_PROXIES, "absent nodes still know a master");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return Lists.with(Roles.reads(), Read.text(NOTE), Read.text(NginxConfig.ALL));
+        super(
+                StepId.ENDPOINT_ABSENT_PROXIES,
+                "absent nodes still know a master",
+                Lists.with(Roles.reads(), Read.text(NOTE), Read.text(NginxConfig.ALL)));
     }
 
     @Override

@@ -13,7 +13,6 @@ import io.kha.transport.CommandAnswer;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 
@@ -31,12 +30,7 @@ public final class EndpointReached extends NamedCheck implements NeedsControlPla
     private static final String ASK_OR_SAY = orSay(ASK);
 
     public EndpointReached() {
-        super("endpoint/reached");
-    }
-
-    @Override
-    public Collection<Host> hosts(Cluster cluster) {
-        return Where.nodes(cluster);
+        super("endpoint/reached", Where::nodes);
     }
 
     @Override

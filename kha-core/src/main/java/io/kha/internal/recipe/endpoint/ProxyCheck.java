@@ -14,23 +14,17 @@ import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 
 /** Checks that the proxy of every node runs, and that it knows the definition's masters and no others. */
 public final class ProxyCheck extends NamedCheck implements NeedsControlPlane {
     public ProxyCheck() {
-        super(StepId.ENDPOINT_PROXY.id());
+        super(StepId.ENDPOINT_PROXY.id(), ProxyCheck::nodes);
     }
 
     /** The hosts on which kha runs a proxy. */
     public static List<Host> nodes(Cluster cluster) {
         return Balancer.onEveryNode(cluster) ? Where.nodes(cluster) : List.of();
-    }
-
-    @Override
-    public Collection<Host> hosts(Cluster cluster) {
-        return nodes(cluster);
     }
 
     @Override

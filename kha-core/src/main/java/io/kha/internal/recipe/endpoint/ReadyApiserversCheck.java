@@ -9,17 +9,15 @@ import io.kha.internal.step.StepId;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
-import java.util.Collection;
 import java.util.List;
 
 /** Checks that kha-apiservers runs beside every nginx, where it removes apiservers that are not ready from the load balancer's list. */
 public final class ReadyApiserversCheck extends NamedCheck implements NeedsControlPlane {
     public ReadyApiserversCheck() {
-        super(StepId.ENDPOINT_APISERVERS.id());
+        super(StepId.ENDPOINT_APISERVERS.id(), ReadyApiserversCheck::checked);
     }
 
-    @Override
-    public Collection<Host> hosts(Cluster cluster) {
+    private static List<Host> checked(Cluster cluster) {
         return cluster.endpoint().vip().isPresent() ? cluster.masters() : ProxyCheck.nodes(cluster);
     }
 

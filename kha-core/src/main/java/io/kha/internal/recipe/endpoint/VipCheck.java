@@ -7,13 +7,13 @@ import io.kha.internal.model.Balancer;
 import io.kha.internal.recipe.base.HostAddresses;
 import io.kha.internal.recipe.base.IpFailure;
 import io.kha.internal.recipe.base.NamedCheck;
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 
 /** Checks that the VIP is on exactly one host, and that keepalived and the load balancer run on every master. */
@@ -21,12 +21,7 @@ public final class VipCheck extends NamedCheck implements NeedsControlPlane {
     private static final Read.Command ADDRESSES = HostAddresses.READ;
 
     public VipCheck() {
-        super("endpoint/vip");
-    }
-
-    @Override
-    public Collection<Host> hosts(Cluster cluster) {
-        return cluster.endpoint().vip().isPresent() ? cluster.masters() : List.of();
+        super("endpoint/vip", Where.when(cluster -> cluster.endpoint().vip().isPresent(), Cluster::masters));
     }
 
     @Override

@@ -5,29 +5,25 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.PackageUnit;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.render.Keepalived;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
-import java.util.List;
 
 /** Stops keepalived on a leaving master before the others forget it. A keepalived that hears nobody takes the VIP. */
-public final class VipGivenUp extends NamedStep implements MaintenanceStep {
+public final class VipGivenUp extends FixedReadsStep implements MaintenanceStep {
     private static final PackageUnit PACKAGES = new PackageUnit("keepalived.service");
 
     public VipGivenUp() {
-        super(StepId.LEAVING_VIP, "the leaving host cannot get the VIP");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return Lists.with(KeepalivedRuns.states(), Read.text(Notes.CLUSTER));
+        super(
+                StepId.LEAVING_VIP,
+                "the leaving host cannot get the VIP",
+                Lists.with(KeepalivedRuns.states(), Read.text(Notes.CLUSTER)));
     }
 
     @Override

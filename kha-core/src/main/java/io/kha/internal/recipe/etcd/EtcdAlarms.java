@@ -4,10 +4,10 @@ import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Finding.Severity;
 import io.kha.Host;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.etcdmember.EtcdInstructions;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
-import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.remedy.Remedy;
 import io.kha.step.Fleet;
 import java.util.ArrayList;
@@ -81,7 +81,7 @@ public final class EtcdAlarms {
         var alarms = new EtcdAlarms();
         for (var host : fleet.answering(fleet.cluster().etcdMembers())) {
             var member = EtcdMember.of(host, fleet);
-            Ownership.ifKnown(() -> Optional.of(fleet.seen(host).get(member.statusRead())))
+            Known.orEmpty(() -> Optional.of(fleet.seen(host).get(member.statusRead())))
                     .ifPresent(answer -> alarms.add(member, EtcdStatus.of(answer)));
         }
         return alarms;

@@ -26,7 +26,6 @@ import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,12 +42,7 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
     private static final String ID = "etcd/health";
 
     public EtcdCheck() {
-        super(ID);
-    }
-
-    @Override
-    public Collection<Host> hosts(Cluster cluster) {
-        return cluster.etcdMembers();
+        super(ID, Cluster::etcdMembers);
     }
 
     @Override

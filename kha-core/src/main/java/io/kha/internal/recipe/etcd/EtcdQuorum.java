@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.etcd;
 
 import io.kha.Host;
+import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
@@ -32,7 +33,7 @@ public final class EtcdQuorum extends NamedStep implements MaintenanceStep {
     public List<Read<?>> reads(Scope scope) {
         var member = EtcdMember.of(scope);
         return List.of(
-                EtcdData.member(scope.cluster()),
+                EtcdFolder.read(scope.cluster()),
                 Read.file(Notes.ETCD_FORMED),
                 member.healthRead(),
                 member.membersRead());

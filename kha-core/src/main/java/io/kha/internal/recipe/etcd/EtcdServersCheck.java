@@ -2,8 +2,8 @@ package io.kha.internal.recipe.etcd;
 
 import io.kha.Cluster;
 import io.kha.Finding;
-import io.kha.Host;
 import io.kha.internal.recipe.base.NamedCheck;
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.NeedsControlPlane;
@@ -20,12 +20,9 @@ public final class EtcdServersCheck extends NamedCheck implements NeedsControlPl
     private static final Pattern SERVERS = Pattern.compile("(?m)^\\s*- --etcd-servers=(\\S+)\\s*$");
 
     public EtcdServersCheck() {
-        super("etcd/servers");
-    }
-
-    @Override
-    public List<Host> hosts(Cluster cluster) {
-        return cluster.etcd().isStacked() ? List.of() : cluster.masters(); // there an apiserver uses its own member
+        super(
+                "etcd/servers",
+                Where.unlessStacked(Cluster::masters)); // with stacked etcd, an apiserver uses its own member
     }
 
     @Override

@@ -11,33 +11,29 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Refuses to change between a stacked, an external and an existing etcd, and to move the data or the probes of a stacked one. */
-public final class StackedEtcdKept extends NamedStep implements MaintenanceStep {
+public final class StackedEtcdKept extends FixedReadsStep implements MaintenanceStep {
     private static final Read.File EXISTING = Read.file(Names.EXISTING_ETCD);
     private static final Pattern PROBED =
             Pattern.compile("http://(127\\.0\\.0\\.1|localhost|0\\.0\\.0\\.0|\\[::1?]):2381(,.*)?");
 
     public StackedEtcdKept() {
-        super(StepId.STACKED_KIND, "etcd stays as it was made");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return Lists.with(StackedFlags.READS, Apiservers.MANIFEST, Ownership.CLAIM, EXISTING);
+        super(
+                StepId.STACKED_KIND,
+                "etcd stays as it was made",
+                Lists.with(StackedFlags.READS, Apiservers.MANIFEST, Ownership.CLAIM, EXISTING));
     }
 
     @Override

@@ -5,12 +5,11 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.recipe.etcdmember.StackedFlags;
 import io.kha.internal.render.KubeadmSettings;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.ApiAnswer;
@@ -22,17 +21,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Writes the flags of a stacked etcd into the ConfigMap from which kubeadm makes the manifests at a join or an upgrade. */
-public final class StackedFlagsStored extends NamedStep implements MaintenanceStep {
+public final class StackedFlagsStored extends FixedReadsStep implements MaintenanceStep {
     private static final String KEY = "ClusterConfiguration";
     private static final Read.Api CONFIG = new Read.Api("/api/v1/namespaces/kube-system/configmaps/kubeadm-config");
 
     public StackedFlagsStored() {
-        super(StepId.STACKED_FLAGS_STORED, "kubeadm-config has etcd's flags");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(CONFIG);
+        super(StepId.STACKED_FLAGS_STORED, "kubeadm-config has etcd's flags", List.of(CONFIG));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.etcdmember;
 
 import io.kha.Cluster;
+import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.identity.ClusterIdentity;
 import io.kha.internal.remedy.Remedy;
@@ -23,16 +24,12 @@ public final class EtcdData {
 
     /** Inside etcd's own folder, so the file goes wherever the data goes. */
     public static Read.File identity(Cluster cluster) {
-        return Read.text(member(cluster).path() + "/kha-identity");
-    }
-
-    public static Read.File member(Cluster cluster) {
-        return Read.file(cluster.etcd().dataDir() + "/member");
+        return Read.text(EtcdFolder.path(cluster) + "/kha-identity");
     }
 
     public static List<Read<?>> reads(Cluster cluster) {
         var reads = new ArrayList<Read<?>>(List.of(
-                member(cluster),
+                EtcdFolder.read(cluster),
                 identity(cluster),
                 ClusterIdentity.FILE,
                 Read.text(Notes.ETCD_FORMED),
@@ -46,7 +43,7 @@ public final class EtcdData {
 
     /** Whether the host has a member's data. A regular file in its place is that of {@code EtcdGuarded}. */
     public static boolean exists(Seen seen, Cluster cluster) {
-        var member = seen.get(member(cluster));
+        var member = seen.get(EtcdFolder.read(cluster));
         return member.exists() && !member.isFile();
     }
 

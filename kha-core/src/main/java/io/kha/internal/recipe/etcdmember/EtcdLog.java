@@ -2,10 +2,10 @@ package io.kha.internal.recipe.etcdmember;
 
 import io.kha.Cluster;
 import io.kha.internal.recipe.base.CommandOutput;
+import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.render.Templates;
 import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
-import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.Comparator;
@@ -28,16 +28,13 @@ public record EtcdLog(long term, long index, String etcd) {
     private static final Pattern END = Pattern.compile("^(\\d{1,18}) (\\d{1,18}) .*\n(\\d+)");
 
     static Read.Command read(Cluster cluster) {
-        var argv = Lists.with(COMMAND, cluster.etcd().dataDir() + "/member");
+        var argv = Lists.with(COMMAND, EtcdFolder.path(cluster));
         return new Read.Command(argv, Duration.ofMinutes(3), true);
     }
 
     /** Empty if the host has no log with an entry. */
     static Optional<EtcdLog> of(Seen member, Cluster cluster) {
-        var answer = member.get(read(cluster));
-        if (answer.exit() == CommandAnswer.NO_TIME) {
-            throw CommandOutput.unknown(member, read(cluster));
-        }
+        var answer = CommandOutput.inTime(member, read(cluster));
         return END.matcher(answer.out())
                 .results()
                 .findFirst()

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.logs.Awaiting;
 import io.kha.internal.recipe.base.CommandOutput;
+import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.ModeChange;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
@@ -149,7 +150,7 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
 
     /** The folder that exists once the member has run. */
     public String data() {
-        return cluster.etcd().dataDir() + "/member";
+        return EtcdFolder.path(cluster);
     }
 
     public boolean runs(Seen seen) {

@@ -84,10 +84,7 @@ public record EtcdQuestion(Cluster cluster, List<String> place, List<String> pro
         if (EtcdArguments.further(cluster).isEmpty()) {
             return Optional.empty();
         }
-        var answer = seen.get(read());
-        if (answer.exit() == CommandAnswer.NO_TIME) {
-            throw CommandOutput.unknown(seen, read());
-        }
+        var answer = CommandOutput.inTime(seen, read());
         return complaint(answer.out())
                 .map(complaint -> Decision.refused(
                         "etcd", "etcd does not start with the definition's flags: " + complaint, REMEDY));

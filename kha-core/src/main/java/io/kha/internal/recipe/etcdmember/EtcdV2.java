@@ -2,11 +2,11 @@ package io.kha.internal.recipe.etcdmember;
 
 import io.kha.Cluster;
 import io.kha.internal.recipe.base.CommandOutput;
+import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.render.Templates;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Seen;
-import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.List;
@@ -28,11 +28,8 @@ public final class EtcdV2 {
         if (next.getMinor() != old.getMinor() + 1 || !List.of(6, 7).contains(next.getMinor())) {
             return Optional.empty();
         }
-        var read = new Read.Command(Lists.with(COMMAND, EtcdData.member(cluster).path()), Duration.ofMinutes(3), true);
-        var answer = seen.get(read);
-        if (answer.exit() == CommandAnswer.NO_TIME) {
-            throw CommandOutput.unknown(seen, read);
-        }
+        var read = new Read.Command(Lists.with(COMMAND, EtcdFolder.path(cluster)), Duration.ofMinutes(3), true);
+        var answer = CommandOutput.inTime(seen, read);
         var found = answer.out().lines().toList();
         if (next.getMinor() == 6) {
             return found.contains("keys") && !cluster.etcd().extraArgs().containsValue("write-only-skip-check")

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.etcdmember;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.KhaException;
+import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.Expiry;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.remedy.Remedy;
@@ -73,8 +74,7 @@ public final class SurvivingMembers {
         if (own == null || best.isEmpty()) {
             throw new KhaException("no backup was made, because " + name
                     + (fleet.answers(named)
-                            ? " has no log of this cluster's etcd in "
-                                    + EtcdData.member(cluster).path()
+                            ? " has no log of this cluster's etcd in " + EtcdFolder.path(cluster)
                             : " does not answer")
                     + ": "
                     + best.map(other -> "take the surviving member " + other.getKey() + ", with "
@@ -86,7 +86,7 @@ public final class SurvivingMembers {
             throw new KhaException("no backup was made, because the surviving member " + newer + " has newer data than "
                     + name + ": call " + Remedy.BACKUP_FROM.in(fleet, newer)
                     + ". If that data turns out to be damaged, move "
-                    + EtcdData.member(cluster).path() + " aside on " + newer + ", and take " + name);
+                    + EtcdFolder.path(cluster) + " aside on " + newer + ", and take " + name);
         }
         return named;
     }

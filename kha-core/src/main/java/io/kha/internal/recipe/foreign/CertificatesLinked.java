@@ -6,12 +6,11 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.FileState;
 import io.kha.transport.Op;
@@ -21,20 +20,18 @@ import java.util.List;
 import java.util.Map;
 
 /** Where kubeadm has another folder for certificates, makes the usual one a link to it. kha itself uses only the usual one. */
-public final class CertificatesLinked extends NamedStep implements MaintenanceStep {
+public final class CertificatesLinked extends FixedReadsStep implements MaintenanceStep {
     private static final Read.File USUAL = Read.file(PkiFiles.USUAL);
 
     public CertificatesLinked() {
-        super(StepId.PKI_LINKED, "the usual folder of certificates leads to the cluster's");
+        super(
+                StepId.PKI_LINKED,
+                "the usual folder of certificates leads to the cluster's",
+                List.of(USUAL, Roles.KUBELET));
     }
 
     public static List<Host> nodes(Cluster cluster) {
         return cluster.kubeadm().certificatesDir().isPresent() ? Where.nodes(cluster) : List.of();
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(USUAL, Roles.KUBELET);
     }
 
     @Override

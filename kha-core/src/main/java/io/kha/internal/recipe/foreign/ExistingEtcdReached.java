@@ -2,7 +2,6 @@ package io.kha.internal.recipe.foreign;
 
 import io.kha.Cluster;
 import io.kha.Finding;
-import io.kha.Host;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.identity.IdentityCheck;
@@ -10,19 +9,13 @@ import io.kha.internal.step.NeedsControlPlane;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 
 /** Checks that every master can read from every member of an existing etcd, and that the data is the cluster's. */
 public final class ExistingEtcdReached extends NamedCheck implements NeedsControlPlane {
     public ExistingEtcdReached() {
-        super("etcd/existing");
-    }
-
-    @Override
-    public Collection<Host> hosts(Cluster cluster) {
-        return Where.existingEtcd(Cluster::masters).apply(cluster);
+        super("etcd/existing", Where.existingEtcd(Cluster::masters));
     }
 
     @Override

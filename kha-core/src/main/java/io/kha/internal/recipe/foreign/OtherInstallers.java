@@ -4,9 +4,9 @@ import io.kha.Host;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.adoption.NodeFiles;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.endpoint.EndpointReached;
-import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Trait;
@@ -87,7 +87,7 @@ public final class OtherInstallers {
         return Where.adoptable(Where::nodes).apply(fleet.cluster()).stream()
                 .filter(host -> names.contains(host.name()))
                 .filter(host ->
-                        Ownership.ifKnown(() -> Optional.of(test.test(host))).orElse(false))
+                        Known.orEmpty(() -> Optional.of(test.test(host))).orElse(false))
                 .toList();
     }
 }

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.hardening;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
@@ -53,7 +54,7 @@ record Drift(String what, List<String> mending) {
 
     /** Only etcd's own files count: kha keeps notes beside them. */
     private static Read.Command foreignData(Cluster cluster) {
-        var member = cluster.etcd().dataDir() + "/member";
+        var member = EtcdFolder.path(cluster);
         return notOwnedBy(EtcdUser.NAME, member + "/snap", member + "/wal");
     }
 

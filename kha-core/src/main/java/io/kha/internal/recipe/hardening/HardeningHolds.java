@@ -2,7 +2,6 @@ package io.kha.internal.recipe.hardening;
 
 import io.kha.Cluster;
 import io.kha.Finding;
-import io.kha.Host;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Where;
@@ -25,12 +24,7 @@ public final class HardeningHolds extends NamedCheck {
     private static final Read.Command FOREIGN_KEYS = Drift.notOwnedBy("root", PkiFiles.FOLDER);
 
     public HardeningHolds() {
-        super("hardening/holds");
-    }
-
-    @Override
-    public List<Host> hosts(Cluster cluster) {
-        return HostHardened.hosts(cluster);
+        super("hardening/holds", HostHardened::hosts);
     }
 
     @Override

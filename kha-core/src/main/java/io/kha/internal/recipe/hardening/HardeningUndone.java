@@ -5,13 +5,12 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.render.EtcdUser;
 import io.kha.internal.render.HardenedFiles;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -19,14 +18,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** After the definition has dropped its hardening, and the member runs as root again: gives root the data, and removes the kubelet's drop-in. */
-public final class HardeningUndone extends NamedStep implements MaintenanceStep {
+public final class HardeningUndone extends FixedReadsStep implements MaintenanceStep {
     public HardeningUndone() {
-        super(StepId.HARDENING_UNDONE, "the host has no hardening that the definition lacks");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(HostHardened.NOTE, Read.file(HardenedFiles.DROP_IN));
+        super(
+                StepId.HARDENING_UNDONE,
+                "the host has no hardening that the definition lacks",
+                List.of(HostHardened.NOTE, Read.file(HardenedFiles.DROP_IN)));
     }
 
     @Override

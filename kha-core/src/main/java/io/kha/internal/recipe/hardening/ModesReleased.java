@@ -2,12 +2,11 @@ package io.kha.internal.recipe.hardening;
 
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.render.HardenedFiles;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -17,14 +16,12 @@ import java.util.List;
  * After a cluster from binaries has dropped its hardening: removes the kubelet's drop-in before kha writes the programs' files with their usual
  * mode. Otherwise the kubelet's restart would close them again.
  */
-public final class ModesReleased extends NamedStep implements MaintenanceStep {
+public final class ModesReleased extends FixedReadsStep implements MaintenanceStep {
     public ModesReleased() {
-        super(StepId.HARDENING_MODES_RELEASED, "the kubelet changes no modes when it starts");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(Read.file(HardenedFiles.DROP_IN));
+        super(
+                StepId.HARDENING_MODES_RELEASED,
+                "the kubelet changes no modes when it starts",
+                List.of(Read.file(HardenedFiles.DROP_IN)));
     }
 
     @Override

@@ -20,16 +20,14 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.EtcdUser;
 import io.kha.internal.render.Patches;
 import io.kha.internal.shell.Words;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
-import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -40,21 +38,19 @@ import java.util.stream.Collectors;
  * Restarts kubeadm's etcd as the user that the definition wants, one member at a time. kubeadm writes a manifest for root at each join and
  * upgrade. Root can use the data whoever owns it, so this step can come after them.
  */
-public final class StackedUserSet extends NamedStep implements MaintenanceStep, Disruptive {
+public final class StackedUserSet extends FixedReadsStep implements MaintenanceStep, Disruptive {
     private static final Unfinished UNFINISHED = new Unfinished("etcd-user");
 
     public StackedUserSet() {
-        super(StepId.HARDENING_STACKED, "the member of etcd runs as its user");
+        super(
+                StepId.HARDENING_STACKED,
+                "the member of etcd runs as its user",
+                Lists.with(Roles.reads(), StackedEtcd.MANIFEST, Apiservers.MANIFEST, UNFINISHED.read()));
     }
 
     @Override
     public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
         return Set.of(Outage.ETCD_RESTART, Outage.APISERVER_RESTART);
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return Lists.with(Roles.reads(), StackedEtcd.MANIFEST, Apiservers.MANIFEST, UNFINISHED.read());
     }
 
     @Override

@@ -115,10 +115,7 @@ public final class HostFacts extends NamedStep implements Reviewer {
 
     /** Whether the host has the VIP's interface; true if this cannot be checked without ip(8). */
     private static boolean carries(Seen seen, Vip vip) {
-        int exit = seen.get(link(vip)).exit();
-        if (exit == CommandAnswer.NO_TIME) {
-            throw CommandOutput.unknown(seen, link(vip));
-        }
+        int exit = CommandOutput.inTime(seen, link(vip)).exit();
         return exit == 0 || exit == CommandAnswer.NO_PROGRAM;
     }
 

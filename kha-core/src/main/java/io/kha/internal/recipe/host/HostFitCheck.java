@@ -2,14 +2,12 @@ package io.kha.internal.recipe.host;
 
 import io.kha.Cluster;
 import io.kha.Finding;
-import io.kha.Host;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -17,12 +15,7 @@ import java.util.stream.Stream;
 /** Reports a wrong clock, a full disk, a missing file that a flag names, and files for another processor. Every plan refuses them. */
 public final class HostFitCheck extends NamedCheck {
     public HostFitCheck() {
-        super("host/fit");
-    }
-
-    @Override
-    public Collection<Host> hosts(Cluster cluster) {
-        return cluster.hosts();
+        super("host/fit", Cluster::hosts);
     }
 
     @Override

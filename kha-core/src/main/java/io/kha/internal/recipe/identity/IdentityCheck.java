@@ -9,18 +9,12 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
-import java.util.Collection;
 import java.util.List;
 
 /** Checks that all hosts belong to one cluster. */
 public final class IdentityCheck extends NamedCheck {
     public IdentityCheck() {
-        super(StepId.HOST_IDENTITY.id());
-    }
-
-    @Override
-    public Collection<Host> hosts(Cluster cluster) {
-        return cluster.hosts();
+        super(StepId.HOST_IDENTITY.id(), Cluster::hosts);
     }
 
     @Override

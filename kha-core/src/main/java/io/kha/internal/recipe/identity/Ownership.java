@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Problem;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
@@ -16,7 +17,6 @@ import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -254,7 +253,7 @@ public final class Ownership {
     /** Fails unless the masters say which cluster is meant, so that nobody gets the keys of another. */
     public static void requireOneCluster(Fleet fleet) {
         var ownership = new Ownership(fleet);
-        ifKnown(() -> ownership.mixedMasters().or(() -> ownership.reusedMasters(false)))
+        Known.orEmpty(() -> ownership.mixedMasters().or(() -> ownership.reusedMasters(false)))
                 .ifPresent(why -> {
                     throw new KhaException(why.what() + ": " + why.remedy());
                 });
@@ -262,7 +261,7 @@ public final class Ownership {
 
     /** Why a host must not be worked on: another cluster has it, of whatever name. */
     public static Optional<Problem> refusal(Host host, Fleet fleet) {
-        return ifKnown(() -> {
+        return Known.orEmpty(() -> {
             var name = fleet.answers(host) ? fleet.seen(host).text(CLAIM.path()).strip() : "";
             var ownership = new Ownership(fleet);
             if (hasName(host, fleet)) {
@@ -283,28 +282,19 @@ public final class Ownership {
 
     /** Why a reset leaves a host alone, if the user would not expect that. A leaving host may long have gone to a cluster of another name. */
     public Optional<Problem> whyNotReset(Host host) {
-        return ifKnown(() -> isLeftOver(host) || (cluster.leaving().contains(host) && !hasName(host, fleet))
+        return Known.orEmpty(() -> isLeftOver(host) || (cluster.leaving().contains(host) && !hasName(host, fleet))
                 ? Optional.empty()
                 : refusal(host, fleet));
     }
 
     /** Warns of hosts that the cluster's masters know and the definition lacks: a reset leaves them running. */
     public Optional<Problem> leftRunning() {
-        return ifKnown(() -> masters().stream().findFirst().map(master -> undefined(known(master))))
+        return Known.orEmpty(() -> masters().stream().findFirst().map(master -> undefined(known(master))))
                 .filter(unknown -> !unknown.isEmpty())
                 .map(unknown -> Problem.warning(
                         cluster.name(),
                         "the cluster has hosts that the definition lacks, and these go on running: "
                                 + String.join(", ", unknown),
                         "add them to the definition, or name them in " + Remedy.LEAVING.in(cluster)));
-    }
-
-    /** Steps that depend on the answers have made their own problem of an unknown one. */
-    public static <A> Optional<A> ifKnown(Supplier<Optional<A>> answer) {
-        try {
-            return answer.get();
-        } catch (UnknownRead u) {
-            return Optional.empty();
-        }
     }
 }

@@ -1,8 +1,6 @@
 package io.kha.internal.recipe.network;
 
-import io.kha.Cluster;
 import io.kha.Finding;
-import io.kha.Host;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.recipe.base.IpFailure;
 import io.kha.internal.recipe.base.NamedCheck;
@@ -15,19 +13,13 @@ import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
 /** Checks, for the bridge network, that every node has routes to the pods of all others. Other programs on the host can delete routes. */
 public final class BridgeCheck extends NamedCheck implements NeedsControlPlane {
     public BridgeCheck() {
-        super("network/routes");
-    }
-
-    @Override
-    public Collection<Host> hosts(Cluster cluster) {
-        return BridgeNetwork.wanted(cluster) ? Where.nodes(cluster) : List.of();
+        super("network/routes", Where.when(BridgeNetwork::wanted, Where::nodes));
     }
 
     @Override

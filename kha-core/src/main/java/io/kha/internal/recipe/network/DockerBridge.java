@@ -9,12 +9,11 @@ import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.runtime.ImageMirrors;
 import io.kha.internal.render.DockerSettings;
 import io.kha.internal.render.Flanneld;
-import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Ip;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
@@ -28,18 +27,16 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Moves Docker's bridge into the subnet that flanneld has leased for the host. */
-public final class DockerBridge extends NamedStep {
+public final class DockerBridge extends FixedReadsStep {
     static final Read.File SUBNET = Read.text(Flanneld.SUBNET);
     private static final Unfinished UNFINISHED = new Unfinished("docker-bridge");
     private static final Pattern LEASE = Pattern.compile("(?m)^FLANNEL_SUBNET=([\\d./]+)\\s+FLANNEL_MTU=(\\d{1,5})$");
 
     public DockerBridge() {
-        super(StepId.BINARIES_DOCKER_BRIDGE, "Docker's bridge is in the host's subnet");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(SUBNET, Read.text(DockerSettings.PATH), HostAddresses.READ, UNFINISHED.read());
+        super(
+                StepId.BINARIES_DOCKER_BRIDGE,
+                "Docker's bridge is in the host's subnet",
+                List.of(SUBNET, Read.text(DockerSettings.PATH), HostAddresses.READ, UNFINISHED.read()));
     }
 
     /** The address of the host's bridge, with its prefix length. */

@@ -2,9 +2,9 @@ package io.kha.internal.recipe.network;
 
 import io.kha.Cluster;
 import io.kha.Finding;
-import io.kha.Host;
 import io.kha.internal.recipe.base.HostAddresses;
 import io.kha.internal.recipe.base.NamedCheck;
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.render.UnitProgram;
@@ -17,7 +17,6 @@ import io.kha.step.Scope;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -30,12 +29,7 @@ public final class FlannelLeasesCheck extends NamedCheck implements NeedsControl
     private static final Pattern LEASE = Pattern.compile("(?s)/subnets/([\\d.]+)-(\\d+).*?PublicIP\\W+([\\d.]+)");
 
     public FlannelLeasesCheck() {
-        super("flanneld/subnets");
-    }
-
-    @Override
-    public Collection<Host> hosts(Cluster cluster) {
-        return Flanneld.isUsed(cluster) ? cluster.hosts() : List.of();
+        super("flanneld/subnets", Where.when(Flanneld::isUsed, Cluster::hosts));
     }
 
     private static Read.Command leases(Cluster cluster, Inventory inventory) {

@@ -2,7 +2,6 @@ package io.kha.internal.recipe.node;
 
 import io.kha.Cluster;
 import io.kha.Finding;
-import io.kha.Host;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.host.Swap;
@@ -15,18 +14,12 @@ import io.kha.step.Seen;
 import io.kha.transport.Engine;
 import io.kha.transport.Read;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 
 /** Names the two most frequent reasons for which a kubelet does not start: swap, and another cgroup driver than the runtime's. */
 public final class KubeletCheck extends NamedCheck {
     public KubeletCheck() {
-        super("kubelet/starts");
-    }
-
-    @Override
-    public Collection<Host> hosts(Cluster cluster) {
-        return Where.nodes(cluster);
+        super("kubelet/starts", Where::nodes);
     }
 
     @Override

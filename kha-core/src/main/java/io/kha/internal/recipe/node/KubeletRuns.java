@@ -4,12 +4,11 @@ import io.kha.internal.logs.Awaiting;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -18,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Starts the kubelet on nodes. On a new host kubeadm starts it, because there is no configuration before. */
-public final class KubeletRuns extends NamedStep {
+public final class KubeletRuns extends FixedReadsStep {
     /** A kubelet with a wrong setting is active for a moment too. Unlike a script's wait for the node, this one ends with the cause. */
     public static final Op.Await STAYS_UP = new Op.Await(
             "the kubelet keeps running",
@@ -31,12 +30,10 @@ public final class KubeletRuns extends NamedStep {
             Duration.ofSeconds(1));
 
     public KubeletRuns() {
-        super(StepId.KUBELET_RUNS, "the kubelet of a node runs");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return Lists.with(Roles.reads(), new Read.Unit(Names.KUBELET));
+        super(
+                StepId.KUBELET_RUNS,
+                "the kubelet of a node runs",
+                Lists.with(Roles.reads(), new Read.Unit(Names.KUBELET)));
     }
 
     @Override

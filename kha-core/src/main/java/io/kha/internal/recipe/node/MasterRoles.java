@@ -7,7 +7,7 @@ import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.releases.Release;
-import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Safeguard;
 import io.kha.internal.step.StepId;
@@ -15,12 +15,10 @@ import io.kha.internal.util.Lists;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
-import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,14 +31,9 @@ import java.util.stream.Stream;
  * Gives a master its role again after its node was deleted: kubeadm marks a node only when it joins. A master that has the label and no
  * taint stays so, because that is how users let masters run pods. Decides on the cluster as it is now, also in a plan.
  */
-public final class MasterRoles extends NamedStep implements Safeguard {
+public final class MasterRoles extends FixedReadsStep implements Safeguard {
     public MasterRoles() {
-        super(StepId.NODES_ROLES, "the masters' nodes have their role");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(ApiLists.NODES);
+        super(StepId.NODES_ROLES, "the masters' nodes have their role", List.of(ApiLists.NODES));
     }
 
     @Override

@@ -6,14 +6,13 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Safeguard;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -24,14 +23,12 @@ import java.util.List;
  * Restarts the kubelet of a host whose node is gone, because somebody deleted it or a restore did not name the host. A kubelet registers its node only
  * when it starts.
  */
-public final class NodeRegistered extends NamedStep implements Safeguard {
+public final class NodeRegistered extends FixedReadsStep implements Safeguard {
     public NodeRegistered() {
-        super(StepId.KUBELET_REGISTERED, "the API has the host's node");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return Lists.with(Roles.reads(), new Read.Unit(Names.KUBELET));
+        super(
+                StepId.KUBELET_REGISTERED,
+                "the API has the host's node",
+                Lists.with(Roles.reads(), new Read.Unit(Names.KUBELET)));
     }
 
     @Override

@@ -4,33 +4,26 @@ import io.kha.Host;
 import io.kha.internal.model.ObjectConditions;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
-import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.List;
 
 /** Waits for the Nodes that are to get labels and taints. They need not be Ready: the network may come later, and may need the labels. */
-public final class NodesListed extends NamedStep implements MaintenanceStep {
+public final class NodesListed extends FixedReadsStep implements MaintenanceStep {
     public NodesListed() {
-        super(StepId.NODES_LISTED, "the new nodes have registered");
+        super(StepId.NODES_LISTED, "the new nodes have registered", List.of(ApiLists.NODES));
     }
 
     @Override
     public String shownAs() {
         return StepId.NODES_MARKS.id();
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(ApiLists.NODES);
     }
 
     @Override

@@ -5,43 +5,37 @@ import io.kha.Host;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
-import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Gives nodes the labels and taints of their pools, lets masters run pods or not, and removes what an earlier definition has set. */
-public final class NodesMarked extends NamedStep implements MaintenanceStep, Reviewer {
+public final class NodesMarked extends FixedReadsStep implements MaintenanceStep, Reviewer {
     private static final String UNKNOWN = "the labels and taints that the node has then";
 
     private final boolean restoring;
 
     /** @param restoring whether the plan replaces the cluster's objects, so that today's Nodes tell nothing */
     public NodesMarked(boolean restoring) {
-        super(StepId.NODES_MARKS, "the nodes have their labels and taints");
+        super(StepId.NODES_MARKS, "the nodes have their labels and taints", List.of(ApiLists.NODES));
         this.restoring = restoring;
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(ApiLists.NODES);
     }
 
     @Override
@@ -88,11 +82,7 @@ public final class NodesMarked extends NamedStep implements MaintenanceStep, Rev
 
     /** None if the API does not answer: the same plan may make it or bring it back. */
     private static Map<String, JsonNode> known(Fleet fleet) {
-        try {
-            return ApiLists.nodes(fleet);
-        } catch (UnknownRead u) {
-            return Map.of();
-        }
+        return Known.orElse(() -> ApiLists.nodes(fleet), Map.of());
     }
 
     private static Optional<Marks> differences(Host host, Map<String, JsonNode> nodes, Fleet fleet) {

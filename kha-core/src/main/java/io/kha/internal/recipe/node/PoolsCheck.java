@@ -15,7 +15,6 @@ import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -25,11 +24,10 @@ public final class PoolsCheck extends NamedCheck implements NeedsControlPlane {
     private static final String DURATION = "([0-9]+(\\.[0-9]+)?(h|ms|m|s|us|µs|ns))+";
 
     public PoolsCheck() {
-        super("nodes/pools");
+        super("nodes/pools", PoolsCheck::checked);
     }
 
-    @Override
-    public Collection<Host> hosts(Cluster cluster) {
+    private static List<Host> checked(Cluster cluster) {
         return cluster.pools().isEmpty() && !cluster.mastersRunPods() ? List.of() : List.of(Fleet.API);
     }
 

@@ -4,13 +4,13 @@ import io.kha.Cluster;
 import io.kha.Nginx;
 import io.kha.Problem;
 import io.kha.internal.model.Balancer;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.host.ImageNames;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.render.Flannel;
 import io.kha.internal.userfiles.GivenManifest;
 import io.kha.internal.userfiles.ManifestImages;
 import io.kha.step.Fleet;
-import io.kha.step.UnknownRead;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -48,11 +48,8 @@ public final class PulledImages {
     }
 
     private static boolean exists(Fleet fleet) {
-        try {
-            return ControlPlane.existing(fleet).isPresent();
-        } catch (UnknownRead u) {
-            return true; // nothing is known, so there is nothing to warn of
-        }
+        // Nothing is known, so there is nothing to warn of.
+        return Known.orElse(() -> ControlPlane.existing(fleet).isPresent(), true);
     }
 
     /** The images that have public names, and whose registry has no mirror. Whoever sets another name has a place for the image. */

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Downloads;
 import io.kha.Host;
 import io.kha.Problem;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.host.ImageNames;
 import io.kha.internal.recipe.runtime.RuntimeCheck;
@@ -119,10 +120,8 @@ public final class SandboxImage {
     }
 
     private static Stream<String> loaded(Host node, Fleet fleet) {
-        try {
-            return fleet.seen(node).get(new Read.Images(Engine.CONTAINERD)).names().stream();
-        } catch (UnknownRead u) {
-            return Stream.empty(); // containerd does not run yet
-        }
+        // Containerd does not run yet.
+        return Known.orElse(
+                () -> fleet.seen(node).get(new Read.Images(Engine.CONTAINERD)).names().stream(), Stream.empty());
     }
 }

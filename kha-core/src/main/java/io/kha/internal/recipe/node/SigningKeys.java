@@ -48,7 +48,7 @@ public final class SigningKeys extends NamedCheck {
     private static final Pattern PATH = Pattern.compile("/[!-~]+");
 
     public SigningKeys() {
-        super("packages/keys");
+        super("packages/keys", SigningKeys::checked);
     }
 
     /** A key that expires. Its place is a setting, or a file on hosts. */
@@ -212,8 +212,7 @@ public final class SigningKeys extends NamedCheck {
                 .toList();
     }
 
-    @Override
-    public List<Host> hosts(Cluster cluster) {
+    private static List<Host> checked(Cluster cluster) {
         return RepositoriesPlaced.keyFiles(cluster).findAny().isPresent()
                 ? cluster.hosts()
                 : Artifacts.packages(cluster).isPresent() ? Where.nodes(cluster) : List.of();

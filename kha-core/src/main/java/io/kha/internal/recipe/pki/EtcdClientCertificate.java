@@ -2,29 +2,26 @@ package io.kha.internal.recipe.pki;
 
 import io.kha.internal.pki.LeafRequest;
 import io.kha.internal.render.PkiFiles;
-import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
 import java.util.List;
 
 /** Gives every master the client certificate that its apiserver uses for etcd. */
-public final class EtcdClientCertificate extends NamedStep {
+public final class EtcdClientCertificate extends FixedReadsStep {
     public static final LeafFiles LEAF = new LeafFiles(
             PkiFiles.ETCD_CLIENT, CaFiles.ETCD, LeafRequest.client("kube-apiserver-etcd-client", "system:masters"));
 
     public EtcdClientCertificate() {
-        super(StepId.PKI_ETCD_CLIENT, "the apiserver has its certificate for etcd");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return Lists.with(LEAF.reads(), Read.text(CaFiles.ETCD.certificate()));
+        super(
+                StepId.PKI_ETCD_CLIENT,
+                "the apiserver has its certificate for etcd",
+                Lists.with(LEAF.reads(), Read.text(CaFiles.ETCD.certificate())));
     }
 
     @Override

@@ -6,13 +6,12 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.PkiFiles;
-import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.step.Cells.Cell;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Read;
@@ -20,17 +19,15 @@ import java.util.List;
 import java.util.Optional;
 
 /** Puts the key pair for service-account tokens on every master. The public key is written last and shows that both files exist. */
-public final class ServiceAccountKeysPlaced extends NamedStep implements Reviewer {
+public final class ServiceAccountKeysPlaced extends FixedReadsStep implements Reviewer {
     private static final String KEY = PkiFiles.TOKEN_KEY;
     private static final String PUBLIC = PkiFiles.TOKEN_PUBLIC_KEY;
 
     public ServiceAccountKeysPlaced() {
-        super(StepId.PKI_SERVICE_ACCOUNTS, "every master has the service-account keys");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(Read.file(KEY), Read.file(PUBLIC), RotationNote.READ);
+        super(
+                StepId.PKI_SERVICE_ACCOUNTS,
+                "every master has the service-account keys",
+                List.of(Read.file(KEY), Read.file(PUBLIC), RotationNote.READ));
     }
 
     private static List<Host> keepers(Fleet fleet) {

@@ -6,25 +6,17 @@ import io.kha.internal.recipe.identity.FoundingAllowed;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.transport.Read;
-import java.util.List;
 
 /** Refuses to let the last master or etcd member leave: the hosts that stay would found a new, empty cluster. */
-public final class ClusterStays extends NamedStep implements MaintenanceStep {
+public final class ClusterStays extends FixedReadsStep implements MaintenanceStep {
     public ClusterStays() {
-        super(StepId.LEAVING_CHECKED, "the cluster outlives the leaving hosts");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return Roles.reads();
+        super(StepId.LEAVING_CHECKED, "the cluster outlives the leaving hosts", Roles.reads());
     }
 
     @Override

@@ -3,25 +3,18 @@ package io.kha.internal.recipe.removal;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.identity.Leaving;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.transport.Read;
 import java.util.List;
 
 /** Deletes the nodes of masters that are being replaced before an upgrade, because kubeadm upgrades nothing while a master is not Ready. */
-public final class DeadMastersDeleted extends NamedStep implements MaintenanceStep {
+public final class DeadMastersDeleted extends FixedReadsStep implements MaintenanceStep {
     public DeadMastersDeleted() {
-        super(StepId.UPGRADE_DEAD_NODES, "the API has no nodes of dead masters");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of();
+        super(StepId.UPGRADE_DEAD_NODES, "the API has no nodes of dead masters", List.of());
     }
 
     @Override

@@ -4,12 +4,11 @@ import io.kha.Cluster;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.host.Firewall;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
@@ -20,14 +19,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Has firewalld no longer trust hosts that have left. */
-public final class Distrusted extends NamedStep implements MaintenanceStep {
+public final class Distrusted extends FixedReadsStep implements MaintenanceStep {
     public Distrusted() {
-        super(StepId.LEAVING_FIREWALL, "the firewall does not trust hosts that have left");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(new Read.Unit(Firewall.FIREWALLD), Firewall.ZONES);
+        super(
+                StepId.LEAVING_FIREWALL,
+                "the firewall does not trust hosts that have left",
+                List.of(new Read.Unit(Firewall.FIREWALLD), Firewall.ZONES));
     }
 
     @Override

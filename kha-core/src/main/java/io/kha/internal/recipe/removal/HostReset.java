@@ -7,6 +7,7 @@ import io.kha.internal.model.IpFamily;
 import io.kha.internal.recipe.backup.TimerFiles;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
@@ -101,7 +102,7 @@ public record HostReset(StepId stepId, String title)
         }
         for (var certificate : membership(seen.host(), cluster)) {
             // Only what is read here binds a saved plan. A broken certificate must not stop the reset.
-            Ownership.ifKnown(() -> Optional.of(seen.get(certificate)));
+            Known.orEmpty(() -> Optional.of(seen.get(certificate)));
         }
         // With the marker one operation less is left, by which a saved plan knows that the host's changes are its own.
         var ops = new ArrayList<Op>(NeededOps.text(seen, Notes.RESET_BEGUN, ""));

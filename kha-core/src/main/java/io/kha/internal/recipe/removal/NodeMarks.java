@@ -7,10 +7,10 @@ import io.kha.Kubeadm;
 import io.kha.Problem;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.node.Marks;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
-import io.kha.step.UnknownRead;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,11 +38,8 @@ final class NodeMarks {
     }
 
     private static Optional<JsonNode> node(Host host, Fleet fleet) {
-        try {
-            return ApiLists.object(fleet, ApiLists.node(host));
-        } catch (UnknownRead u) {
-            return Optional.empty(); // the plan's losses say that the API does not answer
-        }
+        // The plan's losses say that the API does not answer.
+        return Known.orEmpty(() -> ApiLists.object(fleet, ApiLists.node(host)));
     }
 
     private static Optional<Problem> warning(JsonNode node, Cluster cluster) {

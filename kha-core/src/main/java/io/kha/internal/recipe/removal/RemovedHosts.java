@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.endpoint.KeepalivedRuns;
 import io.kha.internal.recipe.etcdmember.EtcdInstructions;
@@ -14,7 +15,6 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Keepalived;
 import io.kha.internal.step.Trait;
 import io.kha.step.Fleet;
-import io.kha.step.UnknownRead;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -145,11 +145,7 @@ public final class RemovedHosts {
 
     /** Gives no warnings if the answers they need are unknown. */
     private static List<Problem> known(Supplier<List<Problem>> told) {
-        try {
-            return told.get();
-        } catch (UnknownRead u) {
-            return List.of();
-        }
+        return Known.orElse(told, List.of());
     }
 
     private static String addOrLeave(Cluster cluster) {

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.removal;
 import io.kha.Cluster;
 import io.kha.Loss;
 import io.kha.internal.recipe.backup.TimerFiles;
+import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
@@ -20,19 +21,16 @@ public final class ResetLosses {
 
     private ResetLosses() {}
 
-    public static Read.File data(Cluster cluster) {
-        return Read.file(cluster.etcd().dataDir() + "/member");
-    }
-
     /** The reads for {@link #wiped}. */
     static List<Read<?>> reads(Cluster cluster) {
-        return Stream.<Read<?>>concat(MEMBER.stream(), Stream.of(data(cluster), SNAPSHOTS, TimerFiles.FOLDERS))
+        return Stream.<Read<?>>concat(
+                        MEMBER.stream(), Stream.of(EtcdFolder.read(cluster), SNAPSHOTS, TimerFiles.FOLDERS))
                 .toList();
     }
 
     static List<Loss> wiped(String step, Seen seen, Cluster cluster) {
         var including = new ArrayList<String>();
-        if (seen.get(data(cluster)).exists()
+        if (seen.get(EtcdFolder.read(cluster)).exists()
                 && MEMBER.stream().anyMatch(file -> seen.get(file).exists())) {
             including.add("etcd's data in " + cluster.etcd().dataDir());
         }

@@ -8,8 +8,8 @@ import io.kha.Host;
 import io.kha.Plan;
 import io.kha.Problem;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
-import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.recipe.upgrade.MaintenanceAllowed;
 import io.kha.internal.step.StepId;
@@ -45,7 +45,7 @@ public final class ResetRecipe {
 
     /** Warns that hosts which are reset now cannot come back yet. */
     public static Optional<Problem> duringRotation(Fleet fleet) {
-        return Ownership.ifKnown(() -> RotationNote.of(fleet))
+        return Known.orEmpty(() -> RotationNote.of(fleet))
                 .map(
                         note -> Problem.warning(
                                 "rotation",

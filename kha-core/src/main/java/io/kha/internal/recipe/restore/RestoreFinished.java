@@ -4,7 +4,7 @@ import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Host;
 import io.kha.Problem;
-import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
@@ -51,7 +51,7 @@ public final class RestoreFinished extends NamedStep implements MaintenanceStep,
 
     /** Whether a plan's hosts show a restore that an ordinary plan can finish, by {@link Restore#finishing}. */
     public static boolean isDue(Fleet fleet) {
-        return Ownership.ifKnown(() -> new RestoreProgress(fleet).committed()).isPresent();
+        return Known.orEmpty(() -> new RestoreProgress(fleet).committed()).isPresent();
     }
 
     /** What to tell somebody who finds etcd stopped, if a restore is the cause. Needs {@link RestoreProgress#READS} of the members. */

@@ -1,11 +1,11 @@
 package io.kha.internal.recipe.restore;
 
 import io.kha.Loss;
+import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
-import io.kha.internal.recipe.removal.ResetLosses;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.time.temporal.ChronoUnit;
@@ -20,7 +20,7 @@ final class RestoreLosses {
         var cluster = fleet.cluster();
         // Once all is stopped, the note may be that of a swap that has failed on a bare host.
         var noted = seen.file(Notes.ETCD_FORMED).exists() && !restore.reached(Restore.Stage.STOPPED, seen);
-        return seen.get(ResetLosses.data(cluster)).exists()
+        return seen.get(EtcdFolder.read(cluster)).exists()
                 || noted
                 || (cluster.etcd().isStacked()
                         ? seen.get(StackedEtcd.MANIFEST).exists()

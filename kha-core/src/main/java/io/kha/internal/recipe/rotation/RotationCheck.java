@@ -2,7 +2,6 @@ package io.kha.internal.recipe.rotation;
 
 import io.kha.Cluster;
 import io.kha.Finding;
-import io.kha.Host;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.step.Fleet;
@@ -13,12 +12,7 @@ import java.util.List;
 /** Warns of a rotation that is under way: until its end the cluster trusts the old keys. */
 public final class RotationCheck extends NamedCheck {
     public RotationCheck() {
-        super("pki/rotation");
-    }
-
-    @Override
-    public List<Host> hosts(Cluster cluster) {
-        return cluster.masters();
+        super("pki/rotation", Cluster::masters);
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.kha.internal.recipe.runtime;
 
 import io.kha.Cluster;
 import io.kha.Finding;
-import io.kha.Host;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.StepId;
@@ -11,7 +10,6 @@ import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -19,12 +17,7 @@ import java.util.stream.Stream;
 /** Reports nodes whose containerd or runc from kha is incomplete, older than the definition's, or not in use. */
 public final class ContainerdCheck extends NamedCheck {
     public ContainerdCheck() {
-        super(StepId.RUNTIME_PROGRAMS.id());
-    }
-
-    @Override
-    public Collection<Host> hosts(Cluster cluster) {
-        return ContainerdNeed.hosts(cluster);
+        super(StepId.RUNTIME_PROGRAMS.id(), ContainerdNeed::hosts);
     }
 
     @Override

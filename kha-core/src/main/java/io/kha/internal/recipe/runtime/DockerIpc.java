@@ -7,11 +7,10 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.DockerSettings;
-import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -23,7 +22,7 @@ import java.util.List;
  * Lets containers of a pod share their IPC, for a Kubernetes that does not ask Docker for it. A Docker that runs reads the setting without
  * a restart; a marker file tells that it did.
  */
-public final class DockerIpc extends NamedStep {
+public final class DockerIpc extends FixedReadsStep {
     private static final String UNIT = "docker.service";
     private static final String MODE = "default-ipc-mode";
     private static final String SHAREABLE = "shareable";
@@ -34,12 +33,10 @@ public final class DockerIpc extends NamedStep {
     }
 
     public DockerIpc() {
-        super(StepId.RUNTIME_IPC, "containers of a pod share their IPC");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(Read.text(DockerSettings.PATH), Read.file(Notes.DOCKER_IPC), new Read.Unit(UNIT));
+        super(
+                StepId.RUNTIME_IPC,
+                "containers of a pod share their IPC",
+                List.of(Read.text(DockerSettings.PATH), Read.file(Notes.DOCKER_IPC), new Read.Unit(UNIT)));
     }
 
     @Override

@@ -8,7 +8,6 @@ import io.kha.internal.releases.Artifact;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.releases.ReleaseFile;
 import io.kha.step.Seen;
-import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.Locale;
@@ -58,10 +57,7 @@ public enum RuntimeProject {
 
     /** The version of the program that is first in the PATH, without what a distribution appends. */
     Optional<Version> told(Seen seen) {
-        var said = seen.get(question());
-        if (said.exit() == CommandAnswer.NO_TIME) {
-            throw CommandOutput.unknown(seen, question());
-        }
+        var said = CommandOutput.inTime(seen, question());
         return TOLD.matcher(said.out()).results().findFirst().map(found -> Version.parse(found.group(1)));
     }
 

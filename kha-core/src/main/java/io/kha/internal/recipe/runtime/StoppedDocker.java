@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.runtime;
 
 import io.kha.Cluster;
+import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.remedy.Remedy;
@@ -28,7 +29,7 @@ public final class StoppedDocker {
                         CONTAINERS,
                         Read.file(NginxConfig.PATH),
                         Read.file(NginxConfig.UNIT_PATH),
-                        data(cluster),
+                        EtcdFolder.read(cluster),
                         Read.file(Notes.ETCD_FORMED),
                         Read.file(EtcdUnit.PATH));
     }
@@ -61,13 +62,9 @@ public final class StoppedDocker {
     private static boolean hasEtcd(Seen seen, Cluster cluster) {
         var member = seen.file(Notes.ETCD_FORMED).exists()
                 || cluster.etcdMembers().contains(seen.host())
-                        && seen.get(data(cluster)).exists();
+                        && seen.get(EtcdFolder.read(cluster)).exists();
         return member
                 && !cluster.etcd().isStacked()
                 && !seen.file(EtcdUnit.PATH).exists();
-    }
-
-    private static Read.File data(Cluster cluster) {
-        return Read.file(cluster.etcd().dataDir() + "/member");
     }
 }

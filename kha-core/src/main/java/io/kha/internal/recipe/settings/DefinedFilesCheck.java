@@ -19,17 +19,15 @@ import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 
 /** {@code settings/files}: hosts have the definition's files, and the control plane is started with them and with the patches. */
 public final class DefinedFilesCheck extends NamedCheck {
     public DefinedFilesCheck() {
-        super(StepId.SETTINGS_FILES.id());
+        super(StepId.SETTINGS_FILES.id(), DefinedFilesCheck::checked);
     }
 
-    @Override
-    public Collection<Host> hosts(Cluster cluster) {
+    private static List<Host> checked(Cluster cluster) {
         return cluster.hosts().stream()
                 .filter(host -> !DefinedFiles.of(host, cluster).isEmpty()
                         || (cluster.masters().contains(host)

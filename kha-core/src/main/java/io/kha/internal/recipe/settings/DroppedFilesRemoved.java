@@ -1,25 +1,21 @@
 package io.kha.internal.recipe.settings;
 
 import io.kha.internal.recipe.state.DefinedFiles;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.transport.Read;
 import java.util.List;
 
 /** Removes the files of earlier definitions, after the programs that read them have restarted. */
-public final class DroppedFilesRemoved extends NamedStep implements MaintenanceStep {
+public final class DroppedFilesRemoved extends FixedReadsStep implements MaintenanceStep {
     public DroppedFilesRemoved() {
-        super(StepId.SETTINGS_DROPPED_FILES, "the host has no files of earlier definitions");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(DefinedFiles.NOTE);
+        super(
+                StepId.SETTINGS_DROPPED_FILES,
+                "the host has no files of earlier definitions",
+                List.of(DefinedFiles.NOTE));
     }
 
     @Override

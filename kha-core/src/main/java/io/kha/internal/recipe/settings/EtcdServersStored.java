@@ -10,13 +10,12 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.Kubeconfig;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -30,19 +29,14 @@ import java.util.Map;
  * Writes etcd's members into kubeadm-config, from which joins and upgrades make their manifests. Uses a master's kubectl, because a restore
  * needs this without kha-k8s too. Reads the ConfigMap only during the apply: before a restore the API has another one, or none.
  */
-public final class EtcdServersStored extends NamedStep implements MaintenanceStep {
+public final class EtcdServersStored extends FixedReadsStep implements MaintenanceStep {
     /** Left on a master whose apiserver gets a new list. */
     static final Unfinished DUE = new Unfinished("etcd-servers-stored");
 
     private static final String PATH = "/api/v1/namespaces/kube-system/configmaps/kubeadm-config";
 
     public EtcdServersStored() {
-        super(StepId.KUBEADM_ETCD_SERVERS_STORED, "kubeadm-config has etcd's members");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(DUE.read());
+        super(StepId.KUBEADM_ETCD_SERVERS_STORED, "kubeadm-config has etcd's members", List.of(DUE.read()));
     }
 
     @Override

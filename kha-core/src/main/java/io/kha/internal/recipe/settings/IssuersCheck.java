@@ -2,7 +2,6 @@ package io.kha.internal.recipe.settings;
 
 import io.kha.Cluster;
 import io.kha.Finding;
-import io.kha.Host;
 import io.kha.Kubeadm.Component;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.render.ControlPlaneFiles;
@@ -14,19 +13,13 @@ import io.kha.step.Scope;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
 /** {@code settings/issuers}: each master reaches each issuer of tokens. An apiserver that does not is ready all the same. */
 public final class IssuersCheck extends NamedCheck {
     public IssuersCheck() {
-        super("settings/issuers");
-    }
-
-    @Override
-    public Collection<Host> hosts(Cluster cluster) {
-        return TokenIssuer.of(cluster).isEmpty() ? List.of() : cluster.masters();
+        super("settings/issuers", cluster -> TokenIssuer.of(cluster).isEmpty() ? List.of() : cluster.masters());
     }
 
     /** Without a proxy, as the apiserver asks. */

@@ -8,14 +8,13 @@ import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
-import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.Safeguard;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.time.Duration;
@@ -24,13 +23,16 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Gives the kubelet of a worker the address that the definition has now, and that of any node its second address. The API reaches the kubelet at the address in its flag. */
-public final class KubeletMoved extends NamedStep implements Safeguard {
+public final class KubeletMoved extends FixedReadsStep implements Safeguard {
     private static final String FLAGS = "/var/lib/kubelet/kubeadm-flags.env";
     private static final Pattern ADDRESS = Pattern.compile("--node-ip=([^\\s\"]+)");
     private static final Unfinished UNFINISHED = new Unfinished("address");
 
     public KubeletMoved() {
-        super(StepId.SETTINGS_ADDRESS, "the kubelet has the host's address");
+        super(
+                StepId.SETTINGS_ADDRESS,
+                "the kubelet has the host's address",
+                Lists.with(Roles.reads(), Read.text(FLAGS), UNFINISHED.read()));
     }
 
     /** The nodes whose kubelets have their address from kha, in kubeadm's file. Other kubelets follow it with their other flags. */
@@ -41,11 +43,6 @@ public final class KubeletMoved extends NamedStep implements Safeguard {
                         .filter(host -> !cluster.node(host).kubeletArgs().containsKey("node-ip"))
                         .toList()
                 : List.of();
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return Lists.with(Roles.reads(), Read.text(FLAGS), UNFINISHED.read());
     }
 
     @Override

@@ -19,13 +19,12 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.Patches;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -36,23 +35,21 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Restarts kubeadm's etcd with the definition's flags and patches, one member at a time. It needs no API, which a full etcd has made useless. */
-public final class StackedFlagsSet extends NamedStep implements MaintenanceStep, Disruptive {
+public final class StackedFlagsSet extends FixedReadsStep implements MaintenanceStep, Disruptive {
     private static final Pattern IMAGE = Pattern.compile("image: \\S*etcd:v?(\\d+\\.\\d+)");
     private static final Unfinished UNFINISHED = new Unfinished("etcd-flags");
     private static final Unfinished PATCHES = new Unfinished("etcd-patches");
 
     public StackedFlagsSet() {
-        super(StepId.STACKED_FLAGS, "the member of etcd has its flags");
+        super(
+                StepId.STACKED_FLAGS,
+                "the member of etcd has its flags",
+                Lists.with(StackedFlags.READS, new Read.Unit(Names.KUBELET), UNFINISHED.read(), PATCHES.read()));
     }
 
     @Override
     public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
         return Set.of(Outage.ETCD_RESTART);
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return Lists.with(StackedFlags.READS, new Read.Unit(Names.KUBELET), UNFINISHED.read(), PATCHES.read());
     }
 
     @Override

@@ -9,15 +9,13 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.Patches;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
-import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.List;
 
@@ -25,16 +23,11 @@ import java.util.List;
  * Gives kube-proxy and CoreDNS their new images and changes nothing else of theirs, after all control planes and before any drain. Each
  * upgraded master looks, so the work is not lost with a master; the first finds something to do.
  */
-public final class AddonsUpgraded extends NamedStep implements MaintenanceStep {
+public final class AddonsUpgraded extends FixedReadsStep implements MaintenanceStep {
     static final Unfinished DUE = new Unfinished("addons");
 
     public AddonsUpgraded() {
-        super(StepId.UPGRADE_ADDONS, "kube-proxy and the DNS run with their new images");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(DUE.read());
+        super(StepId.UPGRADE_ADDONS, "kube-proxy and the DNS run with their new images", List.of(DUE.read()));
     }
 
     @Override

@@ -2,17 +2,15 @@ package io.kha.internal.recipe.workloads;
 
 import io.kha.Host;
 import io.kha.internal.recipe.base.ApiLists;
-import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Safeguard;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
-import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -22,18 +20,13 @@ import java.util.stream.Stream;
  * Waits for the workloads of the last drained node, then removes the notes of {@link DrainsPaced}. It ends an apply, so that it holds up
  * nothing that the workloads may need.
  */
-public final class DrainsEnded extends NamedStep implements Safeguard {
+public final class DrainsEnded extends FixedReadsStep implements Safeguard {
     private final Function<Fleet, List<Host>> due;
 
     /** @param due the nodes that are still to be drained and come back */
     public DrainsEnded(Function<Fleet, List<Host>> due) {
-        super(StepId.DRAINS_ENDED, "all evicted workloads are as ready as before");
+        super(StepId.DRAINS_ENDED, "all evicted workloads are as ready as before", List.of(ApiLists.NODES));
         this.due = due;
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(ApiLists.NODES);
     }
 
     @Override

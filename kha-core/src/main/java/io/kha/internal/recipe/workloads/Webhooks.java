@@ -5,6 +5,7 @@ import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.model.ObjectConditions;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.util.Lists;
@@ -52,11 +53,8 @@ public final class Webhooks {
                 .filter(step -> draining.contains(step.id()))
                 .map(PlannedStep::host)
                 .collect(Collectors.toSet());
-        try {
-            return find(plan.fleet(), drained);
-        } catch (UnknownRead u) {
-            return List.of(); // the plan's losses say that the API does not answer
-        }
+        // The plan's losses say that the API does not answer.
+        return Known.orElse(() -> find(plan.fleet(), drained), List.of());
     }
 
     private static List<Problem> find(Fleet fleet, Set<String> drained) {

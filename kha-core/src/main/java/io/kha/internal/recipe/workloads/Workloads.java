@@ -19,13 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the pods and volumes that are lost with a node. Each list of the API is read once, for all nodes, and only when it is needed. */
-public final class Workloads {
-
-    private final Fleet fleet;
-
-    public Workloads(Fleet fleet) {
-        this.fleet = fleet;
-    }
+public record Workloads(Fleet fleet) {
 
     /** What is lost when the pods of a node are evicted or deleted. */
     public List<Loss> evicted(String step, Host node) {

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Creates and renews kubeadm's certificates on a host, each for a year. Called with the fleet's lock held. */
-public final class KubeadmCertificates {
+public record KubeadmCertificates(SimulatedHost host) {
     private static final String FOLDER = "/etc/kubernetes/";
     private static final String MASTERS = "system:masters";
 
@@ -29,12 +29,6 @@ public final class KubeadmCertificates {
             "super-admin.conf", "kubernetes-super-admin",
             "controller-manager.conf", "system:kube-controller-manager",
             "scheduler.conf", "system:kube-scheduler");
-
-    private final SimulatedHost host;
-
-    public KubeadmCertificates(SimulatedHost host) {
-        this.host = host;
-    }
 
     /** A user's certificate; {@link ClientCertificates#NONE} for nodes, whose kubelets request their own. */
     Leaf client(String user) {

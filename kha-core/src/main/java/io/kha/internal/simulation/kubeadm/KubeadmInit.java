@@ -8,7 +8,6 @@ import io.kha.internal.simulation.host.Trust;
 import io.kha.internal.simulation.kubernetes.ApiServer;
 import io.kha.internal.simulation.kubernetes.ApiServers;
 import io.kha.internal.simulation.kubernetes.Controllers;
-import io.kha.internal.simulation.kubernetes.Credentials;
 import io.kha.internal.simulation.kubernetes.Kubelet;
 import io.kha.internal.simulation.objects.ApiPath;
 import io.kha.testing.Program;
@@ -136,7 +135,7 @@ public final class KubeadmInit implements Program {
                 "server",
                 "https://" + endpoint,
                 "authority",
-                Credentials.encoded(host.text(Trust.PKI + "ca.crt")),
+                Json.base64(host.text(Trust.PKI + "ca.crt")),
                 "dns",
                 "10.96.0.10");
         return Json.template("cluster.yaml", values);

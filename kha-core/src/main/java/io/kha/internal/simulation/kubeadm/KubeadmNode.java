@@ -27,17 +27,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The common part of kubeadm's init and join: files and objects that both make. Called with the fleet's lock held. */
-public final class KubeadmNode {
+public record KubeadmNode(SimulatedHost host, String verb, ObjectNode cluster) {
     private static final Duration PATIENCE = Duration.ofMinutes(4);
-    private final SimulatedHost host;
-    private final String verb;
-    private final ObjectNode cluster;
-
-    public KubeadmNode(SimulatedHost host, String verb, ObjectNode cluster) {
-        this.host = host;
-        this.verb = verb;
-        this.cluster = cluster;
-    }
 
     /** A phase begins: here it can be interrupted. */
     void phase(String name) {

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** The simulated API's answer to a request. Called with the fleet's lock held. */
-public final class ApiVerbs {
+public record ApiVerbs(ApiObjects objects, String version) {
     private static final Set<String> HEALTH = Set.of("/readyz", "/healthz", "/livez");
     private static final Map<String, String> KINDS = Map.of(
             "nodes", "Node",
@@ -33,13 +33,6 @@ public final class ApiVerbs {
             "namespaces", "Namespace",
             "daemonsets", "DaemonSet",
             "deployments", "Deployment");
-    private final ApiObjects objects;
-    private final String version;
-
-    public ApiVerbs(ApiObjects objects, String version) {
-        this.objects = objects;
-        this.version = version;
-    }
 
     public ApiAnswer get(String text) {
         if (HEALTH.contains(text.replaceFirst("\\?.*", ""))) {

@@ -6,8 +6,6 @@ import io.kha.internal.simulation.host.Trust;
 import io.kha.internal.simulation.objects.ApiObjects;
 import io.kha.internal.simulation.objects.ApiPath;
 import io.kha.testing.SimulatedFleet;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Map;
 
 /** The tokens and authorities that the control plane gives to pods, ConfigMaps and Secrets. Called with the fleet's lock held. */
@@ -50,14 +48,10 @@ public record Credentials(SimulatedFleet fleet, ApiObjects objects) {
                             "/api/v1/namespaces/" + name + "/secrets/"
                                     + secret.at("/metadata/name").asText(),
                             "ca.crt",
-                            encoded(authorities));
+                            Json.base64(authorities));
                 }
             }
         }
-    }
-
-    public static String encoded(String text) {
-        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 
     private void add(String entry, String authorities) {

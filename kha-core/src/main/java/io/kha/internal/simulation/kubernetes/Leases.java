@@ -12,15 +12,8 @@ import java.util.ArrayList;
 import java.util.Map;
 
 /** The leases that processes of a cluster hold and renew. Called with the fleet's lock held. */
-final class Leases {
+record Leases(SimulatedFleet fleet, ApiObjects objects) {
     private static final String GROUP = "coordination.k8s.io/v1";
-    private final SimulatedFleet fleet;
-    private final ApiObjects objects;
-
-    Leases(SimulatedFleet fleet, ApiObjects objects) {
-        this.fleet = fleet;
-        this.objects = objects;
-    }
 
     /** A kubelet says that it lives. */
     void beat(String node) {

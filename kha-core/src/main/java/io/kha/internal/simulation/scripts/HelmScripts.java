@@ -203,7 +203,7 @@ final class HelmScripts {
                     .replaceAll(place -> Matcher.quoteReplacement(
                             scope.at(place.group(1).replace('.', '/')).asText()));
             if (file.startsWith("crds/")) {
-                var data = Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+                var data = Json.base64(text);
                 release.withArray("/chart/files").addObject().put("name", file).put("data", data);
             } else if (file.matches("templates/.*\\.yaml") && !filled.contains("{{")) {
                 Json.readAll(filled).forEach(object -> add(object, release, manifest));

@@ -14,12 +14,7 @@ import io.kha.transport.Read;
 import org.jspecify.annotations.Nullable;
 
 /** Answers reads of a simulated host. Called with the fleet's lock held. */
-final class Answers {
-    private final SimulatedFleet fleet;
-
-    Answers(SimulatedFleet fleet) {
-        this.fleet = fleet;
-    }
+record Answers(SimulatedFleet fleet) {
 
     /** The answer; null when what would know it does not answer. */
     @Nullable

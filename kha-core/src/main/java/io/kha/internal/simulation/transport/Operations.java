@@ -18,13 +18,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Carries out operations on a simulated host. Called with the fleet's lock held. */
-final class Operations {
+record Operations(SimulatedFleet fleet) {
     private static final int TAIL = 4096;
-    private final SimulatedFleet fleet;
-
-    Operations(SimulatedFleet fleet) {
-        this.fleet = fleet;
-    }
 
     /** The result; a refusal by the host is a result, not an exception. */
     OpResult run(SimulatedHost host, Op op) {

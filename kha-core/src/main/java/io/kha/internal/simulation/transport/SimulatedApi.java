@@ -2,7 +2,6 @@ package io.kha.internal.simulation.transport;
 
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.faults.Faults;
-import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.Trust;
 import io.kha.internal.simulation.kubernetes.ApiServer;
@@ -20,12 +19,10 @@ import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.Batch;
-import io.kha.transport.Connection;
 import io.kha.transport.Lease;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
 import io.kha.transport.Read;
-import io.kha.transport.Reply;
 import io.kha.transport.TransportException;
 import io.kha.transport.TransportException.Kind;
 import io.kha.transport.Tunnel;
@@ -38,49 +35,28 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /** The Kubernetes API of the cluster that has come about on a fleet; unreachable while there is none, or none of its masters answers. */
-public final class SimulatedApi implements Connection {
+public final class SimulatedApi extends BatchingConnection {
     private static final String NAME = Fleet.API.name();
     private static final Pattern KUBELET = Pattern.compile("/api/v1/nodes/([^/]+)/proxy/(healthz|configz)");
-    private final SimulatedFleet fleet;
-    private final FleetParts shared;
     private final List<SimulatedHost> masters;
     private String writer = "";
     private boolean closed;
 
     /** @param masters those of the cluster that is meant; none for any cluster */
     public SimulatedApi(SimulatedFleet fleet, List<SimulatedHost> masters) {
-        this.fleet = fleet;
-        this.shared = FleetParts.of(fleet);
+        super(fleet);
         this.masters = masters;
     }
 
     @Override
-    public Reply execute(Batch batch, Watch watch) throws InterruptedException {
-        if (Thread.interrupted()) {
-            throw new InterruptedException();
-        }
-        synchronized (shared.lock) {
-            server();
-            shared.traffic.begin(NAME);
-        }
-        try {
-            var results = new ArrayList<OpResult>();
-            for (int i = 0; i < batch.ops().size(); i++) {
-                watch.begin(i);
-                var result = step(batch.ops().get(i), watch);
-                results.add(result);
-                watch.end(i, result);
-                if (!result.ok()) {
-                    break;
-                }
-            }
-            return new Reply(results, read(batch.reads()));
-        } finally {
-            shared.changing(shared.traffic::end);
-        }
+    void begin() {
+        server();
+        shared.traffic.begin(NAME);
     }
 
-    private OpResult step(Op op, Watch watch) throws InterruptedException {
+    @Override
+    OpResult step(Batch batch, int i, Watch watch) throws InterruptedException {
+        var op = batch.ops().get(i);
         synchronized (shared.lock) {
             requireWay();
             var failure = shared.faults.at(NAME, op, shared.traffic.next(NAME));
@@ -200,7 +176,8 @@ public final class SimulatedApi implements Connection {
         return result;
     }
 
-    private Map<Read<?>, Object> read(List<Read<?>> reads) {
+    @Override
+    Map<Read<?>, Object> read(List<Read<?>> reads) {
         synchronized (shared.lock) {
             var all = new LinkedHashMap<Read<?>, Object>();
             var failure = shared.faults.at(NAME, Point.Kind.READS);

@@ -3,36 +3,30 @@ package io.kha.internal.simulation.transport;
 import io.kha.internal.simulation.faults.Faults;
 import io.kha.internal.simulation.faults.PowerLost;
 import io.kha.internal.simulation.host.Copies;
-import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.testing.Failure;
 import io.kha.testing.Point;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
 import io.kha.transport.Batch;
-import io.kha.transport.Connection;
 import io.kha.transport.Lease;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
 import io.kha.transport.Read;
-import io.kha.transport.Reply;
 import io.kha.transport.RunState;
 import io.kha.transport.TransportException;
 import io.kha.transport.TransportException.Kind;
 import io.kha.transport.Tunnel;
 import io.kha.transport.Watch;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** A connection to a simulated host. */
-public final class SimulatedConnection implements Connection {
+public final class SimulatedConnection extends BatchingConnection {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    private final SimulatedFleet fleet;
-    private final FleetParts shared;
     private final SimulatedHost host;
     private final Operations operations;
     private final Answers answers;
@@ -40,8 +34,7 @@ public final class SimulatedConnection implements Connection {
     private boolean closed;
 
     public SimulatedConnection(SimulatedFleet fleet, SimulatedHost host) {
-        this.fleet = fleet;
-        this.shared = FleetParts.of(fleet);
+        super(fleet);
         this.host = host;
         this.operations = new Operations(fleet);
         this.answers = new Answers(fleet);
@@ -49,32 +42,13 @@ public final class SimulatedConnection implements Connection {
     }
 
     @Override
-    public Reply execute(Batch batch, Watch watch) throws InterruptedException {
-        if (Thread.interrupted()) {
-            throw new InterruptedException();
-        }
-        synchronized (shared.lock) {
-            requireOpen();
-            shared.traffic.begin(host.name());
-        }
-        try {
-            var results = new ArrayList<OpResult>();
-            for (int i = 0; i < batch.ops().size(); i++) {
-                watch.begin(i);
-                var result = step(batch, i, watch);
-                results.add(result);
-                watch.end(i, result);
-                if (!result.ok()) {
-                    break;
-                }
-            }
-            return new Reply(results, read(batch.reads()));
-        } finally {
-            shared.changing(shared.traffic::end);
-        }
+    void begin() {
+        requireOpen();
+        shared.traffic.begin(host.name());
     }
 
-    private OpResult step(Batch batch, int i, Watch watch) throws InterruptedException {
+    @Override
+    OpResult step(Batch batch, int i, Watch watch) throws InterruptedException {
         synchronized (shared.lock) {
             requireOpen();
             var op = batch.ops().get(i);
@@ -190,7 +164,8 @@ public final class SimulatedConnection implements Connection {
         return new OpResult(0, "", "");
     }
 
-    private Map<Read<?>, Object> read(List<Read<?>> reads) {
+    @Override
+    Map<Read<?>, Object> read(List<Read<?>> reads) {
         synchronized (shared.lock) {
             requireOpen();
             var all = new LinkedHashMap<Read<?>, Object>();
