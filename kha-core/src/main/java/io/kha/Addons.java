@@ -58,8 +58,7 @@ public final class Addons {
      * in these. By default they stay.
      */
     public Addons purge(String... names) {
-        return new Addons(
-                install, helm, Given.list("purge", Arrays.asList(Objects.requireNonNull(names, "purge"))), keep);
+        return new Addons(install, helm, Given.list("purge", names), keep);
     }
 
     /**
@@ -67,8 +66,7 @@ public final class Addons {
      * Kha#adopt(Host)} names those that it finds.
      */
     public Addons keep(String... names) {
-        return new Addons(
-                install, helm, purge, Given.list("keep", Arrays.asList(Objects.requireNonNull(names, "keep"))));
+        return new Addons(install, helm, purge, Given.list("keep", names));
     }
 
     /** The add-ons, in their order. The charts of the pods' network and of a cloud's controller are not among them. */

@@ -3,7 +3,6 @@ package io.kha;
 import io.kha.internal.userfiles.SignedFolder;
 import io.kha.internal.util.Given;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,7 +21,7 @@ public final class Binaries {
         this.values = values;
     }
 
-    private static final class Values {
+    private static final class Values extends Copyable<Values> {
         boolean environmentFiles;
         boolean plainHttp;
         boolean ecdsa;
@@ -38,17 +37,7 @@ public final class Binaries {
     }
 
     private Binaries with(Consumer<Values> change) {
-        var next = new Values();
-        next.environmentFiles = values.environmentFiles;
-        next.plainHttp = values.plainHttp;
-        next.ecdsa = values.ecdsa;
-        next.dns = values.dns;
-        next.dnsImage = values.dnsImage;
-        next.flanneld = values.flanneld;
-        next.packages = values.packages;
-        next.signed = values.signed;
-        change.accept(next);
-        return new Binaries(next);
+        return new Binaries(values.changed(change));
     }
 
     /** Returns the defaults: flags in the units, TLS everywhere, RSA keys that kha certifies, and CoreDNS. */
@@ -94,7 +83,7 @@ public final class Binaries {
 
     /** Installs packages from the nodes' own repositories that bring the programs to {@code /usr/bin}. Needs {@link Programs#present()}. */
     public Binaries packages(String... names) {
-        return with(v -> v.packages = Given.list("packages", Arrays.asList(Objects.requireNonNull(names, "packages"))));
+        return with(v -> v.packages = Given.list("packages", names));
     }
 
     /**

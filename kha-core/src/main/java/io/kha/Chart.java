@@ -4,11 +4,11 @@ import io.kha.internal.userfiles.GivenValues;
 import io.kha.internal.util.Given;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * An add-on that Helm installs: a release of a chart. The {@linkplain Addons#helm(Path) Helm program} runs on a master. Immutable: every
@@ -17,33 +17,32 @@ import java.util.TreeMap;
 public final class Chart extends Addon {
     private record Source(Optional<Path> path, String repository, String chart, String version) {}
 
-    private final String name;
-    private final Source source;
-    private final String namespace;
-    private final GivenValues values;
-    private final Map<String, Secret> secretValues;
-    private final Duration timeout;
-    private final boolean takeOver;
+    private final Fields fields;
 
-    private Chart(
-            String name,
-            Source source,
-            String namespace,
-            GivenValues values,
-            Map<String, Secret> secretValues,
-            Duration timeout,
-            boolean takeOver) {
-        this.name = Given.word("name", name);
-        this.source = source;
-        this.namespace = Given.word("namespace", namespace);
-        this.values = values;
-        this.secretValues = secretValues;
-        this.timeout = Objects.requireNonNull(timeout, "timeout");
-        this.takeOver = takeOver;
+    private static final class Fields extends Copyable<Fields> {
+        String name = "";
+        Source source = new Source(Optional.empty(), "", "", "");
+        String namespace = "default";
+        GivenValues values = GivenValues.NONE;
+        Map<String, Secret> secretValues = Map.of();
+        Duration timeout = Duration.ofMinutes(10);
+        boolean takeOver;
+
+        List<Object> all() {
+            return List.of(name, source, namespace, values, secretValues, timeout, takeOver);
+        }
+    }
+
+    private Chart(Fields fields) {
+        this.fields = fields;
+    }
+
+    private Chart with(Consumer<Fields> change) {
+        return new Chart(fields.changed(change));
     }
 
     private static Chart of(String name, Source source) {
-        return new Chart(name, source, "default", GivenValues.NONE, Map.of(), Duration.ofMinutes(10), false);
+        return new Chart(new Fields()).with(v -> v.source = source).name(name);
     }
 
     /**
@@ -77,12 +76,12 @@ public final class Chart extends Addon {
 
     /** Sets the name of the release. */
     public Chart name(String name) {
-        return new Chart(name, source, namespace, values, secretValues, timeout, takeOver);
+        return with(v -> v.name = Given.word("name", name));
     }
 
     /** Sets the namespace of the release, which is created if it is missing. The default is {@code default}. */
     public Chart namespace(String namespace) {
-        return new Chart(name, source, namespace, values, secretValues, timeout, takeOver);
+        return with(v -> v.namespace = Given.word("namespace", namespace));
     }
 
     /**
@@ -92,21 +91,17 @@ public final class Chart extends Addon {
      * @throws IllegalArgumentException for a value of another type
      */
     public Chart values(Map<String, ?> values) {
-        return with(GivenValues.of(values));
+        return with(v -> v.values = GivenValues.of(values));
     }
 
     /** The same with the text of a values file. */
     public Chart values(String yaml) {
-        return with(GivenValues.of(yaml));
+        return with(v -> v.values = GivenValues.of(yaml));
     }
 
     /** The same with a values file, which is read now; if it cannot be read, building the cluster fails with the reason. */
     public Chart values(Path file) {
-        return with(GivenValues.read(file));
-    }
-
-    private Chart with(GivenValues given) {
-        return new Chart(name, source, namespace, given, secretValues, timeout, takeOver);
+        return with(v -> v.values = GivenValues.read(file));
     }
 
     /**
@@ -115,100 +110,92 @@ public final class Chart extends Addon {
      * @param key the keys that lead to the value, such as {@code auth.password}; write a dot within a key as {@code \.}
      */
     public Chart secretValue(String key, Secret value) {
-        var all = new TreeMap<>(secretValues);
-        all.put(Given.word("key", key), Objects.requireNonNull(value, "secretValue"));
-        return new Chart(name, source, namespace, values, Collections.unmodifiableMap(all), timeout, takeOver);
+        return with(v -> v.secretValues =
+                Given.plus(fields.secretValues, Given.word("key", key), Objects.requireNonNull(value, "secretValue")));
     }
 
     /** Sets how long an apply waits for the chart's hooks, and then for its workloads. The default is 10 minutes. */
     public Chart timeout(Duration timeout) {
-        return new Chart(name, source, namespace, values, secretValues, timeout, takeOver);
+        return with(v -> v.timeout = Objects.requireNonNull(timeout, "timeout"));
     }
 
     /** Lets kha take over a release of this name that it has not installed. The release then has only the definition's values. */
     public Chart takeOver(boolean takeOver) {
-        return new Chart(name, source, namespace, values, secretValues, timeout, takeOver);
+        return with(v -> v.takeOver = takeOver);
     }
 
     @Override
     public String name() {
-        return name;
+        return fields.name;
     }
 
     /** The archive or the folder on this machine; empty for a chart from a repository. */
     public Optional<Path> path() {
-        return source.path();
+        return fields.source.path();
     }
 
     /** The URL of the repository; empty for a chart on this machine. */
     public String repository() {
-        return source.repository();
+        return fields.source.repository();
     }
 
     /** The chart's name in the repository; empty for a chart on this machine. */
     public String chart() {
-        return source.chart();
+        return fields.source.chart();
     }
 
     /** The chart's version in the repository; empty for a chart on this machine. */
     public String version() {
-        return source.version();
+        return fields.source.version();
     }
 
     /** The namespace of the release. */
     public String namespace() {
-        return namespace;
+        return fields.namespace;
     }
 
     /** The values without the secret ones. A value can be null. */
     public Map<String, Object> values() {
-        return values.tree();
+        return fields.values.tree();
     }
 
     /** The file that the values were read from; empty if there is none. */
     public String valuesSource() {
-        return values.source();
+        return fields.values.source();
     }
 
     /** The secret values by their keys. */
     public Map<String, Secret> secretValues() {
-        return secretValues;
+        return fields.secretValues;
     }
 
     /** How long an apply waits for the chart's hooks, and then for its workloads. */
     public Duration timeout() {
-        return timeout;
+        return fields.timeout;
     }
 
     /** Whether kha may take over a release that it has not installed. The default is false. */
     public boolean takesOver() {
-        return takeOver;
+        return fields.takeOver;
     }
 
     @Override
     public String trouble() {
-        return values.trouble();
+        return fields.values.trouble();
     }
 
     @Override
     public boolean equals(Object o) {
-        return o instanceof Chart c
-                && name.equals(c.name)
-                && source.equals(c.source)
-                && namespace.equals(c.namespace)
-                && values.equals(c.values)
-                && secretValues.equals(c.secretValues)
-                && timeout.equals(c.timeout)
-                && takeOver == c.takeOver;
+        return o instanceof Chart other && fields.all().equals(other.fields.all());
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(name, source, namespace, values, secretValues, timeout, takeOver);
+        return fields.all().hashCode();
     }
 
     @Override
     public String toString() {
-        return "chart " + name;
+        return "chart " + fields.name;
     }
 }

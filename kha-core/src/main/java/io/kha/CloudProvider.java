@@ -5,11 +5,9 @@ import io.kha.internal.userfiles.LateManifest;
 import io.kha.internal.util.Given;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
@@ -71,9 +69,8 @@ public final class CloudProvider {
      * @param id the id in the cloud's form, such as {@code hcloud://4711} or {@code aws:///eu-west-1a/i-0abc}
      */
     public CloudProvider providerId(String host, String id) {
-        var all = new TreeMap<>(providerIds);
-        all.put(Given.word("host", host), Given.word("providerId", id));
-        return new CloudProvider(controller, chart, Collections.unmodifiableMap(all));
+        var all = Given.plus(providerIds, Given.word("host", host), Given.word("providerId", id));
+        return new CloudProvider(controller, chart, all);
     }
 
     /** The text of the controller's manifest; empty if the controller is a chart, or if the caller installs it. */

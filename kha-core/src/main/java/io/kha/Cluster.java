@@ -1,10 +1,8 @@
 package io.kha;
 
 import io.kha.internal.model.Draft;
-import io.kha.internal.model.HardenedSettings;
 import io.kha.internal.model.MutableDraft;
 import io.kha.internal.util.Given;
-import io.kha.internal.util.IndexedList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -13,7 +11,6 @@ import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
@@ -22,13 +19,7 @@ import java.util.function.UnaryOperator;
  */
 public final class Cluster {
     final Draft draft;
-    private final Version version;
-    private final ContainerRuntime runtime;
-    private final List<Host> etcdMembers;
-    private final List<Host> hosts;
-    private final List<Host> workers;
-    private final Function<Host, NodeSettings> nodes;
-    private final Kubeadm kubeadm;
+    private final Derived derived;
     private final List<Problem> warnings;
     private final Map<String, String> dnsNames; // by address
     private final Wording wording;
@@ -37,13 +28,7 @@ public final class Cluster {
         this.wording = wording;
         this.dnsNames = Map.copyOf(dnsNames);
         this.draft = draft;
-        this.version = draft.version().orElseThrow();
-        this.runtime = draft.effectiveRuntime().orElseThrow();
-        this.etcdMembers = draft.etcdMembers();
-        this.hosts = new IndexedList<>(draft.hosts()); // steps ask for each host whether it is among them
-        this.workers = new IndexedList<>(draft.workers());
-        this.nodes = NodeSettings.byHost(draft);
-        this.kubeadm = HardenedSettings.kubeadm(draft);
+        this.derived = new Derived(draft);
         this.warnings = warnings;
     }
 
@@ -84,7 +69,7 @@ public final class Cluster {
 
     /** The version of Kubernetes. */
     public Version kubernetes() {
-        return version;
+        return derived.version;
     }
 
     /** The hosts of the control plane, in the order given. */
@@ -99,7 +84,7 @@ public final class Cluster {
 
     /** The hosts that only run pods, in the order given. Those that only a pool names come last. */
     public List<Host> workers() {
-        return workers;
+        return derived.workers;
     }
 
     /** The pools of nodes, in the order given. */
@@ -109,7 +94,7 @@ public final class Cluster {
 
     /** The settings of a host's node: the cluster's, with those of the host's pool on top. */
     public NodeSettings node(Host host) {
-        return nodes.apply(Objects.requireNonNull(host, "host"));
+        return derived.nodes.apply(Objects.requireNonNull(host, "host"));
     }
 
     /** Whether the masters take ordinary pods. The default is false. */
@@ -119,12 +104,12 @@ public final class Cluster {
 
     /** The hosts that run etcd members. The default is the masters; none for an {@linkplain Etcd#existing() existing etcd}. */
     public List<Host> etcdMembers() {
-        return etcdMembers;
+        return derived.etcdMembers;
     }
 
     /** Every host once: masters, then other etcd members, then workers. */
     public List<Host> hosts() {
-        return hosts;
+        return derived.hosts;
     }
 
     /**
@@ -133,10 +118,7 @@ public final class Cluster {
      * @throws NoSuchElementException if the cluster has no such host; the message lists all hosts
      */
     public Host host(String name) {
-        return hosts.stream()
-                .filter(h -> h.name().equals(name))
-                .findFirst()
-                .orElseThrow(() -> new NoSuchElementException("no host \"" + name + "\" in " + name() + ": " + hosts));
+        return derived.host(name, name());
     }
 
     /** The DNS name that a host's address was looked up by. Only the clusters that plans, steps and transports get have been looked up. */
@@ -186,7 +168,7 @@ public final class Cluster {
 
     /** The container runtime. The default is Docker before Kubernetes 1.24, and containerd from 1.24 on. */
     public ContainerRuntime runtime() {
-        return runtime;
+        return derived.runtime;
     }
 
     /** The source of the Kubernetes programs. The default is {@link Programs#apt()} without settings, with which kha downloads them. */
@@ -206,7 +188,7 @@ public final class Cluster {
 
     /** The settings of Kubernetes' own programs, with those that {@link #hardening()} adds. */
     public Kubeadm kubeadm() {
-        return kubeadm;
+        return derived.kubeadm;
     }
 
     /** The certificate authorities and the validity of certificates. */
@@ -276,7 +258,7 @@ public final class Cluster {
 
     @Override
     public String toString() {
-        return name() + ": Kubernetes " + version + " at " + endpoint().hostPort() + ", masters " + masters()
+        return name() + ": Kubernetes " + kubernetes() + " at " + endpoint().hostPort() + ", masters " + masters()
                 + ", workers " + workers();
     }
 
@@ -508,7 +490,7 @@ public final class Cluster {
         /** Returns the settings so far, which may be invalid. */
         Draft draft() {
             ManifestUrls.route(values);
-            return values.draft();
+            return values.draft().normalised();
         }
     }
 }

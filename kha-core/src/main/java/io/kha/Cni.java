@@ -6,10 +6,12 @@ import io.kha.internal.util.Given;
 import io.kha.internal.util.Ip;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** The pods' network. Immutable: every setter returns a new value. Values are checked when a {@link Cluster} is built. */
@@ -24,62 +26,41 @@ public final class Cni {
         NONE
     }
 
-    private final Kind kind;
-    private final String podSubnet;
-    private final OptionalInt nodePrefix;
-    private final Optional<String> image;
-    private final Optional<String> pluginImage;
-    private final String backend;
-    private final Optional<LateManifest> manifest;
-    private final Optional<Chart> chart;
+    private final Values values;
 
-    private Cni(
-            Kind kind,
-            String podSubnet,
-            OptionalInt nodePrefix,
-            Optional<String> image,
-            Optional<String> pluginImage,
-            String backend,
-            Optional<LateManifest> manifest,
-            Optional<Chart> chart) {
-        this.kind = kind;
-        this.podSubnet = podSubnet.strip();
-        this.nodePrefix = nodePrefix;
-        this.image = image;
-        this.pluginImage = pluginImage;
-        this.backend = backend;
-        this.manifest = manifest;
-        this.chart = chart;
+    private static final class Values extends Copyable<Values> {
+        Kind kind = Kind.NONE;
+        String podSubnet = "";
+        OptionalInt nodePrefix = OptionalInt.empty();
+        Optional<String> image = Optional.empty();
+        Optional<String> pluginImage = Optional.empty();
+        String backend = "vxlan";
+        Optional<LateManifest> manifest = Optional.empty();
+        Optional<Chart> chart = Optional.empty();
+
+        int effectivePrefix() {
+            return nodePrefix.orElse(podSubnet.contains(":") ? 64 : 24);
+        }
+
+        List<Object> all() {
+            return List.of(kind, podSubnet, effectivePrefix(), image, pluginImage, backend, manifest, chart);
+        }
+    }
+
+    private Cni(Values values) {
+        this.values = values;
+    }
+
+    private Cni with(Consumer<Values> change) {
+        return new Cni(values.changed(change));
     }
 
     private static Cni of(Kind kind, String podSubnet) {
-        Objects.requireNonNull(podSubnet, "podSubnet");
-        return new Cni(
-                kind,
-                Ip.canonicalNetwork(podSubnet),
-                OptionalInt.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                "vxlan",
-                Optional.empty(),
-                Optional.empty());
+        return new Cni(new Values()).with(v -> v.kind = kind).podSubnet(podSubnet);
     }
 
     private static Cni of(String podSubnet, LateManifest manifest) {
-        return of(podSubnet, Optional.of(manifest), Optional.empty());
-    }
-
-    private static Cni of(String podSubnet, Optional<LateManifest> manifest, Optional<Chart> chart) {
-        var none = of(Kind.NONE, podSubnet);
-        return new Cni(
-                none.kind,
-                none.podSubnet,
-                none.nodePrefix,
-                none.image,
-                none.pluginImage,
-                none.backend,
-                manifest,
-                chart);
+        return none(podSubnet).with(v -> v.manifest = Optional.of(manifest));
     }
 
     /**
@@ -146,30 +127,23 @@ public final class Cni {
      * @param podSubnet the network of the pods in CIDR form
      */
     public static Cni chart(String podSubnet, Chart chart) {
-        return of(podSubnet, Optional.empty(), Optional.of(Objects.requireNonNull(chart, "chart")));
+        Objects.requireNonNull(chart, "chart");
+        return none(podSubnet).with(v -> v.chart = Optional.of(chart));
     }
 
     Cni withManifest(UnaryOperator<LateManifest> change) {
-        return new Cni(kind, podSubnet, nodePrefix, image, pluginImage, backend, manifest.map(change), chart);
+        return with(v -> v.manifest = values.manifest.map(change));
     }
 
     /** Sets the network of the pods in CIDR form. */
     public Cni podSubnet(String podSubnet) {
         Objects.requireNonNull(podSubnet, "podSubnet");
-        return new Cni(kind, Ip.canonicalNetwork(podSubnet), nodePrefix, image, pluginImage, backend, manifest, chart);
+        return with(v -> v.podSubnet = Ip.canonicalNetwork(podSubnet).strip());
     }
 
     /** Sets the image of flannel, a full name with a tag. Only for {@link #flannel}. */
     public Cni image(String image) {
-        return new Cni(
-                kind,
-                podSubnet,
-                nodePrefix,
-                Optional.of(Given.word("image", image)),
-                pluginImage,
-                backend,
-                manifest,
-                chart);
+        return with(v -> v.image = Optional.of(Given.word("image", image)));
     }
 
     /**
@@ -178,107 +152,86 @@ public final class Cni {
      * they no longer include flannel's.
      */
     public Cni pluginImage(String pluginImage) {
-        return new Cni(
-                kind,
-                podSubnet,
-                nodePrefix,
-                image,
-                Optional.of(Given.word("pluginImage", pluginImage)),
-                backend,
-                manifest,
-                chart);
+        return with(v -> v.pluginImage = Optional.of(Given.word("pluginImage", pluginImage)));
     }
 
     /** Sets flannel's backend: {@code vxlan} (the default) or {@code host-gw}. Only for {@link #flannel}. */
     public Cni backend(String backend) {
-        return new Cni(
-                kind,
-                podSubnet,
-                nodePrefix,
-                image,
-                pluginImage,
-                Objects.requireNonNull(backend, "backend"),
-                manifest,
-                chart);
+        return with(v -> v.backend = Objects.requireNonNull(backend, "backend"));
     }
 
     /** Sets the prefix length of each node's part of the pods' network. */
     public Cni nodePrefix(int nodePrefix) {
-        return new Cni(kind, podSubnet, OptionalInt.of(nodePrefix), image, pluginImage, backend, manifest, chart);
+        return with(v -> v.nodePrefix = OptionalInt.of(nodePrefix));
     }
 
     /** The kind of network. */
     public Kind kind() {
-        return kind;
+        return values.kind;
     }
 
     /** The network of the pods in CIDR form. */
     public String podSubnet() {
-        return podSubnet;
+        return values.podSubnet;
     }
 
     /** The prefix length of each node's part of the pods' network. The default is 24, and 64 for IPv6. */
     public int nodePrefix() {
-        return nodePrefix.orElse(podSubnet.contains(":") ? 64 : 24);
+        return values.effectivePrefix();
     }
 
     /** The image of flannel; empty if none was set. */
     public Optional<String> image() {
-        return image;
+        return values.image;
     }
 
     /** The image of flannel's CNI plugin; empty if none was set. */
     public Optional<String> pluginImage() {
-        return pluginImage;
+        return values.pluginImage;
     }
 
     /** flannel's backend. The default is {@code vxlan}. */
     public String backend() {
-        return backend;
+        return values.backend;
     }
 
     /** The text of the manifest as it was given; empty if the network is not a manifest's. */
     public Optional<String> manifest() {
-        return manifest.map(LateManifest::text);
+        return values.manifest.map(LateManifest::text);
     }
 
     /** The chart of the network; empty if the network is not a chart's. */
     public Optional<Chart> chart() {
-        return chart;
+        return values.chart;
     }
 
     /** The file or the URL that the manifest was read from; empty if there is none. */
     public String manifestSource() {
-        return manifest.map(LateManifest::source).orElse("");
+        return values.manifest.map(LateManifest::source).orElse("");
     }
 
     /** Why the manifest could not be read; empty if it could, and always empty in a {@link Cluster}. */
     public String trouble() {
-        return manifest.map(LateManifest::trouble).orElse("");
+        return values.manifest.map(LateManifest::trouble).orElse("");
     }
 
     @Override
     public boolean equals(Object o) {
-        return o instanceof Cni c
-                && kind == c.kind
-                && podSubnet.equals(c.podSubnet)
-                && nodePrefix() == c.nodePrefix()
-                && image.equals(c.image)
-                && pluginImage.equals(c.pluginImage)
-                && backend.equals(c.backend)
-                && manifest.equals(c.manifest)
-                && chart.equals(c.chart);
+        return o instanceof Cni other && values.all().equals(other.values.all());
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(kind, podSubnet, nodePrefix(), image, pluginImage, backend, manifest, chart);
+        return values.all().hashCode();
     }
 
     @Override
     public String toString() {
-        return (manifest.isPresent()
+        return (values.manifest.isPresent()
                         ? "manifest"
-                        : chart.isPresent() ? "chart" : kind.name().toLowerCase(Locale.ROOT)) + " " + podSubnet;
+                        : values.chart.isPresent()
+                                ? "chart"
+                                : values.kind.name().toLowerCase(Locale.ROOT))
+                + " " + values.podSubnet;
     }
 }

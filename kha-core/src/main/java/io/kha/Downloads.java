@@ -3,13 +3,11 @@ package io.kha;
 import io.kha.internal.util.Given;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
@@ -22,8 +20,7 @@ public final class Downloads {
 
     private final Values values;
 
-    /** Changed only before the value that holds it is made. */
-    private static final class Values {
+    private static final class Values extends Copyable<Values> {
         Optional<String> mirror = Optional.empty();
         Map<String, String> sites = Map.of();
         Optional<String> user = Optional.empty();
@@ -32,19 +29,6 @@ public final class Downloads {
         Map<String, String> versions = Map.of();
         Map<String, String> digests = Map.of();
         Optional<Path> bundle = Optional.empty();
-
-        Values copy() {
-            var copy = new Values();
-            copy.mirror = mirror;
-            copy.sites = sites;
-            copy.user = user;
-            copy.password = password;
-            copy.proxy = proxy;
-            copy.versions = versions;
-            copy.digests = digests;
-            copy.bundle = bundle;
-            return copy;
-        }
 
         List<Object> all() {
             return List.of(mirror, sites, user, password, proxy, versions, digests, bundle);
@@ -56,9 +40,7 @@ public final class Downloads {
     }
 
     private Downloads with(Consumer<Values> change) {
-        var copy = values.copy();
-        change.accept(copy);
-        return new Downloads(copy);
+        return new Downloads(values.changed(change));
     }
 
     /** Downloads from the projects' own sites, without a proxy. */
@@ -84,7 +66,7 @@ public final class Downloads {
      */
     public Downloads site(String site, String address) {
         var name = Given.word("site", site).toLowerCase(Locale.ROOT);
-        return with(v -> v.sites = plus(v.sites, name, Given.path("address", address)));
+        return with(v -> v.sites = Given.plus(v.sites, name, Given.path("address", address)));
     }
 
     /** Sets the user for basic authentication at the mirrors. The projects' own sites never get the login. */
@@ -111,7 +93,7 @@ public final class Downloads {
     public Downloads version(String component, String version) {
         var name = Given.word("component", component).toLowerCase(Locale.ROOT);
         var plain = Given.word("version", version).replaceFirst("^v(?=\\d)", "");
-        return with(v -> v.versions = plus(v.versions, name, plain));
+        return with(v -> v.versions = Given.plus(v.versions, name, plain));
     }
 
     /**
@@ -123,7 +105,7 @@ public final class Downloads {
     public Downloads digest(String file, String sha256) {
         var name = Given.word("file", file).replaceFirst("^https://", "");
         var plain = Given.word("sha256", sha256).toLowerCase(Locale.ROOT).replaceFirst("^sha256:", "");
-        return with(v -> v.digests = plus(v.digests, name, plain));
+        return with(v -> v.digests = Given.plus(v.digests, name, plain));
     }
 
     /**
@@ -132,12 +114,6 @@ public final class Downloads {
      */
     public Downloads bundle(Path file) {
         return with(v -> v.bundle = Optional.of(Objects.requireNonNull(file, "bundle")));
-    }
-
-    private static Map<String, String> plus(Map<String, String> map, String key, String value) {
-        var all = new TreeMap<>(map);
-        all.put(key, value);
-        return Collections.unmodifiableMap(all);
     }
 
     /** The mirror of all sites; empty if none is set. */

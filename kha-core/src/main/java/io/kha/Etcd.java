@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -26,43 +27,36 @@ public final class Etcd {
         UNIT
     }
 
-    private final Optional<ExistingEtcd> existing;
-    private final boolean stacked;
-    private final List<Host> members;
-    private final Mode mode;
-    private final Optional<String> image;
-    private final Optional<Path> programs;
-    private final String dataDir;
-    private final int clientPort;
-    private final int peerPort;
-    private final Map<String, String> extraArgs;
+    private final Values values;
 
-    private Etcd(
-            Optional<ExistingEtcd> existing,
-            boolean stacked,
-            List<Host> members,
-            Mode mode,
-            Optional<String> image,
-            Optional<Path> programs,
-            String dataDir,
-            int clientPort,
-            int peerPort,
-            Map<String, String> extraArgs) {
-        this.existing = existing;
-        this.stacked = stacked;
-        this.members = members;
-        this.mode = mode;
-        this.image = image;
-        this.programs = programs;
-        this.dataDir = dataDir;
-        this.clientPort = clientPort;
-        this.peerPort = peerPort;
-        this.extraArgs = extraArgs;
+    private static final class Values extends Copyable<Values> {
+        Optional<ExistingEtcd> existing = Optional.empty();
+        boolean stacked;
+        List<Host> members = List.of();
+        Mode mode = Mode.AUTO;
+        Optional<String> image = Optional.empty();
+        Optional<Path> programs = Optional.empty();
+        String dataDir = "/var/lib/etcd";
+        int clientPort = 2379;
+        int peerPort = 2380;
+        Map<String, String> extraArgs = Map.of();
+
+        List<Object> all() {
+            return List.of(existing, stacked, members, mode, image, programs, dataDir, clientPort, peerPort, extraArgs);
+        }
+    }
+
+    private Etcd(Values values) {
+        this.values = values;
+    }
+
+    private Etcd with(Consumer<Values> change) {
+        return new Etcd(values.changed(change));
     }
 
     /** Runs an etcd member on every master. The default. */
     public static Etcd external() {
-        return defaults(Optional.empty(), false);
+        return new Etcd(new Values());
     }
 
     /**
@@ -70,7 +64,7 @@ public final class Etcd {
      * Of the other settings only {@link #dataDir(String)} and {@link #extraArgs(Map)} apply.
      */
     public static Etcd stacked() {
-        return defaults(Optional.empty(), true);
+        return external().with(v -> v.stacked = true);
     }
 
     /**
@@ -78,21 +72,7 @@ public final class Etcd {
      * settings apply. Its members, backups and certificates stay its owner's work.
      */
     public static Etcd existing(UnaryOperator<ExistingEtcd> settings) {
-        return defaults(Optional.of(settings.apply(ExistingEtcd.DEFAULTS)), false);
-    }
-
-    private static Etcd defaults(Optional<ExistingEtcd> existing, boolean stacked) {
-        return new Etcd(
-                existing,
-                stacked,
-                List.of(),
-                Mode.AUTO,
-                Optional.empty(),
-                Optional.empty(),
-                "/var/lib/etcd",
-                2379,
-                2380,
-                Map.of());
+        return external().with(v -> v.existing = Optional.of(settings.apply(ExistingEtcd.DEFAULTS)));
     }
 
     /** Runs etcd members on the hosts with these addresses, which can be masters, workers or separate hosts. */
@@ -119,29 +99,17 @@ public final class Etcd {
 
     /** Sets the hosts that run etcd members. */
     public Etcd members(Collection<Host> members) {
-        return new Etcd(
-                existing,
-                stacked,
-                Given.list("members", members),
-                mode,
-                image,
-                programs,
-                dataDir,
-                clientPort,
-                peerPort,
-                extraArgs);
+        return with(v -> v.members = Given.list("members", members));
     }
 
     /** Runs members in Docker containers. */
     public Etcd container() {
-        return new Etcd(
-                existing, stacked, members, Mode.CONTAINER, image, programs, dataDir, clientPort, peerPort, extraArgs);
+        return with(v -> v.mode = Mode.CONTAINER);
     }
 
     /** Runs members as systemd units. */
     public Etcd unit() {
-        return new Etcd(
-                existing, stacked, members, Mode.UNIT, image, programs, dataDir, clientPort, peerPort, extraArgs);
+        return with(v -> v.mode = Mode.UNIT);
     }
 
     /**
@@ -149,17 +117,7 @@ public final class Etcd {
      * shows the same or the next minor version: etcd cannot start on data of any other version.
      */
     public Etcd image(String image) {
-        return new Etcd(
-                existing,
-                stacked,
-                members,
-                mode,
-                Optional.of(Given.word("image", image)),
-                programs,
-                dataDir,
-                clientPort,
-                peerPort,
-                extraArgs);
+        return with(v -> v.image = Optional.of(Given.word("image", image)));
     }
 
     /**
@@ -170,17 +128,7 @@ public final class Etcd {
      * <p>Existing members get other programs one after the other. A plan refuses a version that cannot use their data.
      */
     public Etcd programs(Path folder) {
-        return new Etcd(
-                existing,
-                stacked,
-                members,
-                mode,
-                image,
-                Optional.of(Objects.requireNonNull(folder, "folder")),
-                dataDir,
-                clientPort,
-                peerPort,
-                extraArgs);
+        return with(v -> v.programs = Optional.of(Objects.requireNonNull(folder, "folder")));
     }
 
     /**
@@ -188,27 +136,17 @@ public final class Etcd {
      * {@code /var/lib/etcd}, unless called with {@code --skip-phases=remove-etcd-member}.
      */
     public Etcd dataDir(String dataDir) {
-        return new Etcd(
-                existing,
-                stacked,
-                members,
-                mode,
-                image,
-                programs,
-                Given.path("dataDir", dataDir),
-                clientPort,
-                peerPort,
-                extraArgs);
+        return with(v -> v.dataDir = Given.path("dataDir", dataDir));
     }
 
     /** Sets the port for clients. The default is 2379. */
     public Etcd clientPort(int clientPort) {
-        return new Etcd(existing, stacked, members, mode, image, programs, dataDir, clientPort, peerPort, extraArgs);
+        return with(v -> v.clientPort = clientPort);
     }
 
     /** Sets the port for other members. The default is 2380. */
     public Etcd peerPort(int peerPort) {
-        return new Etcd(existing, stacked, members, mode, image, programs, dataDir, clientPort, peerPort, extraArgs);
+        return with(v -> v.peerPort = peerPort);
     }
 
     /**
@@ -216,53 +154,46 @@ public final class Etcd {
      * would undo them ({@code config-file}, {@code wal-dir}, {@code force-new-cluster}).
      */
     public Etcd extraArgs(Map<String, String> extraArgs) {
-        return new Etcd(
-                existing,
-                stacked,
-                members,
-                mode,
-                image,
-                programs,
-                dataDir,
-                clientPort,
-                peerPort,
-                Given.strings("extraArgs", extraArgs));
+        return with(v -> v.extraArgs = Given.strings("extraArgs", extraArgs));
     }
 
     /** The hosts that were set as members; empty if etcd runs on the masters. See {@link Cluster#etcdMembers()}. */
     public List<Host> members() {
-        return members;
+        return values.members;
     }
 
     /** Whether kubeadm runs the members, see {@link #stacked()}. */
     public boolean isStacked() {
-        return stacked;
+        return values.stacked;
     }
 
     /** The etcd that kha does not run; empty if kha or kubeadm runs the members. */
     public Optional<ExistingEtcd> existing() {
-        return existing;
+        return values.existing;
     }
 
     /** How members run, unless they are stacked. */
     public Mode mode() {
-        return mode;
+        return values.mode;
     }
 
     /** The folder with etcd's programs; empty if none was set. */
     public Optional<Path> programs() {
-        return programs;
+        return values.programs;
     }
 
     /** Returns whether members run in containers if this is the cluster's runtime. */
     public boolean containers(ContainerRuntime runtime) {
-        return mode == Mode.CONTAINER
-                || (mode == Mode.AUTO && !stacked && existing.isEmpty() && runtime.engine() == Engine.DOCKER);
+        return values.mode == Mode.CONTAINER
+                || (values.mode == Mode.AUTO
+                        && !values.stacked
+                        && values.existing.isEmpty()
+                        && runtime.engine() == Engine.DOCKER);
     }
 
     /** The image of members in containers; empty if none was set. */
     public Optional<String> image() {
-        return image;
+        return values.image;
     }
 
     /**
@@ -270,53 +201,42 @@ public final class Etcd {
      * version. If no image was set, existing members keep their patch release.
      */
     public String image(Version kubernetes) {
-        return image.orElse("quay.io/coreos/etcd:" + (kubernetes.atLeast(1, 22) ? "v3.5.36" : "v3.4.37"));
+        return values.image.orElse("quay.io/coreos/etcd:" + (kubernetes.atLeast(1, 22) ? "v3.5.36" : "v3.4.37"));
     }
 
     /** The folder for the members' data. The default is {@code /var/lib/etcd}. */
     public String dataDir() {
-        return dataDir;
+        return values.dataDir;
     }
 
     /** The port for clients. The default is 2379. */
     public int clientPort() {
-        return clientPort;
+        return values.clientPort;
     }
 
     /** The port for other members. The default is 2380. */
     public int peerPort() {
-        return peerPort;
+        return values.peerPort;
     }
 
     /** Further flags of etcd. The default is none. */
     public Map<String, String> extraArgs() {
-        return extraArgs;
+        return values.extraArgs;
     }
 
     @Override
     public boolean equals(Object o) {
-        return o instanceof Etcd e
-                && existing.equals(e.existing)
-                && stacked == e.stacked
-                && members.equals(e.members)
-                && mode == e.mode
-                && image.equals(e.image)
-                && programs.equals(e.programs)
-                && dataDir.equals(e.dataDir)
-                && clientPort == e.clientPort
-                && peerPort == e.peerPort
-                && extraArgs.equals(e.extraArgs);
+        return o instanceof Etcd other && values.all().equals(other.values.all());
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(
-                existing, stacked, members, mode, image, programs, dataDir, clientPort, peerPort, extraArgs);
+        return values.all().hashCode();
     }
 
     @Override
     public String toString() {
-        return existing.map(ExistingEtcd::toString).orElse(stacked ? "stacked" : "external")
-                + (members.isEmpty() ? "" : " " + members);
+        return values.existing.map(ExistingEtcd::toString).orElse(values.stacked ? "stacked" : "external")
+                + (values.members.isEmpty() ? "" : " " + values.members);
     }
 }

@@ -6,7 +6,6 @@ import io.kha.internal.userfiles.GivenFile;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.GivenText;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -93,7 +92,7 @@ public final class ExistingEtcd {
 
     /** Sets the members' URLs for clients, such as {@code https://10.0.0.21:2379}. */
     public ExistingEtcd endpoints(String... urls) {
-        var given = Given.list("endpoints", Arrays.asList(Objects.requireNonNull(urls, "endpoints")));
+        var given = Given.list("endpoints", urls);
         return new ExistingEtcd(given.stream().map(String::strip).toList(), credentials, caFile, certFile, keyFile);
     }
 

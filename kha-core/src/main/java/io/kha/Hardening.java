@@ -1,7 +1,6 @@
 package io.kha;
 
 import io.kha.internal.util.Given;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 
@@ -43,8 +42,7 @@ public final class Hardening {
      * namespaces of the pods' network and of the cloud's controller.
      */
     public Hardening exempt(String... namespaces) {
-        return new Hardening(
-                podSecurity, Given.list("exempt", Arrays.asList(Objects.requireNonNull(namespaces, "exempt"))));
+        return new Hardening(podSecurity, Given.list("exempt", namespaces));
     }
 
     /** The pod security standard. The default is {@code baseline}. */

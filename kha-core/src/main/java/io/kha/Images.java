@@ -59,8 +59,7 @@ public final class Images {
      * cluster names for etcd and nginx.
      */
     public Images archives(Path... archives) {
-        Objects.requireNonNull(archives, "archives");
-        return new Images(repository, Given.list("archives", Arrays.asList(archives)), mirrors, logins);
+        return new Images(repository, Given.list("archives", archives), mirrors, logins);
     }
 
     /**
@@ -91,9 +90,8 @@ public final class Images {
      * @param registry the host, with its port if images or the mirror's address name one: {@code registry.example.org:5000}, {@code docker.io}
      */
     public Images login(String registry, String user, Secret password) {
-        var all = new TreeMap<>(logins);
-        all.put(Given.word("registry", registry).toLowerCase(Locale.ROOT), new RegistryLogin(user, password));
-        return new Images(repository, archives, mirrors, Collections.unmodifiableMap(all));
+        var name = Given.word("registry", registry).toLowerCase(Locale.ROOT);
+        return new Images(repository, archives, mirrors, Given.plus(logins, name, new RegistryLogin(user, password)));
     }
 
     /** The logins by registry. The default is none. */

@@ -49,9 +49,7 @@ public final class Kubeadm {
     }
 
     private Kubeadm with(Consumer<KubeadmValues> change) {
-        var next = values.copy();
-        change.accept(next);
-        return new Kubeadm(next);
+        return new Kubeadm(values.changed(change));
     }
 
     /** Returns kha's default settings. */
@@ -66,8 +64,7 @@ public final class Kubeadm {
 
     /** Ignores the errors of these preflight checks of kubeadm, for example {@code Swap}. */
     public Kubeadm ignorePreflight(String... checks) {
-        Objects.requireNonNull(checks, "ignorePreflight");
-        return with(v -> v.ignorePreflight = Given.list("ignorePreflight", Arrays.asList(checks)));
+        return with(v -> v.ignorePreflight = Given.list("ignorePreflight", checks));
     }
 
     /**
@@ -124,8 +121,7 @@ public final class Kubeadm {
      * the file.
      */
     public Kubeadm kubectlUsers(String... users) {
-        Objects.requireNonNull(users, "kubectlUsers");
-        return with(v -> v.kubectlUsers = Given.list("kubectlUsers", Arrays.asList(users)));
+        return with(v -> v.kubectlUsers = Given.list("kubectlUsers", users));
     }
 
     /** Shows a program of the control plane further files or folders of its master, for flags that name them. Replaces the program's earlier volumes. */
@@ -160,12 +156,9 @@ public final class Kubeadm {
      * @param name the name of the file, without a folder
      */
     public Kubeadm file(Component component, String name, ConfigFile file) {
-        var own = new TreeMap<>(files(Objects.requireNonNull(component, "component")));
-        own.put(Objects.requireNonNull(name, "name"), Objects.requireNonNull(file, "file"));
-        var all = new EnumMap<Component, Map<String, ConfigFile>>(Component.class);
-        all.putAll(values.files);
-        all.put(component, Collections.unmodifiableMap(own));
-        return with(v -> v.files = Collections.unmodifiableMap(all));
+        var before = files(Objects.requireNonNull(component, "component"));
+        var own = Given.plus(before, Objects.requireNonNull(name, "name"), Objects.requireNonNull(file, "file"));
+        return with(v -> v.files = Given.plus(v.files, component, own));
     }
 
     /** Returns the path by which flags and files name a {@link #file} of a program, such as {@code /etc/kubernetes/files/apiserver/NAME}. */

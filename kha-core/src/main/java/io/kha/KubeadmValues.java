@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The values of a {@link Kubeadm}, with their defaults. Only a new copy is ever changed. */
-final class KubeadmValues {
+/** The values of a {@link Kubeadm}, with their defaults. */
+final class KubeadmValues extends Copyable<KubeadmValues> {
     List<String> ignorePreflight = List.of();
     List<String> certSans = List.of();
     int bindPort = 6443;
@@ -23,28 +23,6 @@ final class KubeadmValues {
     String authenticationConfig = "";
     String admissionConfig = "";
     String schedulerConfig = "";
-
-    KubeadmValues copy() {
-        var copy = new KubeadmValues();
-        copy.ignorePreflight = ignorePreflight;
-        copy.certSans = certSans;
-        copy.bindPort = bindPort;
-        copy.certificatesDir = certificatesDir;
-        copy.extraArgs = extraArgs;
-        copy.extraVolumes = extraVolumes;
-        copy.kubelet = kubelet;
-        copy.kubeProxy = kubeProxy;
-        copy.kubectlUsers = kubectlUsers;
-        copy.auditPolicy = auditPolicy;
-        copy.encryptionKeys = encryptionKeys;
-        copy.files = files;
-        copy.patches = patches;
-        copy.oidc = oidc;
-        copy.authenticationConfig = authenticationConfig;
-        copy.admissionConfig = admissionConfig;
-        copy.schedulerConfig = schedulerConfig;
-        return copy;
-    }
 
     List<Object> all() {
         return List.of(

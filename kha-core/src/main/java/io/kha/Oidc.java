@@ -3,6 +3,7 @@ package io.kha;
 import io.kha.internal.pki.PemText;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /**
  * An OpenID Connect issuer whose ID tokens log people in to the API. For several issuers, or rules on claims, use {@link
@@ -10,149 +11,109 @@ import java.util.Objects;
  * is built.
  */
 public final class Oidc {
-    private final String issuer;
-    private final String clientId;
-    private final String ca;
-    private final String usernameClaim;
-    private final String usernamePrefix;
-    private final String groupsClaim;
-    private final String groupsPrefix;
+    private final Values values;
 
-    private Oidc(
-            String issuer,
-            String clientId,
-            String ca,
-            String usernameClaim,
-            String usernamePrefix,
-            String groupsClaim,
-            String groupsPrefix) {
-        this.issuer = issuer;
-        this.clientId = clientId;
-        this.ca = ca;
-        this.usernameClaim = usernameClaim;
-        this.usernamePrefix = usernamePrefix;
-        this.groupsClaim = groupsClaim;
-        this.groupsPrefix = groupsPrefix;
+    private static final class Values extends Copyable<Values> {
+        String issuer = "";
+        String clientId = "";
+        String ca = "";
+        String usernameClaim = "";
+        String usernamePrefix = "";
+        String groupsClaim = "";
+        String groupsPrefix = "";
+
+        List<Object> all() {
+            return List.of(issuer, clientId, ca, usernameClaim, usernamePrefix, groupsClaim, groupsPrefix);
+        }
+    }
+
+    private Oidc(Values values) {
+        this.values = values;
+    }
+
+    private Oidc with(Consumer<Values> change) {
+        return new Oidc(values.changed(change));
     }
 
     /** Returns the issuer with this https URL, written exactly as in the claim {@code iss} of its tokens. It needs a {@link #clientId(String)}. */
     public static Oidc issuer(String url) {
-        return new Oidc(Objects.requireNonNull(url, "issuer"), "", "", "", "", "", "");
+        return new Oidc(new Values()).with(v -> v.issuer = Objects.requireNonNull(url, "issuer"));
     }
 
     /** Sets the client for which tokens must be issued: their claim {@code aud}. */
     public Oidc clientId(String id) {
-        return new Oidc(
-                issuer,
-                Objects.requireNonNull(id, "clientId"),
-                ca,
-                usernameClaim,
-                usernamePrefix,
-                groupsClaim,
-                groupsPrefix);
+        return with(v -> v.clientId = Objects.requireNonNull(id, "clientId"));
     }
 
     /** Sets the authorities of the issuer's certificate, in PEM form. */
     public Oidc ca(String pem) {
         var text = Objects.requireNonNull(pem, "ca").isBlank() ? "" : PemText.of(pem);
-        return new Oidc(issuer, clientId, text, usernameClaim, usernamePrefix, groupsClaim, groupsPrefix);
+        return with(v -> v.ca = text);
     }
 
     /** Sets the claim with the user's name, for example {@code email}. */
     public Oidc usernameClaim(String claim) {
-        return new Oidc(
-                issuer,
-                clientId,
-                ca,
-                Objects.requireNonNull(claim, "usernameClaim"),
-                usernamePrefix,
-                groupsClaim,
-                groupsPrefix);
+        return with(v -> v.usernameClaim = Objects.requireNonNull(claim, "usernameClaim"));
     }
 
     /** Sets what is put before users' names, for example {@code oidc:}; {@code -} for nothing. */
     public Oidc usernamePrefix(String prefix) {
-        return new Oidc(
-                issuer,
-                clientId,
-                ca,
-                usernameClaim,
-                Objects.requireNonNull(prefix, "usernamePrefix"),
-                groupsClaim,
-                groupsPrefix);
+        return with(v -> v.usernamePrefix = Objects.requireNonNull(prefix, "usernamePrefix"));
     }
 
     /** Sets the claim with the user's groups. */
     public Oidc groupsClaim(String claim) {
-        return new Oidc(
-                issuer,
-                clientId,
-                ca,
-                usernameClaim,
-                usernamePrefix,
-                Objects.requireNonNull(claim, "groupsClaim"),
-                groupsPrefix);
+        return with(v -> v.groupsClaim = Objects.requireNonNull(claim, "groupsClaim"));
     }
 
     /** Sets what is put before the names of groups. Without a prefix the issuer can name any group, also {@code system:masters}. */
     public Oidc groupsPrefix(String prefix) {
-        return new Oidc(
-                issuer,
-                clientId,
-                ca,
-                usernameClaim,
-                usernamePrefix,
-                groupsClaim,
-                Objects.requireNonNull(prefix, "groupsPrefix"));
+        return with(v -> v.groupsPrefix = Objects.requireNonNull(prefix, "groupsPrefix"));
     }
 
     /** The issuer's URL. */
     public String issuer() {
-        return issuer;
+        return values.issuer;
     }
 
     /** The client for which tokens must be issued. */
     public String clientId() {
-        return clientId;
+        return values.clientId;
     }
 
     /** The authorities of the issuer's certificate. The default is an empty text: those that the masters trust. */
     public String ca() {
-        return ca;
+        return values.ca;
     }
 
     /** The claim with the user's name. The default is an empty text: {@code sub}. */
     public String usernameClaim() {
-        return usernameClaim;
+        return values.usernameClaim;
     }
 
     /** What is put before users' names. The default is an empty text: nothing for the claim {@code email}, otherwise the URL and {@code #}. */
     public String usernamePrefix() {
-        return usernamePrefix;
+        return values.usernamePrefix;
     }
 
     /** The claim with the user's groups. The default is an empty text: users have no groups of the issuer. */
     public String groupsClaim() {
-        return groupsClaim;
+        return values.groupsClaim;
     }
 
     /** What is put before the names of groups. The default is nothing. */
     public String groupsPrefix() {
-        return groupsPrefix;
-    }
-
-    private List<String> all() {
-        return List.of(issuer, clientId, ca, usernameClaim, usernamePrefix, groupsClaim, groupsPrefix);
+        return values.groupsPrefix;
     }
 
     @Override
     public boolean equals(Object o) {
-        return o instanceof Oidc other && all().equals(other.all());
+        return o instanceof Oidc other && values.all().equals(other.values.all());
     }
 
     @Override
     public int hashCode() {
-        return all().hashCode();
+        return values.all().hashCode();
     }
 
     @Override

@@ -1,46 +1,46 @@
 package io.kha;
 
 import io.kha.internal.userfiles.GivenFile;
+import io.kha.internal.util.Given;
 import io.kha.internal.util.GivenText;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * What kha does with the hosts' operating system beyond what Kubernetes needs. Immutable: every setter returns a new value. Values are
  * checked when a {@link Cluster} is built.
  */
 public final class OperatingSystem {
-    private static final OperatingSystem AS_FOUND =
-            new OperatingSystem(Map.of(), "", false, false, false, Optional.empty(), Map.of());
+    private static final OperatingSystem AS_FOUND = new OperatingSystem(new Values());
 
-    private final Map<String, String> repositories;
-    private final String trouble;
-    private final boolean updated;
-    private final boolean selinuxPermissive;
-    private final boolean firewallOff;
-    private final Optional<HttpProxy> proxy;
-    private final Map<String, ConfigFile> files;
+    private final Values values;
 
-    private OperatingSystem(
-            Map<String, String> repositories,
-            String trouble,
-            boolean updated,
-            boolean selinuxPermissive,
-            boolean firewallOff,
-            Optional<HttpProxy> proxy,
-            Map<String, ConfigFile> files) {
-        this.repositories = Collections.unmodifiableMap(repositories);
-        this.trouble = trouble;
-        this.updated = updated;
-        this.selinuxPermissive = selinuxPermissive;
-        this.firewallOff = firewallOff;
-        this.proxy = proxy;
-        this.files = Collections.unmodifiableMap(files);
+    private static final class Values extends Copyable<Values> {
+        Map<String, String> repositories = Map.of();
+        String trouble = "";
+        boolean updated;
+        boolean selinuxPermissive;
+        boolean firewallOff;
+        Optional<HttpProxy> proxy = Optional.empty();
+        Map<String, ConfigFile> files = Map.of();
+
+        List<Object> all() {
+            return List.of(repositories, trouble, updated, selinuxPermissive, firewallOff, proxy, files);
+        }
+    }
+
+    private OperatingSystem(Values values) {
+        this.values = values;
+    }
+
+    private OperatingSystem with(Consumer<Values> change) {
+        return new OperatingSystem(values.changed(change));
     }
 
     /** Leaves SELinux, the firewall, the package repositories and the installed packages as they are. The default. */
@@ -58,7 +58,8 @@ public final class OperatingSystem {
     public OperatingSystem repository(Path file) {
         var given = GivenFile.read(Objects.requireNonNull(file, "file")).asText(file);
         var name = file.getFileName() == null ? "" : file.getFileName().toString();
-        return repository(name, GivenText.of(given.bytes()), trouble.isEmpty() ? given.trouble() : trouble);
+        return repository(
+                name, GivenText.of(given.bytes()), values.trouble.isEmpty() ? given.trouble() : values.trouble);
     }
 
     /**
@@ -71,40 +72,36 @@ public final class OperatingSystem {
         return repository(
                 Objects.requireNonNull(name, "name"),
                 GivenText.unmarked(Objects.requireNonNull(text, "text")),
-                trouble);
+                values.trouble);
     }
 
     private OperatingSystem repository(String name, String text, String trouble) {
-        var all = new LinkedHashMap<>(repositories);
+        var all = new LinkedHashMap<>(values.repositories);
         all.put(name.strip(), text.isEmpty() || text.endsWith("\n") ? text : text + "\n");
-        return new OperatingSystem(all, trouble, updated, selinuxPermissive, firewallOff, proxy, files);
+        return with(v -> {
+            v.repositories = Collections.unmodifiableMap(all);
+            v.trouble = trouble;
+        });
     }
 
     /** Updates all packages of a host once, before the host becomes part of the cluster. */
     public OperatingSystem update() {
-        return new OperatingSystem(repositories, trouble, true, selinuxPermissive, firewallOff, proxy, files);
+        return with(v -> v.updated = true);
     }
 
     /** Makes SELinux permissive: violations are logged, not refused. By default SELinux stays as it is. */
     public OperatingSystem selinuxPermissive() {
-        return new OperatingSystem(repositories, trouble, updated, true, firewallOff, proxy, files);
+        return with(v -> v.selinuxPermissive = true);
     }
 
     /** Switches firewalld and ufw off. By default a running firewalld lets in what the cluster needs. */
     public OperatingSystem firewallOff() {
-        return new OperatingSystem(repositories, trouble, updated, selinuxPermissive, true, proxy, files);
+        return with(v -> v.firewallOff = true);
     }
 
     /** Sets the proxy for the packages that kha installs and for the container runtime. A change restarts the runtimes, host by host. */
     public OperatingSystem proxy(HttpProxy proxy) {
-        return new OperatingSystem(
-                repositories,
-                trouble,
-                updated,
-                selinuxPermissive,
-                firewallOff,
-                Optional.of(Objects.requireNonNull(proxy, "proxy")),
-                files);
+        return with(v -> v.proxy = Optional.of(Objects.requireNonNull(proxy, "proxy")));
     }
 
     /**
@@ -115,67 +112,60 @@ public final class OperatingSystem {
      * @param path the absolute path on the hosts
      */
     public OperatingSystem file(String path, ConfigFile file) {
-        var all = new TreeMap<>(files);
-        all.put(Objects.requireNonNull(path, "path"), Objects.requireNonNull(file, "file"));
-        return new OperatingSystem(repositories, trouble, updated, selinuxPermissive, firewallOff, proxy, all);
+        return with(v -> v.files =
+                Given.plus(values.files, Objects.requireNonNull(path, "path"), Objects.requireNonNull(file, "file")));
     }
 
     /** The files that all hosts get, by their paths. The default is none. */
     public Map<String, ConfigFile> files() {
-        return files;
+        return values.files;
     }
 
     /** The proxy; empty if kha sets none. */
     public Optional<HttpProxy> proxy() {
-        return proxy;
+        return values.proxy;
     }
 
     /** The texts of the files with package repositories, by the names of the files. */
     public Map<String, String> repositories() {
-        return repositories;
+        return values.repositories;
     }
 
     /** Why a file could not be read; empty if all could, and always empty in a {@link Cluster}. */
     public String trouble() {
-        return trouble;
+        return values.trouble;
     }
 
     /** Whether all packages of a host are updated before the host becomes part of the cluster. */
     public boolean updated() {
-        return updated;
+        return values.updated;
     }
 
     /** Whether SELinux is made permissive. */
     public boolean isSelinuxPermissive() {
-        return selinuxPermissive;
+        return values.selinuxPermissive;
     }
 
     /** Whether firewalld and ufw are switched off. */
     public boolean isFirewallOff() {
-        return firewallOff;
+        return values.firewallOff;
     }
 
     @Override
     public boolean equals(Object o) {
-        return o instanceof OperatingSystem s
-                && repositories.equals(s.repositories)
-                && trouble.equals(s.trouble)
-                && updated == s.updated
-                && selinuxPermissive == s.selinuxPermissive
-                && firewallOff == s.firewallOff
-                && proxy.equals(s.proxy)
-                && files.equals(s.files);
+        return o instanceof OperatingSystem other && values.all().equals(other.values.all());
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(repositories, trouble, updated, selinuxPermissive, firewallOff, proxy, files);
+        return values.all().hashCode();
     }
 
     @Override
     public String toString() {
-        return "operating system " + repositories.keySet() + (updated ? ", updated" : "")
-                + (selinuxPermissive ? ", SELinux permissive" : "") + (firewallOff ? ", firewall off" : "")
-                + proxy.map(p -> ", " + p).orElse("");
+        return "operating system " + values.repositories.keySet() + (values.updated ? ", updated" : "")
+                + (values.selinuxPermissive ? ", SELinux permissive" : "")
+                + (values.firewallOff ? ", firewall off" : "")
+                + values.proxy.map(p -> ", " + p).orElse("");
     }
 }

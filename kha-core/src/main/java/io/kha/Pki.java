@@ -2,8 +2,10 @@ package io.kha;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -11,41 +13,33 @@ import java.util.function.UnaryOperator;
  * then uses the one found on the masters. Immutable: every setter returns a new value. Values are checked when a {@link Cluster} is built.
  */
 public final class Pki {
-    private final Optional<Authority> clusterCa;
-    private final Optional<Authority> etcdCa;
-    private final Optional<Authority> frontProxyCa;
-    private final Duration leafValidity;
-    private final Duration caValidity;
-    private final Duration renewBefore;
-    private final boolean kubeletServing;
+    private final Values values;
 
-    private Pki(
-            Optional<Authority> clusterCa,
-            Optional<Authority> etcdCa,
-            Optional<Authority> frontProxyCa,
-            Duration leafValidity,
-            Duration caValidity,
-            Duration renewBefore,
-            boolean kubeletServing) {
-        this.clusterCa = clusterCa;
-        this.etcdCa = etcdCa;
-        this.frontProxyCa = frontProxyCa;
-        this.leafValidity = leafValidity;
-        this.caValidity = caValidity;
-        this.renewBefore = renewBefore;
-        this.kubeletServing = kubeletServing;
+    private static final class Values extends Copyable<Values> {
+        Optional<Authority> clusterCa = Optional.empty();
+        Optional<Authority> etcdCa = Optional.empty();
+        Optional<Authority> frontProxyCa = Optional.empty();
+        Duration leafValidity = Duration.ofDays(365);
+        Duration caValidity = Duration.ofDays(3650);
+        Duration renewBefore = Duration.ofDays(30);
+        boolean kubeletServing;
+
+        List<Object> all() {
+            return List.of(clusterCa, etcdCa, frontProxyCa, leafValidity, caValidity, renewBefore, kubeletServing);
+        }
+    }
+
+    private Pki(Values values) {
+        this.values = values;
+    }
+
+    private Pki with(Consumer<Values> change) {
+        return new Pki(values.changed(change));
     }
 
     /** Lets kha create all authorities. The default. */
     public static Pki generated() {
-        return new Pki(
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Duration.ofDays(365),
-                Duration.ofDays(3650),
-                Duration.ofDays(30),
-                false);
+        return new Pki(new Values());
     }
 
     /** Returns the default settings with changes. */
@@ -58,16 +52,12 @@ public final class Pki {
      * the reason.
      */
     public Pki clusterCa(Path certificate, Path key) {
-        return clusterCa(Authority.of(certificate, key));
+        return with(v -> v.clusterCa = Optional.of(Authority.of(certificate, key)));
     }
 
     /** Sets the cluster's authority, in PEM form. */
     public Pki clusterCa(String certificate, Secret key) {
-        return clusterCa(new Authority(certificate, key, ""));
-    }
-
-    private Pki clusterCa(Authority ca) {
-        return new Pki(Optional.of(ca), etcdCa, frontProxyCa, leafValidity, caValidity, renewBefore, kubeletServing);
+        return with(v -> v.clusterCa = Optional.of(new Authority(certificate, key, "")));
     }
 
     /**
@@ -75,16 +65,12 @@ public final class Pki {
      * reason.
      */
     public Pki etcdCa(Path certificate, Path key) {
-        return etcdCa(Authority.of(certificate, key));
+        return with(v -> v.etcdCa = Optional.of(Authority.of(certificate, key)));
     }
 
     /** Sets etcd's authority, in PEM form. */
     public Pki etcdCa(String certificate, Secret key) {
-        return etcdCa(new Authority(certificate, key, ""));
-    }
-
-    private Pki etcdCa(Authority ca) {
-        return new Pki(clusterCa, Optional.of(ca), frontProxyCa, leafValidity, caValidity, renewBefore, kubeletServing);
+        return with(v -> v.etcdCa = Optional.of(new Authority(certificate, key, "")));
     }
 
     /**
@@ -92,52 +78,27 @@ public final class Pki {
      * with the reason.
      */
     public Pki frontProxyCa(Path certificate, Path key) {
-        return frontProxyCa(Authority.of(certificate, key));
+        return with(v -> v.frontProxyCa = Optional.of(Authority.of(certificate, key)));
     }
 
     /** Sets the front proxy's authority, in PEM form. */
     public Pki frontProxyCa(String certificate, Secret key) {
-        return frontProxyCa(new Authority(certificate, key, ""));
-    }
-
-    private Pki frontProxyCa(Authority ca) {
-        return new Pki(clusterCa, etcdCa, Optional.of(ca), leafValidity, caValidity, renewBefore, kubeletServing);
+        return with(v -> v.frontProxyCa = Optional.of(new Authority(certificate, key, "")));
     }
 
     /** Sets how long the certificates that kha issues are valid. The default is 365 days. */
     public Pki leafValidity(Duration validity) {
-        return new Pki(
-                clusterCa,
-                etcdCa,
-                frontProxyCa,
-                Objects.requireNonNull(validity, "leafValidity"),
-                caValidity,
-                renewBefore,
-                kubeletServing);
+        return with(v -> v.leafValidity = Objects.requireNonNull(validity, "leafValidity"));
     }
 
     /** Sets how long the authorities that kha creates are valid. The default is 3650 days. */
     public Pki caValidity(Duration validity) {
-        return new Pki(
-                clusterCa,
-                etcdCa,
-                frontProxyCa,
-                leafValidity,
-                Objects.requireNonNull(validity, "caValidity"),
-                renewBefore,
-                kubeletServing);
+        return with(v -> v.caValidity = Objects.requireNonNull(validity, "caValidity"));
     }
 
     /** Sets how long before its expiry a certificate is renewed. The default is 30 days. */
     public Pki renewBefore(Duration before) {
-        return new Pki(
-                clusterCa,
-                etcdCa,
-                frontProxyCa,
-                leafValidity,
-                caValidity,
-                Objects.requireNonNull(before, "renewBefore"),
-                kubeletServing);
+        return with(v -> v.renewBefore = Objects.requireNonNull(before, "renewBefore"));
     }
 
     /**
@@ -145,63 +106,58 @@ public final class Pki {
      * false: a kubelet of kubeadm signs its own. Kubelets from {@link Binaries} always have such a certificate.
      */
     public Pki kubeletServingCertificates(boolean signed) {
-        return new Pki(clusterCa, etcdCa, frontProxyCa, leafValidity, caValidity, renewBefore, signed);
+        return with(v -> v.kubeletServing = signed);
     }
 
     /** The cluster's authority; empty if none was given. */
     public Optional<Authority> clusterCa() {
-        return clusterCa;
+        return values.clusterCa;
     }
 
     /** etcd's authority; empty if none was given. */
     public Optional<Authority> etcdCa() {
-        return etcdCa;
+        return values.etcdCa;
     }
 
     /** The front proxy's authority; empty if none was given. */
     public Optional<Authority> frontProxyCa() {
-        return frontProxyCa;
+        return values.frontProxyCa;
     }
 
     /** How long the certificates that kha issues are valid. The default is 365 days. */
     public Duration leafValidity() {
-        return leafValidity;
+        return values.leafValidity;
     }
 
     /** How long the authorities that kha creates are valid. The default is 3650 days. */
     public Duration caValidity() {
-        return caValidity;
+        return values.caValidity;
     }
 
     /** How long before its expiry a certificate is renewed. The default is 30 days. */
     public Duration renewBefore() {
-        return renewBefore;
+        return values.renewBefore;
     }
 
     /** Whether serving certificates for kubelets were asked for here. The default is false. */
     public boolean hasKubeletServingCertificates() {
-        return kubeletServing;
+        return values.kubeletServing;
     }
 
     @Override
     public boolean equals(Object o) {
-        return o instanceof Pki p
-                && clusterCa.equals(p.clusterCa)
-                && etcdCa.equals(p.etcdCa)
-                && frontProxyCa.equals(p.frontProxyCa)
-                && leafValidity.equals(p.leafValidity)
-                && caValidity.equals(p.caValidity)
-                && renewBefore.equals(p.renewBefore)
-                && kubeletServing == p.kubeletServing;
+        return o instanceof Pki other && values.all().equals(other.values.all());
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(clusterCa, etcdCa, frontProxyCa, leafValidity, caValidity, renewBefore, kubeletServing);
+        return values.all().hashCode();
     }
 
     @Override
     public String toString() {
-        return clusterCa.isPresent() || etcdCa.isPresent() || frontProxyCa.isPresent() ? "given" : "generated";
+        return values.clusterCa.isPresent() || values.etcdCa.isPresent() || values.frontProxyCa.isPresent()
+                ? "given"
+                : "generated";
     }
 }

@@ -1,7 +1,6 @@
 package io.kha;
 
 import io.kha.internal.util.Given;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -21,8 +20,7 @@ public final class Pool {
     private final String name;
     private final Values values;
 
-    /** Only a new copy is ever changed. */
-    private static final class Values {
+    private static final class Values extends Copyable<Values> {
         List<Host> hosts = List.of();
         Map<String, String> labels = Map.of();
         List<Taint> taints = List.of();
@@ -41,15 +39,7 @@ public final class Pool {
     }
 
     private Pool with(Consumer<Values> change) {
-        var next = new Values();
-        next.hosts = values.hosts;
-        next.labels = values.labels;
-        next.taints = values.taints;
-        next.kubelet = values.kubelet;
-        next.kubeletArgs = values.kubeletArgs;
-        next.maxUnavailable = values.maxUnavailable;
-        change.accept(next);
-        return new Pool(name, next);
+        return new Pool(name, values.changed(change));
     }
 
     /** Returns a pool without hosts and settings. The name is an RFC 1123 label. */
@@ -82,7 +72,7 @@ public final class Pool {
 
     /** Sets the taints of the nodes as kubectl takes them, such as {@code nvidia.com/gpu=true:NoSchedule}. */
     public Pool taints(String... taints) {
-        var texts = Given.list("taints", Arrays.asList(Objects.requireNonNull(taints, "taints")));
+        var texts = Given.list("taints", taints);
         return taints(texts.stream().map(Taint::of).toList());
     }
 

@@ -64,34 +64,7 @@ public record Draft(
 
     /** A definition with a name and defaults only. */
     public static Draft named(String name) {
-        return new Draft(
-                name,
-                null,
-                List.of(),
-                List.of(),
-                List.of(),
-                false,
-                Etcd.external(),
-                null,
-                null,
-                "10.96.0.0/12",
-                null,
-                "cluster.local",
-                Dns.defaults(),
-                null,
-                ServiceProxy.kubeProxy(),
-                null,
-                Addons.none(),
-                Programs.apt(),
-                null,
-                Images.pulled(),
-                Kubeadm.defaults(),
-                Pki.generated(),
-                OperatingSystem.asFound(),
-                List.of(),
-                Maintenance.defaults(),
-                null,
-                null);
+        return new MutableDraft(name).draft();
     }
 
     /** Removes blanks around values, and writes the version, addresses, networks and DNS names in canonical form. */
@@ -107,36 +80,19 @@ public record Draft(
                         && !etcd.isStacked()
                 ? etcd.unit()
                 : etcd;
-        return new Draft(
-                name.strip(),
-                version().map(Version::toString).orElse(kubernetes),
-                normalised(masters, change),
-                normalised(listedWorkers, change),
-                pools.stream()
-                        .map(pool -> pool.hosts(normalised(pool.hosts(), change)))
-                        .toList(),
-                mastersRunPods,
-                etcd.members().isEmpty() ? mode : mode.members(normalised(etcd.members(), change)),
-                endpoint,
-                network,
-                Ip.canonicalNetwork(serviceSubnet.strip()),
-                dualStack,
-                dnsDomain.strip().toLowerCase(Locale.ROOT),
-                dns,
-                runtime,
-                serviceProxy,
-                cloudProvider,
-                addons,
-                programs,
-                downloads,
-                images,
-                kubeadm,
-                pki,
-                system,
-                normalised(leaving, change),
-                maintenance,
-                hardening,
-                binaries);
+        var next = new MutableDraft(this);
+        next.name = name.strip();
+        next.kubernetes = version().map(Version::toString).orElse(kubernetes);
+        next.masters = normalised(masters, change);
+        next.workers = normalised(listedWorkers, change);
+        next.pools = pools.stream()
+                .map(pool -> pool.hosts(normalised(pool.hosts(), change)))
+                .toList();
+        next.etcd = etcd.members().isEmpty() ? mode : mode.members(normalised(etcd.members(), change));
+        next.serviceSubnet = Ip.canonicalNetwork(serviceSubnet.strip());
+        next.dnsDomain = dnsDomain.strip().toLowerCase(Locale.ROOT);
+        next.leaving = normalised(leaving, change);
+        return next.draft();
     }
 
     private static List<Host> normalised(List<Host> hosts, UnaryOperator<Host> change) {

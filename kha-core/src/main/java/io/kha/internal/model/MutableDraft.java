@@ -25,35 +25,39 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The values of a {@link Draft} while a builder changes them. */
+/** The values of a {@link Draft} while they are changed, with their defaults. */
 public final class MutableDraft {
-    private final String name;
+    String name;
     public @Nullable String kubernetes;
-    public List<Host> masters;
-    public List<Host> workers;
-    public List<Pool> pools;
+    public List<Host> masters = List.of();
+    public List<Host> workers = List.of();
+    public List<Pool> pools = List.of();
     public boolean mastersRunPods;
-    public Etcd etcd;
+    public Etcd etcd = Etcd.external();
     public @Nullable Endpoint endpoint;
     public @Nullable Cni network;
-    public ServiceProxy serviceProxy;
+    public ServiceProxy serviceProxy = ServiceProxy.kubeProxy();
     public @Nullable CloudProvider cloudProvider;
-    public String serviceSubnet;
+    public String serviceSubnet = "10.96.0.0/12";
     public @Nullable DualStack dualStack;
-    public String dnsDomain;
-    public Dns dns;
+    public String dnsDomain = "cluster.local";
+    public Dns dns = Dns.defaults();
     public @Nullable ContainerRuntime runtime;
-    public Addons addons;
-    public Programs programs;
+    public Addons addons = Addons.none();
+    public Programs programs = Programs.apt();
     public @Nullable Downloads downloads;
-    public Images images;
-    public Kubeadm kubeadm;
-    public Pki pki;
-    public OperatingSystem system;
-    public List<Host> leaving;
-    public Maintenance maintenance;
+    public Images images = Images.pulled();
+    public Kubeadm kubeadm = Kubeadm.defaults();
+    public Pki pki = Pki.generated();
+    public OperatingSystem system = OperatingSystem.asFound();
+    public List<Host> leaving = List.of();
+    public Maintenance maintenance = Maintenance.defaults();
     public @Nullable Hardening hardening;
     public @Nullable Binaries binaries;
+
+    MutableDraft(String name) {
+        this.name = name;
+    }
 
     public MutableDraft(Draft draft) {
         name = draft.name();
@@ -92,33 +96,32 @@ public final class MutableDraft {
 
     public Draft draft() {
         return new Draft(
-                        name,
-                        kubernetes,
-                        masters,
-                        workers,
-                        pools,
-                        mastersRunPods,
-                        etcd,
-                        endpoint,
-                        network,
-                        serviceSubnet,
-                        dualStack,
-                        dnsDomain,
-                        dns,
-                        runtime,
-                        serviceProxy,
-                        cloudProvider,
-                        addons,
-                        programs,
-                        downloads,
-                        images,
-                        kubeadm,
-                        pki,
-                        system,
-                        leaving,
-                        maintenance,
-                        hardening,
-                        binaries)
-                .normalised();
+                name,
+                kubernetes,
+                masters,
+                workers,
+                pools,
+                mastersRunPods,
+                etcd,
+                endpoint,
+                network,
+                serviceSubnet,
+                dualStack,
+                dnsDomain,
+                dns,
+                runtime,
+                serviceProxy,
+                cloudProvider,
+                addons,
+                programs,
+                downloads,
+                images,
+                kubeadm,
+                pki,
+                system,
+                leaving,
+                maintenance,
+                hardening,
+                binaries);
     }
 }

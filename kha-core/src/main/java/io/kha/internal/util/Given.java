@@ -2,6 +2,7 @@ package io.kha.internal.util;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -36,6 +37,18 @@ public final class Given {
             copy.add(Objects.requireNonNull(value, name + "[" + copy.size() + "]"));
         }
         return Collections.unmodifiableList(copy);
+    }
+
+    /** The same for the arguments of a call. */
+    public static <T> List<T> list(String name, T[] values) {
+        return list(name, Arrays.asList(Objects.requireNonNull(values, name)));
+    }
+
+    /** An unmodifiable copy, sorted by key, in which the key has this value. */
+    public static <K, V> Map<K, V> plus(Map<K, V> map, K key, V value) {
+        var copy = new TreeMap<>(map);
+        copy.put(key, value);
+        return Collections.unmodifiableMap(copy);
     }
 
     /** A copy of a list of addresses and DNS names, without blanks around them and in small letters. */

@@ -1,0 +1,20 @@
+package io.kha;
+
+import java.util.function.Consumer;
+
+/**
+ * The fields of an immutable value, with their defaults. Only a new copy is ever changed, before the value that holds it in a final field is
+ * made. Copies are shallow, so what the fields refer to must be immutable.
+ */
+abstract class Copyable<F extends Copyable<F>> implements Cloneable {
+    @SuppressWarnings("unchecked") // a clone has the class of its original
+    final F changed(Consumer<F> change) {
+        try {
+            var copy = (F) super.clone();
+            change.accept(copy);
+            return copy;
+        } catch (CloneNotSupportedException e) {
+            throw new AssertionError(e);
+        }
+    }
+}

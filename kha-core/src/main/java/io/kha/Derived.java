@@ -1,0 +1,36 @@
+package io.kha;
+
+import io.kha.internal.model.Draft;
+import io.kha.internal.model.HardenedSettings;
+import io.kha.internal.util.IndexedList;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.function.Function;
+
+/** What follows from a valid definition. It is worked out once, because steps ask for it again and again. */
+final class Derived {
+    final Version version;
+    final ContainerRuntime runtime;
+    final List<Host> etcdMembers;
+    final List<Host> hosts;
+    final List<Host> workers;
+    final Function<Host, NodeSettings> nodes;
+    final Kubeadm kubeadm;
+
+    Derived(Draft draft) {
+        version = draft.version().orElseThrow();
+        runtime = draft.effectiveRuntime().orElseThrow();
+        etcdMembers = draft.etcdMembers();
+        hosts = new IndexedList<>(draft.hosts()); // steps ask for each host whether it is among them
+        workers = new IndexedList<>(draft.workers());
+        nodes = NodeSettings.byHost(draft);
+        kubeadm = HardenedSettings.kubeadm(draft);
+    }
+
+    Host host(String name, String cluster) {
+        return hosts.stream()
+                .filter(h -> h.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new NoSuchElementException("no host \"" + name + "\" in " + cluster + ": " + hosts));
+    }
+}
