@@ -1,6 +1,7 @@
 package io.kha;
 
 import io.kha.internal.userfiles.SignedFolder;
+import io.kha.internal.util.Copyable;
 import io.kha.internal.util.Given;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,7 +38,7 @@ public final class Binaries {
     }
 
     private Binaries with(Consumer<Values> change) {
-        return new Binaries(values.changed(change));
+        return new Binaries(values.with(change));
     }
 
     /** Returns the defaults: flags in the units, TLS everywhere, RSA keys that kha certifies, and CoreDNS. */

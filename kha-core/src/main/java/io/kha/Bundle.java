@@ -10,7 +10,6 @@ import io.kha.internal.util.Given;
 import io.kha.internal.util.Libraries;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -147,13 +146,13 @@ public final class Bundle {
 
         /** Sets the architectures of the hosts, such as {@code amd64} and {@code arm64}. The default is amd64. */
         public Options architectures(String... architectures) {
-            this.architectures = words("architectures", architectures);
+            this.architectures = Given.list("architectures", architectures);
             return this;
         }
 
         /** Adds images that the definition does not show, such as those of your applications, or those that an operator starts. */
         public Options image(String... names) {
-            images.addAll(words("image", names));
+            images.addAll(Given.list("image", names));
             return this;
         }
 
@@ -163,7 +162,7 @@ public final class Bundle {
          * @param names names of images, or the beginnings of their full names with a {@code *}: {@code registry.example.org/*}
          */
         public Options withoutImage(String... names) {
-            leftOut.addAll(words("withoutImage", names));
+            leftOut.addAll(Given.list("withoutImage", names));
             return this;
         }
 
@@ -183,10 +182,6 @@ public final class Bundle {
         public Options listener(Consumer<? super Event> listener) {
             this.listener = Objects.requireNonNull(listener, "listener");
             return this;
-        }
-
-        private static List<String> words(String setting, String[] given) {
-            return Given.list(setting, Arrays.asList(Objects.requireNonNull(given, setting)));
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.kha;
 
 import io.kha.internal.userfiles.GivenValues;
+import io.kha.internal.util.Copyable;
 import io.kha.internal.util.Given;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,7 +39,7 @@ public final class Chart extends Addon {
     }
 
     private Chart with(Consumer<Fields> change) {
-        return new Chart(fields.changed(change));
+        return new Chart(fields.with(change));
     }
 
     private static Chart of(String name, Source source) {

@@ -183,6 +183,10 @@ public final class ClusterStatus {
             return hosts.containsKey(name) ? name : shown(name);
         }
 
+        private Leader leader(String component) {
+            return leaders.getOrDefault(component, Leader.unknown(component));
+        }
+
         private List<String> roles(Host host) {
             var roles = new ArrayList<String>();
             if (cluster.masters().contains(host)) {
@@ -219,17 +223,13 @@ public final class ClusterStatus {
          * @param since when the host became leader; null if unknown
          */
         public Builder leads(String component, String host, @Nullable Instant since) {
-            leaders.put(
-                    component,
-                    leaders.getOrDefault(component, Leader.unknown(component)).and(hostName(host), since));
+            leaders.put(component, leader(component).and(hostName(host), since));
             return this;
         }
 
         /** Sets that a component has no leader, unless a leader was added. */
         public Builder nobodyLeads(String component, String reason) {
-            if (leaders.getOrDefault(component, Leader.unknown(component))
-                    .hosts()
-                    .isEmpty()) {
+            if (leader(component).hosts().isEmpty()) {
                 leaders.put(component, Leader.nobody(component, shown(reason)));
             }
             return this;
@@ -237,9 +237,7 @@ public final class ClusterStatus {
 
         /** Sets how often the leader of a component has changed. */
         public Builder leaderChanged(String component, int times) {
-            leaders.put(
-                    component,
-                    leaders.getOrDefault(component, Leader.unknown(component)).changed(times));
+            leaders.put(component, leader(component).changed(times));
             return this;
         }
 

@@ -2,6 +2,7 @@ package io.kha;
 
 import io.kha.internal.userfiles.GivenManifest;
 import io.kha.internal.userfiles.LateManifest;
+import io.kha.internal.util.Copyable;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.Ip;
 import java.net.URI;
@@ -52,7 +53,7 @@ public final class Cni {
     }
 
     private Cni with(Consumer<Values> change) {
-        return new Cni(values.changed(change));
+        return new Cni(values.with(change));
     }
 
     private static Cni of(Kind kind, String podSubnet) {

@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.util.Copyable;
 import io.kha.internal.util.Given;
 import java.net.URI;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ public final class Downloads {
     }
 
     private Downloads with(Consumer<Values> change) {
-        return new Downloads(values.changed(change));
+        return new Downloads(values.with(change));
     }
 
     /** Downloads from the projects' own sites, without a proxy. */

@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.util.Copyable;
 import io.kha.internal.util.Given;
 import io.kha.transport.Engine;
 import java.nio.file.Path;
@@ -51,7 +52,7 @@ public final class Etcd {
     }
 
     private Etcd with(Consumer<Values> change) {
-        return new Etcd(values.changed(change));
+        return new Etcd(values.with(change));
     }
 
     /** Runs an etcd member on every master. The default. */

@@ -49,7 +49,7 @@ public final class Kubeadm {
     }
 
     private Kubeadm with(Consumer<KubeadmValues> change) {
-        return new Kubeadm(values.changed(change));
+        return new Kubeadm(values.with(change));
     }
 
     /** Returns kha's default settings. */

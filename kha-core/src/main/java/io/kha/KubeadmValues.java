@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.util.Copyable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -33,10 +33,6 @@ public final class Leader {
 
     private final OptionalInt changes;
 
-    private Leader(String component, List<String> hosts, boolean known, String reason, @Nullable Instant since) {
-        this(component, hosts, known, reason, since, OptionalInt.empty());
-    }
-
     private Leader(
             String component,
             List<String> hosts,
@@ -53,11 +49,11 @@ public final class Leader {
     }
 
     static Leader unknown(String component) {
-        return new Leader(component, List.of(), false, "", null);
+        return new Leader(component, List.of(), false, "", null, OptionalInt.empty());
     }
 
     static Leader nobody(String component, String reason) {
-        return new Leader(component, List.of(), true, reason, null);
+        return new Leader(component, List.of(), true, reason, null, OptionalInt.empty());
     }
 
     /** Returns this with another host that leads. */

@@ -1,6 +1,7 @@
 package io.kha;
 
 import io.kha.internal.pki.PemText;
+import io.kha.internal.util.Copyable;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -32,7 +33,7 @@ public final class Oidc {
     }
 
     private Oidc with(Consumer<Values> change) {
-        return new Oidc(values.changed(change));
+        return new Oidc(values.with(change));
     }
 
     /** Returns the issuer with this https URL, written exactly as in the claim {@code iss} of its tokens. It needs a {@link #clientId(String)}. */

@@ -1,6 +1,7 @@
 package io.kha;
 
 import io.kha.internal.userfiles.GivenFile;
+import io.kha.internal.util.Copyable;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.GivenText;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ public final class OperatingSystem {
     }
 
     private OperatingSystem with(Consumer<Values> change) {
-        return new OperatingSystem(values.changed(change));
+        return new OperatingSystem(values.with(change));
     }
 
     /** Leaves SELinux, the firewall, the package repositories and the installed packages as they are. The default. */

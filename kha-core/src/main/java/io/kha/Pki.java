@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.util.Copyable;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -34,7 +35,7 @@ public final class Pki {
     }
 
     private Pki with(Consumer<Values> change) {
-        return new Pki(values.changed(change));
+        return new Pki(values.with(change));
     }
 
     /** Lets kha create all authorities. The default. */

@@ -136,15 +136,8 @@ public final class Plan {
      * @param identity see {@link #identity()}; an empty text if the hosts belong to no cluster
      */
     public Plan withIdentity(String identity) {
-        return new Plan(
-                cluster,
-                steps,
-                problems,
-                executions,
-                absent,
-                saved,
-                PlanDocument.FORMAT,
-                Objects.requireNonNull(identity, "identity"));
+        Objects.requireNonNull(identity, "identity");
+        return new Plan(cluster, steps, problems, executions, absent, saved, PlanDocument.FORMAT, identity);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.util.Copyable;
 import io.kha.internal.util.Given;
 import java.util.Collection;
 import java.util.Collections;
@@ -39,7 +40,7 @@ public final class Pool {
     }
 
     private Pool with(Consumer<Values> change) {
-        return new Pool(name, values.changed(change));
+        return new Pool(name, values.with(change));
     }
 
     /** Returns a pool without hosts and settings. The name is an RFC 1123 label. */

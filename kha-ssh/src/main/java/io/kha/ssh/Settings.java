@@ -4,6 +4,7 @@ import io.kha.Host;
 import io.kha.Secret;
 import io.kha.Wording;
 import io.kha.internal.shell.Elevation;
+import io.kha.internal.util.Copyable;
 import io.kha.internal.util.Lists;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,12 +12,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** All that can be set of {@link Ssh}. Changed only while {@link #with} makes it. */
-final class Settings {
+final class Settings extends Copyable<Settings> {
     private static final int USUAL_PORT = 22;
 
     static final List<Path> MACHINES_KNOWN_HOSTS =
@@ -63,39 +63,6 @@ final class Settings {
 
     Settings(String user) {
         this.user = user;
-    }
-
-    private Settings(Settings s) {
-        user = s.user;
-        userOverConfig = s.userOverConfig;
-        port = s.port;
-        hosts = s.hosts;
-        pools = s.pools;
-        keys = s.keys;
-        usualKeys = s.usualKeys;
-        agent = s.agent;
-        passphrase = s.passphrase;
-        password = s.password;
-        elevation = s.elevation;
-        knownHosts = s.knownHosts;
-        keyAlias = s.keyAlias;
-        config = s.config;
-        pins = s.pins;
-        unknownAccepted = s.unknownAccepted;
-        addresses = s.addresses;
-        jump = s.jump;
-        connectTimeout = s.connectTimeout;
-        handover = s.handover;
-        wording = s.wording;
-        connectAttempts = s.connectAttempts;
-        keepAlive = s.keepAlive;
-    }
-
-    /** The same settings but for a change. */
-    Settings with(Consumer<Settings> change) {
-        var changed = new Settings(this);
-        change.accept(changed);
-        return changed;
     }
 
     /**

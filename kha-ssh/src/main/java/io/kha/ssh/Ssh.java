@@ -13,6 +13,7 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.shell.BackgroundThreads;
 import io.kha.internal.shell.Elevation;
 import io.kha.internal.shell.ShellConnection;
+import io.kha.internal.util.Lists;
 import io.kha.transport.Connection;
 import io.kha.transport.Transport;
 import io.kha.transport.TransportException;
@@ -198,7 +199,7 @@ public final class Ssh implements Transport {
     }
 
     private Ssh key(LoginKey key) {
-        return with(s -> s.keys = Stream.concat(s.keys.stream(), Stream.of(key)).toList());
+        return with(s -> s.keys = Lists.with(s.keys, key));
     }
 
     /**

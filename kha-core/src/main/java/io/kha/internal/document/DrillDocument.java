@@ -1,22 +1,18 @@
 package io.kha.internal.document;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.kha.DrillReport;
 import java.time.Duration;
 
 /** A drill's report as JSON: the keys are the names of the accessors, times are text in UTC, durations are seconds. */
 public final class DrillDocument {
     private static final int FORMAT = 1;
-    private static final ObjectMapper JSON =
-            JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
     private DrillDocument() {}
 
     public static String write(DrillReport report) {
-        var all = JSON.createObjectNode()
+        var all = JsonNodeFactory.instance
+                .objectNode()
                 .put("format", FORMAT)
                 .put("cluster", report.cluster())
                 .put("began", report.began().toString())
@@ -52,11 +48,7 @@ public final class DrillDocument {
         }
         var problems = all.putArray("problems");
         report.problems().forEach(problems::add);
-        try {
-            return JSON.writeValueAsString(all);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException(e);
-        }
+        return all.toPrettyString();
     }
 
     private static double seconds(Duration time) {

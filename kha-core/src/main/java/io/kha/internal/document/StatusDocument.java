@@ -1,10 +1,7 @@
 package io.kha.internal.document;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.CertificateStatus;
 import io.kha.ClusterStatus;
@@ -15,14 +12,13 @@ import io.kha.Leader;
 /** A status as JSON: the keys are the names of the accessors, times are text in UTC, and unknown values are null. */
 public final class StatusDocument {
     private static final int FORMAT = 1;
-    private static final ObjectMapper JSON =
-            JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
     private StatusDocument() {}
 
     /** The document. */
     public static String write(ClusterStatus status) {
-        var all = JSON.createObjectNode()
+        var all = JsonNodeFactory.instance
+                .objectNode()
                 .put("format", FORMAT)
                 .put("cluster", status.cluster())
                 .put("at", status.at().toString());
@@ -39,11 +35,7 @@ public final class StatusDocument {
         var certificates = all.putArray("certificates");
         status.certificates().forEach(certificate -> write(certificate, certificates.addObject()));
         texts(all.putArray("unknown"), status.unknown());
-        try {
-            return JSON.writeValueAsString(all) + "\n";
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException(e);
-        }
+        return all.toPrettyString() + "\n";
     }
 
     private static void texts(ArrayNode array, Iterable<String> texts) {

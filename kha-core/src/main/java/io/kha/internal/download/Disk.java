@@ -18,10 +18,10 @@ import java.util.HexFormat;
 import java.util.List;
 
 /** What the cache does with files and folders. */
-final class Disk {
+public final class Disk {
     private Disk() {}
 
-    static String sha256(Path file) throws IOException {
+    public static String sha256(Path file) throws IOException {
         try (var in = new DigestInputStream(Files.newInputStream(file), Sha256.start())) {
             in.transferTo(OutputStream.nullOutputStream());
             return HexFormat.of().formatHex(in.getMessageDigest().digest());

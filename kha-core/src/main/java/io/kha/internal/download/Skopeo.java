@@ -1,6 +1,7 @@
 package io.kha.internal.download;
 
 import io.kha.KhaException;
+import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -127,8 +128,7 @@ final class Skopeo {
     }
 
     private Process start(List<String> words, Path work) {
-        var builder = new ProcessBuilder(
-                        Stream.concat(Stream.of(program), words.stream()).toList())
+        var builder = new ProcessBuilder(Lists.concat(List.of(program), words))
                 .redirectOutput(work.resolve("out").toFile())
                 .redirectError(work.resolve("err").toFile());
         var environment = builder.environment();

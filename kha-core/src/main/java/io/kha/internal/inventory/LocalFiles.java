@@ -1,15 +1,12 @@
 package io.kha.internal.inventory;
 
 import io.kha.KhaException;
-import io.kha.internal.shell.Sha256;
+import io.kha.internal.download.Disk;
 import io.kha.transport.Content;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
-import java.util.HexFormat;
 import java.util.Optional;
 
 /** Keeps what takes long to get from files of this machine: digests, names of images, unpacked programs. Thread-safe. */
@@ -61,9 +58,8 @@ public final class LocalFiles implements AutoCloseable {
     }
 
     private static String sha256(Path path) {
-        try (var in = new DigestInputStream(Files.newInputStream(path), Sha256.start())) {
-            in.transferTo(OutputStream.nullOutputStream());
-            return HexFormat.of().formatHex(in.getMessageDigest().digest());
+        try {
+            return Disk.sha256(path);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

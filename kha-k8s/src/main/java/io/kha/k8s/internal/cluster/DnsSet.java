@@ -5,6 +5,7 @@ import io.kha.Dns;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.client.Wait;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.ObjectOps;
@@ -48,7 +49,7 @@ final class DnsSet extends ApiStep implements MaintenanceStep {
     }
 
     private static Set<String> union(Set<String> some, Set<String> others) {
-        return new TreeSet<>(Stream.concat(some.stream(), others.stream()).toList());
+        return new TreeSet<>(Lists.concat(some, others));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.kha.k8s.internal.cluster;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.client.Wait;
 import io.kha.k8s.internal.json.Doc;
@@ -85,9 +86,7 @@ public final class SmokeApplication extends ApiStep {
         var changes = Manifest.changes(desired(fleet.cluster()), seen, fleet.cluster());
         var waits = waits(fleet);
         if (changes instanceof Decision.Change change) {
-            return Decision.change(
-                    change.reason(),
-                    Stream.concat(change.ops().stream(), waits.stream()).toList());
+            return Decision.change(change.reason(), Lists.concat(change.ops(), waits));
         }
         var unready = Wait.lacking(waits.get(0), Doc.list(seen, PODS));
         if (!unready.isEmpty()) {

@@ -1,4 +1,4 @@
-package io.kha;
+package io.kha.internal.util;
 
 import java.util.function.Consumer;
 
@@ -6,9 +6,10 @@ import java.util.function.Consumer;
  * The fields of an immutable value, with their defaults. Only a new copy is ever changed, before the value that holds it in a final field is
  * made. Copies are shallow, so what the fields refer to must be immutable.
  */
-abstract class Copyable<F extends Copyable<F>> implements Cloneable {
+public abstract class Copyable<F extends Copyable<F>> implements Cloneable {
+    /** The same fields but for a change. */
     @SuppressWarnings("unchecked") // a clone has the class of its original
-    final F changed(Consumer<F> change) {
+    public final F with(Consumer<F> change) {
         try {
             var copy = (F) super.clone();
             change.accept(copy);
