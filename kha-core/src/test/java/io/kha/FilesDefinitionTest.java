@@ -21,6 +21,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -144,6 +145,7 @@ class FilesDefinitionTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void moreFilesForHostsThanABackupHoldsAreRefused() {
         var large = ConfigFile.text("a".repeat(1_000_000));
@@ -210,6 +212,7 @@ class FilesDefinitionTest {
                 .forEach(path -> cluster("1.34.3", with.apply(path)));
     }
 
+    @Tag("slow")
     @Test
     void theFolderOfASecretIsNamedByASlowDigest() {
         var cluster =

@@ -13,12 +13,14 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullUnmarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every setter that takes text is found by reflection, and given text that could break a line, and text without end. */
 @NullUnmarked
+@Tag("slow")
 class HostileTextTest {
     private static final List<String> HOSTILE = List.of(
             "1.36.2\n0",

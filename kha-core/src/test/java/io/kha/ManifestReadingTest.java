@@ -114,7 +114,7 @@ class ManifestReadingTest {
     void eachFileOfAFolderIsReadAsItIsAlone() throws IOException {
         Files.writeString(folder.resolve("a.yaml"), MAP + "data:\n  kept: |+\n    x\n");
         Files.writeString(folder.resolve("b.yaml"), "# kind: ConfigMap");
-        Files.writeString(folder.resolve("c.yaml"), "");
+        Files.writeString(folder.resolve("c.yaml"), "---\n# later\n");
         Files.writeString(
                 folder.resolve("d.json"),
                 "{\n\t\"apiVersion\": \"a\\/v1\", \"kind\": \"A\", \"metadata\": {\"name\": \"d\"}}".repeat(2));
@@ -130,6 +130,7 @@ class ManifestReadingTest {
     @ParameterizedTest
     @CsvSource(delimiterString = "=>", textBlock = """
             replicas: 2      => values.yaml: object 1 of the manifest has no apiVersion
+            ¶                => values.yaml: the manifest is empty
             - a              => values.yaml: the manifest has a text or a list in place of an object
             kind: A¶kind: B  => values.yaml: the manifest cannot be read: line 2: found duplicate key kind
             a: b¶c: d: e     => values.yaml: the manifest is not YAML: line 2:

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.kha.fixtures.Fleets;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many tests start from a copy of a fleet, so a copy must behave as the fleet does, and share nothing with it that changes. */
+@Tag("slow")
 class CopiedFleetTest {
     private static SimulatedFleet built() {
         var lab = new Lab();

@@ -247,6 +247,7 @@ class FullDatabaseTest {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"unit", "stacked"})
     void aBackupIsMadeOfIt_andRestoredOverIt(String kind) {

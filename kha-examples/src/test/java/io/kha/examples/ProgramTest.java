@@ -20,7 +20,6 @@ import io.kubernetes.client.openapi.apis.CoreV1Api;
 import io.kubernetes.client.openapi.models.V1Namespace;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What docs/testing.md shows. */
@@ -56,7 +55,6 @@ class ProgramTest {
     // end::fault[]
 
     // tag::killed[]
-    @Tag("slow")
     @Test
     void theProgramIsKilledInTheMiddle() {
         fleet.killAt(point -> point.is(Op.Install.class));
@@ -71,7 +69,6 @@ class ProgramTest {
     // end::killed[]
 
     // tag::dead[]
-    @Tag("slow")
     @Test
     void aMasterIsDead() {
         try (var kha = Kha.over(fleet)) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrowsExactly;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import org.junit.jupiter.api.Assumptions;
 import io.kha.Addons;
 import io.kha.Binaries;
 import io.kha.Bundle;
@@ -96,6 +97,7 @@ class BundleTest {
             }
         });
         helm = Files.writeString(folder.resolve("helm"), HELM);
+        Assumptions.assumeTrue(Files.isExecutable(Path.of("/usr/bin/skopeo")), "needs skopeo");
     }
 
     @AfterEach

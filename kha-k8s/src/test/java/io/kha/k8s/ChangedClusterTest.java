@@ -129,6 +129,7 @@ class ChangedClusterTest {
                 steps(with(k -> k.auditPolicy(POLICY))));
     }
 
+    @Tag("slow")
     @Test
     void noApiserverEncryptsWithAKeyThatAnotherLacks() {
         for (var keys : List.of(List.of(OLD), List.of(NEXT, OLD), List.of(NEXT))) {

@@ -221,6 +221,7 @@ class ChartsTest extends WithSnapshots {
         assertTrue(has(DEPLOYMENT) && has(CLAIM));
     }
 
+    @Tag("slow")
     @Test
     void chartsAndManifestsComeInTheDefinitionsOrderAndGoTogether() {
         build("units");
@@ -253,6 +254,7 @@ class ChartsTest extends WithSnapshots {
         assertTrue(has(CLAIM) && has(volume) && has(DEFINITIONS + "orders.example.org"));
     }
 
+    @Tag("slow")
     @Test
     void aPurgedNamespaceTakesNoOtherReleaseWithIt() throws IOException {
         write("db/Chart.yaml", "{apiVersion: v2, name: db, version: 1.0.0}");

@@ -118,6 +118,7 @@ class DefinedFilesTest {
         assertTrue(plan.errors().toString().contains(words), plan::diff);
     }
 
+    @Tag("slow")
     @Test
     void aChangeRestartsOnlyItsProgramAndDroppingAllLeavesNothing() {
         var master = running(FULL);

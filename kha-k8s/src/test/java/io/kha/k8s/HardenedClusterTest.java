@@ -112,6 +112,7 @@ class HardenedClusterTest extends WithSnapshots {
                 .forEach(lines -> says(lines, text));
     }
 
+    @Tag("slow")
     @Test
     void verifyNamesDriftAndItsRemediesWork() {
         cluster = hardened();

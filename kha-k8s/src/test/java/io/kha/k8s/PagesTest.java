@@ -20,10 +20,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The pages with time lines, in Chromium: every text is inside of its picture, and none covers another. */
+@Tag("slow")
 class PagesTest {
     private static final Instant NOW = Instant.parse("2026-01-15T08:00:00Z");
     private static final Path CHROMIUM = Path.of("/usr/bin/chromium");

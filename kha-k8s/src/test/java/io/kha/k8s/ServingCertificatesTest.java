@@ -226,6 +226,7 @@ class ServingCertificatesTest {
         Converged.check(kha, cluster);
     }
 
+    @Tag("slow")
     @Test
     void theyOutlastNewHostsAnUpgradeAndAReset() {
         var grown = small(true).with(c -> c.masters(HOSTS.subList(0, 3)).workers(HOSTS.subList(3, 5)));

@@ -25,12 +25,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What users have changed in add-ons and kubelets outlives kubeadm's work, or is named before any node is drained. */
+@Tag("slow")
 class UsersChangesTest {
     private static final String PROXY = "/apis/apps/v1/namespaces/kube-system/daemonsets/kube-proxy";
     private static final String DNS = "/apis/apps/v1/namespaces/kube-system/deployments/coredns";

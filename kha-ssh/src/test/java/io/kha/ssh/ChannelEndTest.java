@@ -20,12 +20,14 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The end of a channel is the end of that channel alone: what runs beside it on the same connection goes on. */
 @Timeout(120)
+@Tag("slow")
 class ChannelEndTest {
     @TempDir
     Path folder;

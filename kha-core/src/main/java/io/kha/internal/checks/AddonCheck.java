@@ -106,7 +106,7 @@ final class AddonCheck implements Check {
             findings.error(
                     where + ".manifests",
                     Shown.reason(manifests.trouble()),
-                    "give a file, a folder, a URL or a text with Kubernetes objects");
+                    "the add-on's file, folder, URL or text must have Kubernetes objects, and nothing else");
         }
     }
 

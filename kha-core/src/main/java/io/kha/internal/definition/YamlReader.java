@@ -151,8 +151,7 @@ final class YamlReader {
             context.error(
                     position,
                     where,
-                    "kha does not know the YAML tag "
-                            + Shown.plain(node.getTag().getValue()),
+                    "kha does not know this YAML tag", // it may be a password without quotes
                     "write the value itself, in quotes if it begins with !");
             context.markInvalid(where);
         }

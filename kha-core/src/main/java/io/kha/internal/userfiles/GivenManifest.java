@@ -28,7 +28,6 @@ import org.yaml.snakeyaml.error.YAMLException;
  */
 public record GivenManifest(String source, String text, String trouble) {
     public static final int LIMIT = YamlDocuments.LONGEST;
-    private static final String EMPTY = "the manifest is empty";
 
     /** Begins the trouble of a URL that did not answer. A definition has its troubles only as texts. */
     public static final String NOT_DOWNLOADED = "cannot download ";
@@ -84,10 +83,13 @@ public record GivenManifest(String source, String text, String trouble) {
                 : checked(source, text.toString());
     }
 
-    /** A file may be empty there. Its objects are checked now, because a plan no longer knows which file has them. */
+    /**
+     * A file may have only comments there. One without any text is refused: it was probably cut off, and its objects would be deleted.
+     * The objects are checked now, because a plan no longer knows which file has them.
+     */
     private String troubleInFolder() {
         if (!trouble.isEmpty()) {
-            return trouble.equals(EMPTY) ? "" : trouble;
+            return !text.isBlank() && text.lines().allMatch(line -> line.matches("\\s*(---)?\\s*(#.*)?")) ? "" : trouble;
         }
         try {
             ManifestObjects.of(text);
@@ -161,7 +163,7 @@ public record GivenManifest(String source, String text, String trouble) {
             return new GivenManifest(source, text, "the manifest is a web page, not YAML");
         }
         try {
-            var trouble = YamlDocuments.read(text).isEmpty() ? EMPTY : "";
+            var trouble = YamlDocuments.read(text).isEmpty() ? "the manifest is empty" : "";
             return new GivenManifest(source, Tabs.readable(text), trouble);
         } catch (UnreadableYaml e) {
             return new GivenManifest(source, text, e.about("the manifest"));
