@@ -6,6 +6,7 @@ import io.kha.Host;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Refusal;
 import io.kha.step.Fleet;
 import io.kha.transport.Lease;
 import io.kha.transport.TransportException;
@@ -139,11 +140,9 @@ final class Leases {
     /** The failure if another run blocks the host. */
     static Failure held(Host host, TransportException trouble, Cluster cluster) {
         var busy = trouble.kind() == TransportException.Kind.BUSY;
-        return new Failure(
+        return Refusal.of(
                 host.name(),
                 STEP,
-                "",
-                -1,
                 String.valueOf(trouble.getMessage()),
                 busy
                         ? "wait until the operation has ended (an installation may take 15 minutes), then plan again"
@@ -159,11 +158,9 @@ final class Leases {
         }
         return missing.stream()
                 .findFirst()
-                .map(m -> new Failure(
+                .map(m -> Refusal.of(
                         m.name(),
                         STEP,
-                        "",
-                        -1,
                         "only " + (hosts.size() - missing.size()) + " of " + hosts.size() + " " + group.name()
                                 + " could be locked: " + reasons(missing, facts),
                         "make more than half of them reachable; otherwise another run could change the same cluster"));

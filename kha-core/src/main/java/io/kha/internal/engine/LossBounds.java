@@ -6,6 +6,7 @@ import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.internal.document.StepLosses;
 import io.kha.internal.step.Destructive;
+import io.kha.internal.step.Refusal;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -37,20 +38,16 @@ final class LossBounds {
         }
         var first = unnamed.get(0);
         if (first.kind().equals(Loss.UNKNOWN)) {
-            return Optional.of(new Failure(
+            return Optional.of(Refusal.of(
                     first.host(),
                     first.step(),
-                    "",
-                    -1,
                     "the Kubernetes API does not answer, so kha cannot check that the plan names all pods and local data that are lost on this node",
                     "apply the plan again when the API answers, or plan again and review the new plan"));
         }
         var others = unnamed.stream().map(LossBounds::key).distinct().count() - 1;
-        return Optional.of(new Failure(
+        return Optional.of(Refusal.of(
                 first.host(),
                 first.step(),
-                "",
-                -1,
                 "the apply would destroy something that the plan does not name: " + first
                         + (others > 0 ? " (and " + others + " more)" : ""),
                 "plan again, review what the new plan destroys, then apply it"));

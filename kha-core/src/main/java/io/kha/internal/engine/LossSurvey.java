@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 /**
  * Asks the steps of a plan what they destroy, and reads what they need for that. Reads nothing for a plan without such steps.
  *
- * <p>Takes a fleet without planned changes: what can be lost is what exists now.
+ * @param fleet without planned changes: what can be lost is what exists now.
  */
 record LossSurvey(Graph graph, Facts facts, Survey survey, Fleet fleet) {
 

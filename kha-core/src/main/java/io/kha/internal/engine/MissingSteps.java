@@ -3,6 +3,7 @@ package io.kha.internal.engine;
 import io.kha.Failure;
 import io.kha.Plan;
 import io.kha.PlannedStep;
+import io.kha.internal.step.Refusal;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -16,11 +17,9 @@ final class MissingSteps {
         var missing = plan.steps().stream().filter(known.negate()).toList();
         return missing.stream()
                 .findFirst()
-                .map(first -> new Failure(
+                .map(first -> Refusal.of(
                         first.host(),
                         first.id(),
-                        "",
-                        -1,
                         "the plan has steps that the recipe does not have: "
                                 + missing.stream()
                                         .map(PlannedStep::id)

@@ -5,6 +5,7 @@ import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.document.StepLosses;
+import io.kha.internal.step.Refusal;
 import io.kha.transport.Op;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -60,7 +61,7 @@ final class SavedPlanCheck {
                 .findFirst();
         if (error.isPresent()) {
             var problem = error.get();
-            return Optional.of(new Failure(problem.where(), "plan", "", -1, problem.what(), problem.remedy()));
+            return Optional.of(Refusal.of(problem.where(), "plan", problem.what(), problem.remedy()));
         }
         var held = new SavedPlanCheck(saved, now);
         return now.steps().stream()
@@ -89,9 +90,7 @@ final class SavedPlanCheck {
                     "the saved plan shows other changes for this step: the host, the definition or the version of kha has changed since"
                             + beyond.map(what -> " (" + what + ")").orElse("");
         }
-        return reason.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Failure(now.host(), now.id(), "", -1, reason, REMEDY));
+        return reason.isEmpty() ? Optional.empty() : Optional.of(Refusal.of(now.host(), now.id(), reason, REMEDY));
     }
 
     /**

@@ -7,6 +7,7 @@ import io.kha.Problem;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.removal.HostReset;
+import io.kha.internal.step.Refusal;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;
 import java.util.ArrayList;
@@ -57,11 +58,9 @@ public final class PlanIdentity {
                                     && Stream.concat(now.names(), now.authorities().stream())
                                             .noneMatch(planned::contains);
                 })
-                .map(host -> new Failure(
+                .map(host -> Refusal.of(
                         host.name(),
                         "plan",
-                        "",
-                        -1,
                         "the plan was not made for the cluster that the hosts have now (" + ownership.of(host)
                                 + "), although the name is the same",
                         "plan again, and read the new plan before you apply it"));

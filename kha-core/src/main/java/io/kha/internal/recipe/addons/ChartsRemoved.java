@@ -5,14 +5,13 @@ import io.kha.Loss;
 import io.kha.internal.model.Charts;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.step.Destructive;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
@@ -29,11 +28,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** {@code charts/removed}: the cluster has no release of kha's that the definition lacks. */
-final class ChartsRemoved extends NamedStep implements MaintenanceStep, Destructive {
+final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Destructive {
     static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     ChartsRemoved() {
-        super(StepId.CHARTS_REMOVED, "dropped charts are uninstalled");
+        super(StepId.CHARTS_REMOVED, "dropped charts are uninstalled", List.of(Read.file(Helm.PROGRAM)));
     }
 
     /** The last revision of each release that the definition neither has nor keeps. */
@@ -44,11 +43,6 @@ final class ChartsRemoved extends NamedStep implements MaintenanceStep, Destruct
                 .filter(revision -> !revision.isKept(fleet) && charts.stream().noneMatch(revision::isOf))
                 .forEach(revision -> last.put(revision.namespace() + "/" + revision.name(), revision));
         return List.copyOf(last.values());
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(Read.file(Helm.PROGRAM));
     }
 
     @Override

@@ -3,28 +3,21 @@ package io.kha.internal.recipe.addons;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
-import java.util.List;
 
 /** {@code charts/helm-removed}: the masters of a definition without Helm have none. Until then, it shows that there may be releases. */
-final class HelmRemoved extends NamedStep implements MaintenanceStep {
+final class HelmRemoved extends FixedReadsStep implements MaintenanceStep {
     HelmRemoved() {
-        super(StepId.CHARTS_HELM_REMOVED, "no Helm");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return Lists.with(Roles.reads(), Read.file(Helm.PROGRAM));
+        super(StepId.CHARTS_HELM_REMOVED, "no Helm", Lists.with(Roles.reads(), Read.file(Helm.PROGRAM)));
     }
 
     @Override

@@ -138,12 +138,8 @@ public record BackupSnapshot(SnapshotFolder folder, String prefix, Work work) im
                     .toList();
         }
         if (cluster.etcd().containers(cluster.runtime())) {
-            return List.of(
-                    "docker",
-                    "run",
-                    "--rm",
-                    "--network=none",
-                    "--env=ETCDCTL_API=3",
+            return EtcdContainer.once(
+                    "none",
                     "--entrypoint=",
                     "--volume=" + path + ":" + path,
                     "--workdir=" + path,

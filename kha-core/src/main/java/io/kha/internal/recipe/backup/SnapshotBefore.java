@@ -234,12 +234,8 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements Safeguard {
                     .filter(host -> fleet.seen(host).get(EtcdContainer.READ).exists())
                     .findFirst()
                     .orElse(seen.host());
-            return List.of(
-                    "docker",
-                    "run",
-                    "--rm",
-                    "--network=host",
-                    "--env=ETCDCTL_API=3",
+            return EtcdContainer.once(
+                    "host",
                     "--volume=" + PkiFiles.FOLDER + ":" + PkiFiles.FOLDER + ":ro",
                     "--volume=/var/lib/kha:/var/lib/kha",
                     "--entrypoint=etcdctl",

@@ -20,9 +20,8 @@ public final class EtcdServersCheck extends NamedCheck implements NeedsControlPl
     private static final Pattern SERVERS = Pattern.compile("(?m)^\\s*- --etcd-servers=(\\S+)\\s*$");
 
     public EtcdServersCheck() {
-        super(
-                "etcd/servers",
-                Where.unlessStacked(Cluster::masters)); // with stacked etcd, an apiserver uses its own member
+        // With stacked etcd, an apiserver uses its own member.
+        super("etcd/servers", Where.unlessStacked(Cluster::masters));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.kha.Host;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Inventory;
 import io.kha.step.Seen;
@@ -95,5 +96,10 @@ public record EtcdContainer(Cluster cluster, Host host, Inventory inventory) {
                         || seen.file(new EtcdMember(cluster, seen.host(), inventory).data())
                                 .exists())
                 && seen.get(EtcdContainer.READ).exists();
+    }
+
+    /** The command that runs a program of etcd in a container of its own; the words are further options, then the image. */
+    public static List<String> once(String network, String... words) {
+        return Lists.with(List.of("docker", "run", "--rm", "--network=" + network, "--env=ETCDCTL_API=3"), words);
     }
 }

@@ -1,8 +1,11 @@
 package io.kha.internal.recipe.etcdmember;
 
+import io.kha.internal.logs.Awaiting;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.transport.CommandAnswer;
+import io.kha.transport.Op;
+import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -31,6 +34,15 @@ public final class EtcdHealth {
         return Lists.concat(List.of("sh", "-c", TOLERANT, "etcd-health"), health);
     }
 
+    /** Waits for the members in etcd's own list, because members that the definition lacks count for the quorum too. */
+    public static Op.Await awaitListed(EtcdMember member) {
+        return new Op.Await(
+                "all members in etcd's member list are healthy",
+                Awaiting.ETCD.by(of(member.local("endpoint", "health", "--cluster"))),
+                Duration.ofMinutes(3),
+                Duration.ofSeconds(1));
+    }
+
     /** Whether etcd reports members with different data. */
     public static boolean corrupt(CommandAnswer health) {
         return CORRUPT.matcher(health.err()).find();
@@ -55,7 +67,8 @@ public final class EtcdHealth {
     }
 
     private static String error(String line) {
-        var error = line.startsWith("{") ? JsonTrees.orMissing(line).path("error").asText() : "";
+        var error =
+                line.startsWith("{") ? JsonTrees.orMissing(line).path("error").asText() : "";
         var at = error.lastIndexOf(DESCRIPTION);
         return at < 0 ? error : error.substring(at + DESCRIPTION.length()).replace("\"", "");
     }

@@ -50,12 +50,8 @@ public record Etcdctl(Cluster cluster, List<String> program) {
         var image = new EtcdContainer(cluster, seen.host(), fleet.inventory()).image(seen);
         return new Etcdctl(
                 cluster,
-                List.of(
-                        "docker",
-                        "run",
-                        "--rm",
-                        "--network=host",
-                        "--env=ETCDCTL_API=3",
+                EtcdContainer.once(
+                        "host",
                         "--volume=" + PkiFiles.ETCD_FOLDER + ":" + PkiFiles.ETCD_FOLDER + ":ro",
                         "--entrypoint=etcdctl",
                         image));
@@ -73,8 +69,7 @@ public record Etcdctl(Cluster cluster, List<String> program) {
                     "ETCDCTL_API=3",
                     "PATH=" + EtcdProgram.path("", fleet.inventory().programs().containsKey("etcdctl")));
         }
-        var argv = new ArrayList<>(
-                List.of("docker", "run", "--rm", "--network=host", "--env=ETCDCTL_API=3", "--entrypoint="));
+        var argv = new ArrayList<>(EtcdContainer.once("host", "--entrypoint="));
         Stream.concat(Stream.of(PkiFiles.ETCD_FOLDER, cluster.etcd().dataDir(), "/var/lib/kha"), Stream.of(folders))
                 .forEach(folder -> argv.add("--volume=" + folder + ":" + folder));
         argv.add(new EtcdContainer(cluster, seen.host(), fleet.inventory()).image(seen));

@@ -3,7 +3,6 @@ package io.kha.internal.recipe.hardening;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.adoption.StaticPod;
-import io.kha.internal.logs.Awaiting;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
@@ -76,13 +75,7 @@ public final class StackedUserSet extends FixedReadsStep implements MaintenanceS
         if (!ControlPlane.allAnswer(fleet)) {
             return ControlPlane.needsAll(fleet, "a restart of etcd as another user");
         }
-        // etcd's own list, because members that the definition lacks count for the quorum too.
-        var healthy = new Op.Await(
-                "all members in etcd's member list are healthy",
-                Awaiting.ETCD.by(
-                        EtcdHealth.of(EtcdMember.of(seen.host(), fleet).local("endpoint", "health", "--cluster"))),
-                Duration.ofMinutes(3),
-                Duration.ofSeconds(1));
+        var healthy = EtcdHealth.awaitListed(EtcdMember.of(seen.host(), fleet));
         var user = wanted ? EtcdUser.NAME : "root";
         var restart = HostScript.of("etcd-user", user, EtcdUser.MARK)
                 .restarting(seen.host(), cluster)

@@ -6,24 +6,16 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
-import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.transport.Read;
-import java.util.List;
 
 /** Refuses to found a cluster while hosts of the definition are nodes of an earlier one, whose backups would no longer fit. */
-public final class FoundingAllowed extends NamedStep {
+public final class FoundingAllowed extends FixedReadsStep {
     public FoundingAllowed() {
-        super(StepId.CLUSTER_FOUNDING, "no new cluster takes the place of an earlier one");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return Ownership.READS;
+        super(StepId.CLUSTER_FOUNDING, "no new cluster takes the place of an earlier one", Ownership.READS);
     }
 
     /** Whether the keys were put back on a master. Then existing-etcd/data refuses unless etcd has their cluster. */

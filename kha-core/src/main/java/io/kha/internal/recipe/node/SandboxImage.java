@@ -120,7 +120,7 @@ public final class SandboxImage {
     }
 
     private static Stream<String> loaded(Host node, Fleet fleet) {
-        // Containerd does not run yet.
+        // containerd does not run yet.
         return Known.orElse(
                 () -> fleet.seen(node).get(new Read.Images(Engine.CONTAINERD)).names().stream(), Stream.empty());
     }

@@ -6,33 +6,26 @@ import io.kha.Host;
 import io.kha.Problem;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.StepId;
 import io.kha.step.Check;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.transport.Read;
 import java.util.List;
 import java.util.Optional;
 
 /** Refuses other plans while a restore is under way: they would start members with data of two different times. Tells verify and backups too. */
-public final class RestoreFinished extends NamedStep implements MaintenanceStep, Check, NeedsControlPlane {
+public final class RestoreFinished extends FixedReadsStep implements MaintenanceStep, Check, NeedsControlPlane {
     public RestoreFinished() {
-        super(StepId.ETCD_WHOLE, "no restore is under way");
+        super(StepId.ETCD_WHOLE, "no restore is under way", RestoreProgress.READS);
     }
 
     @Override
     public List<Host> hosts(Cluster cluster) {
         return cluster.etcdMembers();
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return RestoreProgress.READS;
     }
 
     @Override

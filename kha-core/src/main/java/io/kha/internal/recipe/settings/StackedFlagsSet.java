@@ -93,13 +93,7 @@ public final class StackedFlagsSet extends FixedReadsStep implements Maintenance
                     "the flag " + FullEtcd.QUOTA + " is not a number",
                     "give the quota in bytes, such as 4294967296");
         }
-        // etcd's own list, because members that the definition lacks count for the quorum too.
-        var healthy = new Op.Await(
-                "all members in etcd's member list are healthy",
-                Awaiting.ETCD.by(
-                        EtcdHealth.of(EtcdMember.of(seen.host(), fleet).local("endpoint", "health", "--cluster"))),
-                Duration.ofMinutes(3),
-                Duration.ofSeconds(1));
+        var healthy = EtcdHealth.awaitListed(EtcdMember.of(seen.host(), fleet));
         var script = patched
                 ? SettingsStep.script("etcd-patches", seen, cluster)
                 : StaticPods.withFlags(

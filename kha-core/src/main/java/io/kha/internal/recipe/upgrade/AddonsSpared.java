@@ -9,12 +9,11 @@ import io.kha.internal.recipe.base.AddonScripts;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.releases.Release;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
@@ -23,7 +22,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Before 1.32 an upgrade by kubeadm writes the add-ons anew. Refuses one that would bring a removed add-on back, and names what else is lost. */
-public final class AddonsSpared extends NamedStep implements MaintenanceStep {
+public final class AddonsSpared extends FixedReadsStep implements MaintenanceStep {
     private record Addon(String name, String kind, Optional<JsonNode> workload, Optional<JsonNode> configMap) {
         static Addon of(String name, String kind, Read.Api workload, Fleet fleet) {
             return new Addon(
@@ -37,19 +36,14 @@ public final class AddonsSpared extends NamedStep implements MaintenanceStep {
     }
 
     public AddonsSpared() {
-        super(StepId.UPGRADE_ADDONS_SPARED, "the upgrade installs no add-on that was removed");
+        // No reads: most plans upgrade nothing.
+        super(StepId.UPGRADE_ADDONS_SPARED, "the upgrade installs no add-on that was removed", List.of());
     }
 
     /** Whether kubeadm writes the add-ons in an upgrade of this cluster. */
     public static boolean applies(Cluster cluster) {
         return !Release.of(cluster).upgradeSkipsAddons()
                 && !Pending.upgradableMasters(cluster).isEmpty();
-    }
-
-    /** None: most plans upgrade nothing. */
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of();
     }
 
     private static List<Addon> addons(Fleet fleet) {

@@ -11,14 +11,12 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.workloads.Budgets;
 import io.kha.internal.recipe.workloads.Webhooks;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.transport.Read;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -26,20 +24,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Refuses, before anything starts, what only the API shows: budgets that never allow a drain, masters that an upgrade leaves behind, wrong leaving hosts. */
-public final class MaintenanceAllowed extends NamedStep implements MaintenanceStep {
+public final class MaintenanceAllowed extends FixedReadsStep implements MaintenanceStep {
     private final List<DrainingStep> steps;
     private final Function<Cluster, List<Host>> leaving;
 
     public MaintenanceAllowed(List<DrainingStep> steps, Function<Cluster, List<Host>> leaving) {
-        super(StepId.MAINTENANCE_ALLOWED, "the cluster allows the maintenance");
+        // No reads: most plans drain nothing.
+        super(StepId.MAINTENANCE_ALLOWED, "the cluster allows the maintenance", List.of());
         this.steps = steps;
         this.leaving = leaving;
-    }
-
-    /** None: most plans drain nothing. */
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of();
     }
 
     @Override

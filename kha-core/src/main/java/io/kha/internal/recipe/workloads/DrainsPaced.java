@@ -6,14 +6,13 @@ import io.kha.Host;
 import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.recipe.base.ApiLists;
-import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Safeguard;
 import io.kha.internal.step.StepId;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
@@ -36,14 +35,15 @@ import java.util.stream.Stream;
  * nodes before the first drain, so that an apply that is run again stops at the same place. Decides on the cluster as it is now, also in a
  * plan.
  */
-public final class DrainsPaced extends NamedStep implements Safeguard {
+public final class DrainsPaced extends FixedReadsStep implements Safeguard {
     private static final String CORDONED = "io.kha/cordoned";
 
     private final Function<Fleet, List<Host>> due;
     private final Function<Cluster, List<Host>> going;
 
     private DrainsPaced(StepId id, Function<Fleet, List<Host>> due, Function<Cluster, List<Host>> going) {
-        super(id, "after each drain, the evicted workloads are as ready as before");
+        // No reads: most plans drain nothing.
+        super(id, "after each drain, the evicted workloads are as ready as before", List.of());
         this.due = due;
         this.going = going;
     }
@@ -62,12 +62,6 @@ public final class DrainsPaced extends NamedStep implements Safeguard {
                         .filter(host -> drained.test(host, fleet))
                         .toList(),
                 going);
-    }
-
-    /** None: most plans drain nothing. */
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of();
     }
 
     @Override
