@@ -46,8 +46,9 @@ class ApiTest {
     void keepsObjects() throws InterruptedException {
         lab.apply().orThrow();
         assertEquals(404, get(MAPS + "/a").status());
-        assertTrue(change("POST", MAPS, "application/json", "{metadata: {name: a, labels: {x: 'y'}}, data: {k: v, l: w}}")
-                .ok());
+        assertTrue(
+                change("POST", MAPS, "application/json", "{metadata: {name: a, labels: {x: 'y'}}, data: {k: v, l: w}}")
+                        .ok());
         assertTrue(
                 change("POST", MAPS, "application/json", "{metadata: {name: a}}")
                         .ok(),

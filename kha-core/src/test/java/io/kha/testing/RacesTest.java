@@ -82,10 +82,8 @@ class RacesTest {
     private static void isFound(TestInfo test, Flaws flaws, long known) {
         var calm = Calm.all();
         var name = "RacesTest#" + test.getTestMethod().orElseThrow().getName();
-        long seed =
-                Seeds.finding(flaws, known, name, each -> !race(each, test, flaws, calm)
-                        .run()
-                        .isEmpty());
+        long seed = Seeds.finding(
+                flaws, known, name, each -> !race(each, test, flaws, calm).run().isEmpty());
         var line = race(seed, test, flaws, calm).run();
         System.out.println("found by race " + seed + ": " + line);
         assertTrue(line.startsWith("writers: "), line);

@@ -1,7 +1,6 @@
 package io.kha.internal.definition;
 
 import io.kha.internal.util.GivenText;
-import io.kha.internal.util.Shown;
 import io.kha.internal.util.YamlText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -89,7 +89,9 @@ public record GivenManifest(String source, String text, String trouble) {
      */
     private String troubleInFolder() {
         if (!trouble.isEmpty()) {
-            return !text.isBlank() && text.lines().allMatch(line -> line.matches("\\s*(---)?\\s*(#.*)?")) ? "" : trouble;
+            return !text.isBlank() && text.lines().allMatch(line -> line.matches("\\s*(---)?\\s*(#.*)?"))
+                    ? ""
+                    : trouble;
         }
         try {
             ManifestObjects.of(text);

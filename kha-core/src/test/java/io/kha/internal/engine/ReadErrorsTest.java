@@ -3,7 +3,6 @@ package io.kha.internal.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.junit.jupiter.api.Assumptions;
 import io.kha.Kha;
 import io.kha.step.Decision;
 import io.kha.step.Recipe;
@@ -12,6 +11,7 @@ import io.kha.transport.Read;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

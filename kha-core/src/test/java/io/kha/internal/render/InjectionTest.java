@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.Wording;
 import io.kha.Cluster;
 import io.kha.ContainerRuntime;
 import io.kha.Host;
 import io.kha.Hostile;
 import io.kha.InvalidClusterException;
 import io.kha.Problem;
+import io.kha.Wording;
 import io.kha.internal.shell.StubbedShell;
 import io.kha.internal.util.Ip;
 import io.kha.transport.ContainerSpec;

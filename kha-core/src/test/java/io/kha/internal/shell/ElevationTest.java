@@ -34,7 +34,8 @@ class ElevationTest {
     void every_login_shell_starts_the_script(String shell) throws Exception {
         Assumptions.assumeTrue(Files.isExecutable(Path.of(shell)), "needs " + shell);
         for (Elevation elevation : List.of(Elevation.NONE, Elevation.SUDO)) {
-            Assumptions.assumeTrue(elevation == Elevation.NONE || "root".equals(System.getProperty("user.name")), "needs root");
+            Assumptions.assumeTrue(
+                    elevation == Elevation.NONE || "root".equals(System.getProperty("user.name")), "needs root");
             try (var c = new ShellConnection(new LocalShell("here", List.of(shell, "-c")), elevation)) {
                 var read = Read.command("printf", "%s", "it's $HOME\\!");
                 assertEquals(

@@ -26,7 +26,9 @@ class PoolsCheckTest {
             {a: [x, y]}    | {a: [x]}             | false
             """)
     void aKubeletWritesValuesInItsOwnWay(String wanted, String running, boolean agrees) {
-        var fields = new ObjectMapper().convertValue(YamlTrees.ifReadable(wanted).get(0), Object.class);
-        assertEquals(agrees, PoolsCheck.agrees(fields, YamlTrees.ifReadable(running).get(0)));
+        var fields =
+                new ObjectMapper().convertValue(YamlTrees.ifReadable(wanted).get(0), Object.class);
+        assertEquals(
+                agrees, PoolsCheck.agrees(fields, YamlTrees.ifReadable(running).get(0)));
     }
 }
