@@ -197,14 +197,14 @@ public final class YamlDocuments {
         if (tag == null) {
             return scalar.isPlain() ? YamlScalars.plain(scalar.getValue()) : scalar.getValue();
         }
-        requireKnown(tag, YamlScalars.TAGS.contains(shortened(tag)));
+        requireKnown(YamlScalars.TAGS.contains(shortened(tag)));
         return YamlScalars.tagged(shortened(tag), scalar.getValue());
     }
 
     private Object collection(Parser parser, CollectionStartEvent start, int depth) {
         count("", depth);
         if (start.getTag() != null) {
-            requireKnown(start.getTag(), start.getTag().startsWith(Tag.PREFIX));
+            requireKnown(start.getTag().startsWith(Tag.PREFIX));
         }
         var collection = start instanceof MappingStartEvent ? mapping(parser, depth) : list(parser, depth);
         parser.getEvent();
@@ -275,7 +275,7 @@ public final class YamlDocuments {
         }
     }
 
-    private void requireKnown(String tag, boolean known) {
+    private void requireKnown(boolean known) {
         if (!known && use != Use.ANY) {
             throw refusal("a tag is unknown; put a value in quotes if it begins with !");
         }
