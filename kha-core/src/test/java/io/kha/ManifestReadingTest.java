@@ -49,7 +49,8 @@ class ManifestReadingTest {
     void valuesThatHelmRefusesOrLosesAreRefused() {
         assertEquals(
                 "the values are not a mapping", CHART.values("a: 1\n---\n[]").trouble());
-        assertTrue(CHART.values("a: 1\nb: !vault c").trouble().contains("line 2: a tag is unknown"));
+        var tagged = CHART.values("a: 1\nb: !hidden c").trouble();
+        assertTrue(tagged.contains("line 2: a tag is unknown") && !tagged.contains("hidden"), tagged);
     }
 
     @Test

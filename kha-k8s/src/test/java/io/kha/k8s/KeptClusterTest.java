@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cluster;
 import io.kha.Cni;
+import io.kha.Definition;
 import io.kha.Endpoint;
 import io.kha.Event;
 import io.kha.Host;
@@ -16,11 +17,15 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Programs;
 import io.kha.Rotation;
+import io.kha.Wording;
 import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
 import io.kha.transport.Op;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,6 +36,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -65,6 +71,20 @@ class KeptClusterTest {
     private Plan become(Cluster wanted) {
         fleet.forget();
         return Converged.to(kha, wanted);
+    }
+
+    @Test
+    void theCommandIsToldTheKeyForAFailedPreflightCheck(@TempDir Path folder) throws IOException {
+        given(cluster);
+        fleet.failAt(
+                point -> point.op() != null && point.op().describe().contains("kubeadm upgrade"),
+                Fault.exit(1, "[ERROR CoreDNSMigration]: unknown plugin"));
+        var plan = kha.plan(Definition.read(
+                Files.writeString(folder.resolve("cluster.yaml"), Definition.toYaml(newer)), Wording.COMMAND));
+        var remedy = assertInstanceOf(Outcome.Failed.class, kha.apply(plan))
+                .failure()
+                .remedy();
+        assertTrue(remedy.contains("`kubeadm: {ignorePreflight: [CoreDNSMigration]}`"), remedy);
     }
 
     private static void refuses(Plan plan, String words) {

@@ -5,21 +5,21 @@ import io.kha.Wording;
 import io.kha.internal.model.InitializedNodes;
 import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Advice;
+import io.kha.internal.util.Annotated;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
 import io.kha.transport.Read;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** What an operator does next when an operation fails. */
 public final class Remedies {
     private static final String AGAIN = ", then apply again; finished steps are not repeated";
     private static final String SHOWN = "fix the cause shown above";
-    private static final Pattern PREFLIGHT = Pattern.compile("\\[ERROR ([\\w./-]+)]");
-    private static final Pattern QUOTA = Pattern.compile("(quota-backend-bytes)=(\\d+)");
 
     /** What kubeadm says when it has waited in vain, which names no cause. */
     private static final Pattern GAVE_UP =
@@ -96,25 +96,8 @@ public final class Remedies {
         if (result.exit() == 137) {
             return "the command was stopped after " + op.timeout().toSeconds() + " s, and " + unknown;
         }
-        return said.isBlank() || GAVE_UP.matcher(said).find()
-                ? unknown
-                : SHOWN + (wording == Wording.COMMAND && op instanceof Op.Exec exec ? keys(exec, said) : "");
-    }
-
-    /** The scripts for an upgrade and for a full etcd print a setter, because a plan's operations are the same for both wordings. */
-    private static String keys(Op.Exec op, String said) {
-        var checks = PREFLIGHT
-                .matcher(said)
-                .results()
-                .map(found -> found.group(1))
-                .distinct()
-                .collect(Collectors.joining(", "));
-        if (op.argv().contains("upgrade") && !checks.isEmpty()) {
-            return ", or add to the definition " + Remedy.IGNORE_PREFLIGHT.in(Wording.COMMAND, checks);
-        }
-        var quota = QUOTA.matcher(said);
-        return op.argv().contains("etcd-space") && quota.find()
-                ? " (" + Remedy.ETCD_FLAG.in(Wording.COMMAND, "", quota.group(1), quota.group(2)) + ")"
-                : "";
+        var words = wording == Wording.COMMAND && op instanceof Op.Exec exec ? exec.argv() : List.of();
+        var advice = Annotated.note(words, Advice.class).orElse(output -> "");
+        return said.isBlank() || GAVE_UP.matcher(said).find() ? unknown : SHOWN + advice.after(said);
     }
 }

@@ -10,7 +10,7 @@ public final class Annotated<T> extends AbstractList<T> {
     private final Object note;
 
     public Annotated(List<T> items, Object note) {
-        this.items = List.copyOf(items);
+        this.items = copyOf(items);
         this.note = note;
     }
 
@@ -20,8 +20,8 @@ public final class Annotated<T> extends AbstractList<T> {
     }
 
     public static <N> Optional<N> note(List<?> list, Class<N> type) {
-        return list instanceof Annotated<?> annotated && type.isInstance(annotated.note)
-                ? Optional.of(type.cast(annotated.note))
+        return list instanceof Annotated<?> it
+                ? type.isInstance(it.note) ? Optional.of(type.cast(it.note)) : note(it.items, type)
                 : Optional.empty();
     }
 

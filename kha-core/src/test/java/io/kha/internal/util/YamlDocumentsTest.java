@@ -64,7 +64,6 @@ class YamlDocumentsTest {
             v: &a 1|---|w: *a          => line 3: an alias has no anchor that ends before it
             a: 1|---|---|v: {~: a}     => line 4: a key is empty
             v: *hidden                 => line 1: an alias has no anchor
-            v: !hidden                 => line 1: a tag is unknown
             v: {<<: ~}                 => line 1: << needs a mapping
             v: !!int hidden            => line 1: the value after !!int is of another type
             v: !!binary "a!"           => line 1: the value after !!binary is not base64

@@ -19,8 +19,10 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Patches;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.Advice;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
@@ -33,8 +35,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The programs of kubeadm's control plane, which the kubelet runs. Each script restarts them by {@code replace_pod} of restarts.sh. */
 public record StaticPods(Cluster cluster) implements Components {
@@ -263,6 +267,12 @@ public record StaticPods(Cluster cluster) implements Components {
         if (cluster.etcd().isStacked() && cluster.masters().contains(node)) {
             script = script.defining("etcd_size", List.of("du", "-sb", EtcdFolder.path(cluster)));
         }
-        return script.detached(Duration.ofMinutes(25), makes);
+        return Advice.given(script.detached(Duration.ofMinutes(25), makes), output -> {
+            var failed = Pattern.compile("(?<=\\[ERROR )[\\w./-]+(?=])")
+                    .matcher(output)
+                    .results();
+            var checks = failed.map(MatchResult::group).distinct().collect(Collectors.joining(", "));
+            return checks.isEmpty() ? "" : ", or add to the definition " + Remedy.IGNORE_PREFLIGHT.in(cluster, checks);
+        });
     }
 }

@@ -8,7 +8,9 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.step.Advice;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -19,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** What is known of an etcd that has reached its quota. */
 public final class FullEtcd {
@@ -97,9 +100,13 @@ public final class FullEtcd {
     }
 
     static Op script(Host host, Fleet fleet, String... arguments) {
-        return HostScript.of("etcd-space", arguments)
+        var op = HostScript.of("etcd-space", arguments)
                 .defining("etcdctl", EtcdMember.of(host, fleet).local())
                 .attached(Duration.ofHours(1), Map.of());
+        return Advice.given(op, output -> {
+            var larger = Pattern.compile(QUOTA + "=(\\d+)").matcher(output);
+            return larger.find() ? " (" + Remedy.ETCD_FLAG.in(fleet, "", QUOTA, larger.group(1)) + ")" : "";
+        });
     }
 
     /** Refuses an adoption, whose first write to the API comes before this chapter. */
