@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** The steps of {@code bin/bench ssh} as steps of kha, one for each line of the bench's list. Immutable. */
 final class PreparationSteps {
@@ -45,8 +46,8 @@ final class PreparationSteps {
                     steps.add(new Entry(
                             id, f[1], rest[0], rest[1], text.sha256(), new Op.WriteFile(f[1], rest[0], rest[1], text)));
                 }
-                case "sysctl" -> steps.add(new Setting(id, f[1], f[2]));
-                case "unit" -> steps.add(new Unit(id, f[1], f[2]));
+                case "sysctl" -> steps.add(setting(id, f[1], f[2]));
+                case "unit" -> steps.add(unit(id, f[1], f[2]));
                 default -> throw new IOException("not a step: " + line);
             }
             written += f[0].equals("directory") || f[0].equals("file") ? 1 : 0;
@@ -90,39 +91,30 @@ final class PreparationSteps {
         }
     }
 
-    private record Setting(String id, String key, String value) implements Step {
-        @Override
-        public String title() {
-            return key + " is " + value;
-        }
-
-        @Override
-        public List<Read<?>> reads(Scope scope) {
-            return List.of(new Read.Sysctl(key));
-        }
-
-        @Override
-        public Decision decide(Seen seen, Fleet fleet) {
-            String is = seen.get(new Read.Sysctl(key));
-            return is.equals(value) ? Decision.satisfied() : Decision.refused(key, "is " + is, "it was " + value);
-        }
+    private static Step setting(String id, String key, String value) {
+        return new Unchanged<>(id, key, new Read.Sysctl(key), is -> is, value);
     }
 
-    private record Unit(String id, String name, String state) implements Step {
+    private static Step unit(String id, String name, String state) {
+        return new Unchanged<>(id, name, new Read.Unit(name), is -> is.active(), state);
+    }
+
+    private record Unchanged<T>(String id, String name, Read<T> read, Function<T, String> value, String was)
+            implements Step {
         @Override
         public String title() {
-            return name + " is " + state;
+            return name + " is " + was;
         }
 
         @Override
         public List<Read<?>> reads(Scope scope) {
-            return List.of(new Read.Unit(name));
+            return List.of(read);
         }
 
         @Override
         public Decision decide(Seen seen, Fleet fleet) {
-            String is = seen.unit(name).active();
-            return is.equals(state) ? Decision.satisfied() : Decision.refused(name, "is " + is, "it was " + state);
+            String is = value.apply(seen.get(read));
+            return is.equals(was) ? Decision.satisfied() : Decision.refused(name, "is " + is, "it was " + was);
         }
     }
 }
