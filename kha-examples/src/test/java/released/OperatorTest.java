@@ -59,6 +59,7 @@ class OperatorTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void itsBackupOfAStackedEtcdIsRestored_andItsResetHasToBePlannedAgain() {
         var fleet = SimulatedFleet.of(Operator.STACKED);

@@ -139,6 +139,7 @@ class FullDatabaseTest {
         isMended();
     }
 
+    @SlowAfterFirstCase
     @ParameterizedTest
     @ValueSource(strings = {"unit", "container", "stacked", "stacked, v1beta3"})
     void dataThatDoesNotFitGetsTheQuotaThatIsNamed(String kind) {
@@ -163,6 +164,7 @@ class FullDatabaseTest {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"unit", "stacked"})
     void theSameApplyMakesChangesThatNeedWrites(String kind) {

@@ -69,6 +69,7 @@ class ReadmeTest {
         assertEquals(List.of(), broken);
     }
 
+    @Tag("slow")
     @Test
     void programs_run() throws Exception {
         TryOut.main(new String[0]);

@@ -270,6 +270,7 @@ class BundleTest {
         assertThrows(DownloadFailedException.class, () -> withoutImages(cluster));
     }
 
+    @Tag("slow")
     @Test
     void whatCannotBeHad_isNamedAtOnce_andLeavesNoFile() throws IOException {
         var cluster = cluster("1.33.90").with(c -> c.addons(Addons.of(chart("gone")))

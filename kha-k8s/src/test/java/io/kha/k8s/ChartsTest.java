@@ -301,6 +301,7 @@ class ChartsTest extends WithSnapshots {
         assertTrue(plan.isUpToDate(), plan::diff);
     }
 
+    @Tag("slow")
     @Test
     void aNameThatPurgesNothingIsWarnedOf() {
         build("units");

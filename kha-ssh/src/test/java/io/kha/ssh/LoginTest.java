@@ -142,6 +142,7 @@ class LoginTest extends WithSshd {
         }
     }
 
+    @Tag("slow")
     @Test
     void only_a_host_out_of_reach_is_tried_again() throws Exception {
         var accepted = new AtomicInteger();
