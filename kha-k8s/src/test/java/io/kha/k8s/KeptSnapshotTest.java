@@ -205,7 +205,7 @@ class KeptSnapshotTest extends WithSnapshots {
         build("units");
         var backup = newFile();
         kha.backup(cluster, backup);
-        var name = kha.restore(cluster, backup).diff().replaceFirst("(?s).*restore ([0-9a-f]{12}-\\d+) of.*", "$1");
+        var name = kha.restore(cluster, backup).diff().replaceFirst("(?s).*\\b([0-9a-f]{12}-\\d{9,})\\b.*", "$1");
         host(0).write(
                         "/var/lib/kha/backups/" + host(0).now().toString().replaceAll("[-:]|\\.\\d+", "") + "-restore-"
                                 + name + ".failed",

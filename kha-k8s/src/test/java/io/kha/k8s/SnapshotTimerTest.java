@@ -89,7 +89,7 @@ class SnapshotTimerTest extends WithSnapshots {
         fleet.boot(host(0));
         fleet.advance(HOUR);
         var cause = kha.verify(cluster).findings().stream()
-                .filter(finding -> finding.what().startsWith("etcd has no quorum"))
+                .filter(finding -> finding.check().equals("etcd/health"))
                 .toList();
         says("the member of etcd does not answer", cause);
 
