@@ -29,11 +29,15 @@ final class Shells {
         if (shell.equals(RUST_COREUTILS)) {
             return rust();
         }
-        var places = Stream.of("/bin", "/usr/bin").map(folder -> Path.of(folder).resolve(shell.get(0)));
-        assumeTrue(places.anyMatch(Files::isExecutable), "needs " + shell.get(0));
+        needs(shell.get(0));
         // The bootstrap says /bin/sh; the login shell of the test says another.
         String swap = "eval \"$(printf %s \"$1\" | sed 's:/bin/sh -c:" + String.join(" ", shell) + " -c:')\"";
         return new LocalShell("here", List.of("/bin/sh", "-c", swap, "sh"));
+    }
+
+    static void needs(String program) {
+        var places = Stream.of("/bin", "/usr/bin").map(folder -> Path.of(folder).resolve(program));
+        assumeTrue(places.anyMatch(Files::isExecutable), "needs " + program);
     }
 
     /**

@@ -297,6 +297,7 @@ class SmallFilesTest {
     @MethodSource("shellsWithSelinux")
     void whereSelinuxIsOn_eachFileHasTheTypeOfItsPlace(List<String> shell) throws Exception {
         Assumptions.assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
+        Shells.needs(shell.isEmpty() ? "sh" : shell.get(0));
         var programs = """
                 mount -t tmpfs none /sys/fs && mkdir /sys/fs/selinux && echo 1 >/sys/fs/selinux/enforce &&
                 mount -t tmpfs none /usr/local/sbin && cd /usr/local/sbin &&
