@@ -3,6 +3,7 @@ package io.kha.k8s;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,6 +18,7 @@ import io.kha.Hosts;
 import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Loss;
+import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Programs;
@@ -248,6 +250,17 @@ class UndoRestoreTest {
                     },
                     "after effect " + last);
         }
+    }
+
+    @Test
+    void aSavedUndoGoesOnWhereOnlyAnotherMemberHadBegun() {
+        var backup = backedUp();
+        applied(kha.restore(cluster, backup));
+        var saved = Plan.read(cluster, kha.undoRestore(cluster).toJson());
+        fleet.failAt(point -> point.host().equals(host(0).name()) && point.op() != null, Fault.exit(1, "stumbled"));
+        assertInstanceOf(Outcome.Failed.class, kha.apply(saved));
+        kha.apply(saved).orThrow();
+        has("later");
     }
 
     @Tag("slow")

@@ -127,11 +127,15 @@ public record RestoreProgress(Fleet fleet) {
 
     /** The members that have made data for the last restore, and now have nothing in etcd's folder. */
     List<Host> withoutDisk() {
+        // While an undo has begun only on others, a member's note still names the restore before it.
+        var restore = latest().filter(id -> Restore.Kind.of(id) == Restore.Kind.RESTORE);
         return fleet.answering(Restore.members(fleet)).stream()
-                .filter(host -> latest().filter(id -> reached(id, Stage.PREPARED, fleet.seen(host)))
-                        .isPresent())
-                .filter(host -> Stream.of("member", "restored", Names.BEFORE_RESTORE)
-                        .noneMatch(name -> has(fleet.seen(host), name)))
+                .map(fleet::seen)
+                .filter(seen -> Restore.ids(restore.orElse(seen.text(Restore.NOTE.path())))
+                        .anyMatch(id -> reached(id, Stage.PREPARED, seen)))
+                .filter(seen ->
+                        Stream.of("member", "restored", Names.BEFORE_RESTORE).noneMatch(name -> has(seen, name)))
+                .map(Seen::host)
                 .toList();
     }
 
