@@ -21,6 +21,7 @@ import io.kha.step.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** The refusals and warnings of a whole plan: those that its recipe's steps bring, and those of every plan. */
@@ -41,18 +42,19 @@ public final class Reviews {
             new Review(Topic.PURGE, Purge::warnings),
             new Review(Topic.PORTS, plan -> ClosedPorts.warnings(plan.fleet())));
 
+    /** A user's step that wraps one of kha's has only its id, and must keep its refusals. */
+    private static final Map<String, Step> STANDARD = StandardRecipe.placements(null).stream()
+            .map(Placement::step)
+            .collect(Collectors.toUnmodifiableMap(Step::id, step -> step));
+
     private Reviews() {}
 
     /** The problems by their topics. {@code refused} tells whether the plan has an error already. */
     public static List<Problem> of(Draft plan, Review ofOperation, boolean refused) {
         var reviews = new ArrayList<>(OF_EVERY_PLAN);
-        // A user's step that wraps one of kha's has only its id, and must keep its refusals.
-        var standard = StandardRecipe.placements(null).stream()
-                .map(Placement::step)
-                .collect(Collectors.toMap(Step::id, step -> step));
         for (var placement : plan.recipe().placements()) {
             var step = placement.step();
-            if ((step instanceof Reviewer ? step : standard.get(step.id())) instanceof Reviewer reviewer) {
+            if ((step instanceof Reviewer ? step : STANDARD.get(step.id())) instanceof Reviewer reviewer) {
                 reviews.add(reviewer.review());
             }
         }
