@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kha.Backup;
 import io.kha.Binaries;
 import io.kha.Cluster;
+import io.kha.Definition;
 import io.kha.Etcd;
 import io.kha.Host;
 import io.kha.KhaException;
@@ -16,11 +17,13 @@ import io.kha.Kubeadm;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Programs;
+import io.kha.Wording;
 import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.etcd.EtcdCluster;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.transport.Op;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -175,6 +178,16 @@ class FullDatabaseTest {
                 .kubeadm(k -> k.extraArgs(Kubeadm.Component.SCHEDULER, Map.of("v", "2"))));
         lab.apply().orThrow();
         assertEquals(201, write());
+    }
+
+    @Test
+    void theCommandIsToldTheKeyForALargerQuota() throws IOException {
+        build("unit");
+        fill(2 * GIB - 1);
+        var file = java.nio.file.Files.writeString(folder.resolve("cluster.yaml"), Definition.toYaml(lab.cluster));
+        lab = new Lab(Definition.read(file, Wording.COMMAND), lab.fleet);
+        var said = failure();
+        assertTrue(said.contains("`extraArgs: {" + QUOTA + ": " + 4 * GIB + "}` in `etcd`"), said);
     }
 
     @Test
