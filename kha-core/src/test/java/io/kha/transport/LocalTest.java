@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.kha.Host;
+import io.kha.fixtures.Needs;
 import io.kha.transport.TransportException.Kind;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 class LocalTest {
@@ -17,7 +17,7 @@ class LocalTest {
 
     @Test
     void this_machine_answers_as_root() throws Exception {
-        Assumptions.assumeTrue(System.getProperty("user.name").equals("root"), "needs root");
+        Needs.root();
         try (var c = Local.machine().connect(host)) {
             var read = Read.command("id", "-u");
             assertEquals(

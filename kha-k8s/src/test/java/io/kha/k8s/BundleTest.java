@@ -25,6 +25,7 @@ import io.kha.KhaException;
 import io.kha.Manifests;
 import io.kha.Problem;
 import io.kha.Secret;
+import io.kha.fixtures.Needs;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Engine;
@@ -42,7 +43,6 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -97,7 +97,6 @@ class BundleTest {
             }
         });
         helm = Files.writeString(folder.resolve("helm"), HELM);
-        Assumptions.assumeTrue(Files.isExecutable(Path.of("/usr/bin/skopeo")), "needs skopeo");
     }
 
     @AfterEach
@@ -170,6 +169,7 @@ class BundleTest {
 
     @Test
     void aClusterIsBuiltFromOneBundle_andUpgradedFromAnother_whileAllServersAreOff() throws IOException {
+        Needs.program("skopeo");
         for (var version : List.of("1.33.90", "1.34.90")) {
             var cluster = withAddons(version);
             var bundle = Bundle.write(cluster, file(cluster), o -> o.architectures("arm64", "amd64")
@@ -273,6 +273,7 @@ class BundleTest {
     @Tag("slow")
     @Test
     void whatCannotBeHad_isNamedAtOnce_andLeavesNoFile() throws IOException {
+        Needs.program("skopeo");
         var cluster = cluster("1.33.90").with(c -> c.addons(Addons.of(chart("gone")))
                 .downloads(d -> d.digest("dl.k8s.io/release/v1.33.90/bin/linux/amd64/kubelet", "0".repeat(64))));
         var before = times();
@@ -310,6 +311,7 @@ class BundleTest {
 
     @Test
     void whatMayStillNeedARegistry_isAWarning() {
+        Needs.program("skopeo");
         var pod = "{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, image: \""
                 + image("a") + "\"}]}}";
         var cluster = cluster("1.33.90")

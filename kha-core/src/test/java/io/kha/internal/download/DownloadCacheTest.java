@@ -6,10 +6,10 @@ import static io.kha.internal.download.Downloading.kept;
 import static io.kha.internal.download.Downloading.refused;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.*;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kha.DownloadFailedException;
 import io.kha.KhaException;
+import io.kha.fixtures.Needs;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -283,7 +283,7 @@ class DownloadCacheTest {
 
     @Test
     void aFullDiskGetsItsRoomBack() throws Exception {
-        assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
+        Needs.root();
         try (var site = Site.http(request -> {
             request.write("HTTP/1.1 200 OK\r\n\r\n"); // without a length, so that only writing finds it out
             request.socket().getOutputStream().write(FILE);

@@ -4,7 +4,6 @@ import static io.kha.internal.download.Downloading.QUICK;
 import static io.kha.internal.download.Downloading.kept;
 import static io.kha.internal.download.Downloading.refused;
 import static org.junit.jupiter.api.Assertions.*;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kha.Cluster;
 import io.kha.Cni;
@@ -12,6 +11,7 @@ import io.kha.HttpProxy;
 import io.kha.Programs;
 import io.kha.RegistryLogin;
 import io.kha.Secret;
+import io.kha.fixtures.Needs;
 import io.kha.internal.inventory.InventoryReader;
 import java.net.URI;
 import java.nio.file.Files;
@@ -49,7 +49,7 @@ class ImageCacheTest {
 
     @BeforeEach
     void start() throws Exception {
-        Registry.needs("skopeo");
+        Needs.program("skopeo");
         if (registry == null) {
             registry = new Registry(storage);
             network = QUICK.login(URI.create("https://" + registry.name()), Registry.LOGIN);
@@ -120,8 +120,8 @@ class ImageCacheTest {
 
     @Test
     void containerdListsTheNamesAndDigests() throws Exception {
-        Registry.needs("containerd");
-        assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
+        Needs.program("containerd");
+        Needs.root();
         var own = System.getProperty("os.arch").replace("aarch64", "arm64");
         var all = new ArrayList<Pulled>();
         for (var form : List.of("docker", "oci")) {

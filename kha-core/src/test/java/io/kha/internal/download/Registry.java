@@ -2,10 +2,10 @@ package io.kha.internal.download;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.fail;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kha.RegistryLogin;
 import io.kha.Secret;
+import io.kha.fixtures.Needs;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +34,7 @@ final class Registry implements AutoCloseable {
     record Index(String digest, Map<String, String> images) {}
 
     Registry(Path folder) throws Exception {
-        needs("docker-registry");
+        Needs.program("docker-registry");
         storage = folder.resolve("docker/registry/v2");
         var hash = OpenBSDBCrypt.generate(LOGIN.password().reveal(), new byte[16], 4);
         var config = """
@@ -50,13 +50,6 @@ final class Registry implements AutoCloseable {
         var file = Files.writeString(folder.resolve("config.yml"), config);
         process = start(folder.resolve("log"), "docker-registry", "serve", file.toString());
         port = Integer.parseInt(await(process, folder.resolve("log"), "listening on 127.0.0.1:(\\d+),"));
-    }
-
-    static void needs(String program) {
-        assumeTrue(
-                Stream.of(System.getenv("PATH").split(":", -1))
-                        .anyMatch(place -> Files.isExecutable(Path.of(place, program))),
-                "needs Debian's package " + program);
     }
 
     static Process start(Path log, String... words) throws IOException {

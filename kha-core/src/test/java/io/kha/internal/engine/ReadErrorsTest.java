@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Kha;
+import io.kha.fixtures.Needs;
 import io.kha.step.Decision;
 import io.kha.step.Recipe;
 import io.kha.transport.Local;
@@ -11,7 +12,6 @@ import io.kha.transport.Read;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ReadErrorsTest {
     @Test
     void aProblemOfThePlanHasTheWordsOfTheHost(@TempDir Path folder) throws Exception {
-        Assumptions.assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
+        Needs.root();
         var bench = new Bench();
         var loop = Files.createSymbolicLink(folder.resolve("loop"), Path.of("loop"));
         var read = Read.file(loop + "/file");

@@ -1,9 +1,9 @@
 package io.kha.internal.render;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kha.Version;
+import io.kha.fixtures.Needs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Programs of this machine that judge what was rendered. A test that needs one which is not there is skipped and says so. */
 public final class Tool {
@@ -33,15 +32,7 @@ public final class Tool {
 
     /** One of the machine's own programs. */
     public static Tool of(String name) {
-        return Stream.of("/usr/sbin", "/usr/bin", "/sbin", "/bin")
-                .map(folder -> Path.of(folder, name))
-                .filter(Files::isExecutable)
-                .findFirst()
-                .map(Tool::new)
-                .orElseGet(() -> {
-                    assumeTrue(false, name + " is not installed on this machine");
-                    throw new IllegalStateException();
-                });
+        return new Tool(Needs.program(name));
     }
 
     /** The versions of Kubernetes that the lab's cache has, the newest last. */

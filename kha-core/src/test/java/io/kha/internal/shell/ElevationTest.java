@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.fixtures.Needs;
 import io.kha.transport.Batch;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.FileState;
@@ -34,8 +35,9 @@ class ElevationTest {
     void every_login_shell_starts_the_script(String shell) throws Exception {
         Assumptions.assumeTrue(Files.isExecutable(Path.of(shell)), "needs " + shell);
         for (Elevation elevation : List.of(Elevation.NONE, Elevation.SUDO)) {
-            Assumptions.assumeTrue(
-                    elevation == Elevation.NONE || "root".equals(System.getProperty("user.name")), "needs root");
+            if (elevation != Elevation.NONE) {
+                Needs.root();
+            }
             try (var c = new ShellConnection(new LocalShell("here", List.of(shell, "-c")), elevation)) {
                 var read = Read.command("printf", "%s", "it's $HOME\\!");
                 assertEquals(

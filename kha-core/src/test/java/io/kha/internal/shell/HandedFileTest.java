@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kha.Host;
+import io.kha.fixtures.Needs;
 import io.kha.internal.handover.Handover;
 import io.kha.internal.handover.Link;
 import io.kha.internal.handover.Receiver;
@@ -62,7 +63,7 @@ class HandedFileTest {
 
     @BeforeEach
     void begin() throws IOException {
-        assumeTrue(System.getProperty("user.name").equals("root"), "needs root");
+        Needs.root();
         assumeTrue(Files.isExecutable(Path.of("/usr/sbin/sshd")), "needs Debian's package openssh-server");
         Files.createDirectories(Path.of("/run/sshd"));
         folder = Files.createTempDirectory(Path.of("/run"), "kha-test"); // sshd refuses a root below /tmp

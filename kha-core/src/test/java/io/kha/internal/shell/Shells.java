@@ -2,10 +2,10 @@ package io.kha.internal.shell;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.kha.fixtures.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The shells and programs that scripts are tried with. */
 final class Shells {
@@ -29,15 +29,10 @@ final class Shells {
         if (shell.equals(RUST_COREUTILS)) {
             return rust();
         }
-        needs(shell.get(0));
+        Needs.program(shell.get(0));
         // The bootstrap says /bin/sh; the login shell of the test says another.
         String swap = "eval \"$(printf %s \"$1\" | sed 's:/bin/sh -c:" + String.join(" ", shell) + " -c:')\"";
         return new LocalShell("here", List.of("/bin/sh", "-c", swap, "sh"));
-    }
-
-    static void needs(String program) {
-        var places = Stream.of("/bin", "/usr/bin").map(folder -> Path.of(folder).resolve(program));
-        assumeTrue(places.anyMatch(Files::isExecutable), "needs " + program);
     }
 
     /**
@@ -52,7 +47,7 @@ final class Shells {
 
     /** This machine, as it is after some mounts that only the script sees. */
     static LocalShell after(String mounts) {
-        assumeTrue(System.getProperty("user.name").equals("root"), "needs root");
+        Needs.root();
         var start = mounts + " && exec /bin/sh -c \"$0\"";
         return new LocalShell("here", List.of("unshare", "--mount", "/bin/sh", "-c", start));
     }

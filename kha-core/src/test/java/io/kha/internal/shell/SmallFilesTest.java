@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Hostile;
+import io.kha.fixtures.Needs;
 import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.transport.Batch;
 import io.kha.transport.Content;
@@ -91,7 +92,7 @@ class SmallFilesTest {
     @ParameterizedTest
     @MethodSource("shells")
     void theyHaveTheirModes_replaceLinks_andWhatACrashLeftGoes(List<String> shell) throws Exception {
-        Assumptions.assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
+        Needs.root();
         Files.createDirectory(folder.resolve("a"));
         Files.writeString(folder.resolve("victim"), "untouched");
         Files.createSymbolicLink(folder.resolve("a/link"), folder.resolve("victim"));
@@ -296,8 +297,8 @@ class SmallFilesTest {
     @ParameterizedTest
     @MethodSource("shellsWithSelinux")
     void whereSelinuxIsOn_eachFileHasTheTypeOfItsPlace(List<String> shell) throws Exception {
-        Assumptions.assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
-        Shells.needs(shell.isEmpty() ? "sh" : shell.get(0));
+        Needs.root();
+        Needs.program(shell.isEmpty() ? "sh" : shell.get(0));
         var programs = """
                 mount -t tmpfs none /sys/fs && mkdir /sys/fs/selinux && echo 1 >/sys/fs/selinux/enforce &&
                 mount -t tmpfs none /usr/local/sbin && cd /usr/local/sbin &&
@@ -340,7 +341,7 @@ class SmallFilesTest {
 
     @Test
     void aFullDisk_saysSo() throws Exception {
-        Assumptions.assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
+        Needs.root();
         String small = "mount -t tmpfs -o size=16k none " + Files.createDirectory(folder.resolve("small"));
         var host = new LocalShell(
                 "here", List.of("unshare", "--mount", "/bin/sh", "-c", small + " && exec /bin/sh -c \"$0\""));

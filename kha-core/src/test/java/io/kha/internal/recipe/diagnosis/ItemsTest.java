@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Host;
+import io.kha.fixtures.Needs;
 import io.kha.transport.Batch;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Local;
@@ -14,7 +15,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.function.IntToLongFunction;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,7 +33,7 @@ class ItemsTest {
 
     @Test
     void aRealShellListsFilesAndGivesTheirEnds(@TempDir Path folder) throws Exception {
-        Assumptions.assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
+        Needs.root();
         var text = "a line\n".repeat(60_000) + "the cause\n";
         var log = Files.writeString(folder.resolve("it's $(a) ü.log"), text);
         Files.writeString(folder.resolve("ca.key"), "");
