@@ -75,8 +75,7 @@ public final class EtcdSpace {
                 ? Program.ok("")
                 : Program.failed(
                         1,
-                        "etcd's data takes " + (size >> 20)
-                                + " MiB even after compaction. Add the flag quota-backend-bytes=" + larger + ", as in "
+                        "etcd's data takes " + (size >> 20) + " MiB. Add quota-backend-bytes=" + larger + ", as in "
                                 + arguments.get(4).replace("BYTES", String.valueOf(larger)));
     }
 }
