@@ -42,6 +42,13 @@ public final class Charts {
                 : List.of(chart.chart(), "--repo=" + chart.repository(), version);
     }
 
+    /** Whether a chart may be a folder, which a master has to unpack. Only the name tells: decisions do not look at this machine. */
+    public static boolean mayHaveFolders(Cluster cluster) {
+        return of(cluster).stream()
+                .flatMap(chart -> chart.path().stream())
+                .anyMatch(path -> !path.toString().endsWith(".tgz"));
+    }
+
     /** All charts, in the order of their installation. */
     public static List<Chart> of(Cluster cluster) {
         return Lists.concat(

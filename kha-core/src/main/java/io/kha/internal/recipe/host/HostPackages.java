@@ -3,6 +3,7 @@ package io.kha.internal.recipe.host;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Balancer;
+import io.kha.internal.model.Charts;
 import io.kha.internal.recipe.base.AptSource;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.HostFiles;
@@ -55,6 +56,9 @@ public final class HostPackages extends NamedStep {
         if ((cluster.etcd().existing().isPresent() || !TokenIssuer.of(cluster).isEmpty())
                 && cluster.masters().contains(host)) {
             names.add("curl");
+        }
+        if (cluster.masters().contains(host) && Charts.mayHaveFolders(cluster)) {
+            names.add("tar"); // a minimal Rocky or Alma has none
         }
         Balancer.on(host, cluster).ifPresent(balancer -> {
             names.add("curl");

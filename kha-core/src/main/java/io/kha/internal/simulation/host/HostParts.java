@@ -160,6 +160,7 @@ public final class HostParts {
         text(
                 "/etc/os-release",
                 "PRETTY_NAME=\"Debian GNU/Linux forky/sid\"\nID=debian\nVERSION_CODENAME=forky\n"); // has containerd 2
+        packages.install(Map.of("tar", "*"), false);
         text("/etc/fstab", "/dev/vda1 / ext4 defaults 0 1\n");
         text("/proc/swaps", "Filename\t\t\t\tType\t\tSize\t\tUsed\t\tPriority\n");
     }

@@ -51,6 +51,7 @@ public final class Repository {
         add("etcd-server", "3.5.30-1", "/usr/bin/etcd", "etcd.service", "/usr/bin/etcd");
         add("etcd-client", "3.5.30-1", "/usr/bin/etcdctl", "", "");
         add("containerd", "2.1.9-1", "/usr/bin/containerd /usr/bin/ctr", "containerd.service", "/usr/bin/containerd");
+        add("tar", "1.35-1", "/usr/bin/tar", "", "");
         add("runc", "1.1.15-1", "/usr/sbin/runc", "", "");
         add("docker.io", "26.1.5+dfsg1-9", "/usr/sbin/dockerd", "docker.service", "/usr/sbin/dockerd");
         add("docker-cli", "26.1.5+dfsg1-9", "/usr/bin/docker", "", "");
