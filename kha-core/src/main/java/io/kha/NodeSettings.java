@@ -17,6 +17,7 @@ public final class NodeSettings {
     private final Map<String, Object> kubelet;
     private final Map<String, String> kubeletArgs;
     private final String maxUnavailable;
+    private final OperatingSystem system;
 
     private NodeSettings(Draft draft, @Nullable Pool pool) {
         this.pool = pool;
@@ -26,6 +27,7 @@ public final class NodeSettings {
         this.kubeletArgs = Collections.unmodifiableMap(args);
         this.kubelet = Given.tree("kubelet", merged(draft.kubeadm().kubelet(), own.kubelet()));
         this.maxUnavailable = own.maxUnavailable().orElse(draft.maintenance().maxUnavailable());
+        this.system = draft.system().under(own.system());
     }
 
     /** The nodes of a pool share one instance. */
@@ -71,6 +73,11 @@ public final class NodeSettings {
     /** Further flags of the kubelet. */
     public Map<String, String> kubeletArgs() {
         return kubeletArgs;
+    }
+
+    /** The settings of the host's operating system. */
+    public OperatingSystem system() {
+        return system;
     }
 
     /** How many workers of the node's pool, or of those without a pool, may be out of service at once: a number, or a share such as {@code 25%}. */

@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * What kha does with the hosts' operating system beyond what Kubernetes needs. Immutable: every setter returns a new value. Values are
@@ -30,9 +32,30 @@ public final class OperatingSystem {
         boolean firewallOff;
         Optional<HttpProxy> proxy = Optional.empty();
         Map<String, ConfigFile> files = Map.of();
+        List<String> packages = List.of();
+        List<String> debianPackages = List.of();
+        List<String> rhelPackages = List.of();
+        List<String> services = List.of();
+        List<String> modules = List.of();
+        Map<String, String> sysctl = Map.of();
+        List<String> ports = List.of();
 
         List<Object> all() {
-            return List.of(repositories, trouble, updated, selinuxPermissive, firewallOff, proxy, files);
+            return List.of(
+                    repositories,
+                    trouble,
+                    updated,
+                    selinuxPermissive,
+                    firewallOff,
+                    proxy,
+                    files,
+                    packages,
+                    debianPackages,
+                    rhelPackages,
+                    services,
+                    modules,
+                    sysctl,
+                    ports);
         }
     }
 
@@ -115,6 +138,98 @@ public final class OperatingSystem {
     public OperatingSystem file(String path, ConfigFile file) {
         return with(v -> v.files =
                 Given.plus(values.files, Objects.requireNonNull(path, "path"), Objects.requireNonNull(file, "file")));
+    }
+
+    /** Sets packages that have the same name in the families of Debian and of RHEL. kha installs those that are missing, and never removes one. */
+    public OperatingSystem packages(String... names) {
+        return with(v -> v.packages = Given.list("packages", names));
+    }
+
+    /** Sets further packages for hosts of the Debian family, such as {@code nfs-common}. */
+    public OperatingSystem debianPackages(String... names) {
+        return with(v -> v.debianPackages = Given.list("debianPackages", names));
+    }
+
+    /** Sets further packages for hosts of the RHEL family, such as {@code nfs-utils}. */
+    public OperatingSystem rhelPackages(String... names) {
+        return with(v -> v.rhelPackages = Given.list("rhelPackages", names));
+    }
+
+    /** Sets units of systemd that run, now and after each boot, such as {@code iscsid}. One that the definition drops is left running. */
+    public OperatingSystem services(String... units) {
+        return with(v -> v.services = Given.list("services", units));
+    }
+
+    /** Sets kernel modules that are loaded, now and at each boot. One that the definition drops stays loaded until the next boot. */
+    public OperatingSystem modules(String... names) {
+        return with(v -> v.modules = Given.list("modules", names));
+    }
+
+    /** Sets kernel settings, now and at each boot. One that the definition drops gets the value back that kha found. */
+    public OperatingSystem sysctl(Map<String, String> settings) {
+        return with(v -> v.sysctl = Collections.unmodifiableMap(new TreeMap<>(Given.strings("sysctl", settings))));
+    }
+
+    /**
+     * Sets ports that a running firewalld opens to all, such as {@code 443/tcp} or {@code 30000-32767/udp}. One that kha has opened is closed
+     * when the definition drops it.
+     */
+    public OperatingSystem ports(String... ports) {
+        return with(v -> v.ports = Given.list("ports", ports));
+    }
+
+    /** These settings with those of a pool on top. */
+    OperatingSystem under(OperatingSystem pool) {
+        var sysctl = new TreeMap<>(values.sysctl);
+        sysctl.putAll(pool.sysctl());
+        return with(v -> {
+            v.packages = both(packages(), pool.packages());
+            v.debianPackages = both(debianPackages(), pool.debianPackages());
+            v.rhelPackages = both(rhelPackages(), pool.rhelPackages());
+            v.services = both(services(), pool.services());
+            v.modules = both(modules(), pool.modules());
+            v.sysctl = Collections.unmodifiableMap(sysctl);
+            v.ports = both(ports(), pool.ports());
+        });
+    }
+
+    private static List<String> both(List<String> first, List<String> second) {
+        return Stream.concat(first.stream(), second.stream()).distinct().toList();
+    }
+
+    /** The packages for hosts of both families. The default is none. */
+    public List<String> packages() {
+        return values.packages;
+    }
+
+    /** The further packages for hosts of the Debian family. The default is none. */
+    public List<String> debianPackages() {
+        return values.debianPackages;
+    }
+
+    /** The further packages for hosts of the RHEL family. The default is none. */
+    public List<String> rhelPackages() {
+        return values.rhelPackages;
+    }
+
+    /** The units of systemd that kha keeps running. The default is none. */
+    public List<String> services() {
+        return values.services;
+    }
+
+    /** The kernel modules beside those that Kubernetes needs. The default is none. */
+    public List<String> modules() {
+        return values.modules;
+    }
+
+    /** The kernel settings beside those that Kubernetes needs, by their names. The default is none. */
+    public Map<String, String> sysctl() {
+        return values.sysctl;
+    }
+
+    /** The open ports beside those that the cluster needs. The default is none. */
+    public List<String> ports() {
+        return values.ports;
     }
 
     /** The files that all hosts get, by their paths. The default is none. */

@@ -10,9 +10,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
- * Nodes that have the same labels, taints and settings of the kubelet. A host is in one pool at most. Immutable: every setter returns a new
+ * Nodes that have the same labels, taints, and settings of the kubelet and of the operating system. A host is in one pool at most. Immutable: every setter returns a new
  * value. Values are checked when a {@link Cluster} is built.
  */
 public final class Pool {
@@ -28,9 +29,10 @@ public final class Pool {
         Map<String, Object> kubelet = Map.of();
         Map<String, String> kubeletArgs = Map.of();
         Optional<String> maxUnavailable = Optional.empty();
+        OperatingSystem system = OperatingSystem.asFound();
 
         List<Object> all() {
-            return List.of(hosts, labels, taints, kubelet, kubeletArgs, maxUnavailable);
+            return List.of(hosts, labels, taints, kubelet, kubeletArgs, maxUnavailable, system);
         }
     }
 
@@ -101,6 +103,24 @@ public final class Pool {
     /** Sets the same as a share of the pool's workers, such as {@code "25%"}. The share is rounded down, to one worker at least. */
     public Pool maxUnavailable(String share) {
         return with(v -> v.maxUnavailable = Optional.of(Given.word("maxUnavailable", share)));
+    }
+
+    /**
+     * Sets what the pool's hosts get beyond {@link Cluster#system()}. Lists are added to the cluster's, and a kernel setting overrides the
+     * cluster's. Repositories, files, the proxy, the update, SELinux and whether the firewall is off can be set only for the whole cluster.
+     */
+    public Pool system(OperatingSystem system) {
+        return with(v -> v.system = Objects.requireNonNull(system, "system"));
+    }
+
+    /** Changes the same: {@code .system(s -> s.modules("dm_crypt"))}. */
+    public Pool system(UnaryOperator<OperatingSystem> change) {
+        return system(change.apply(values.system));
+    }
+
+    /** What the pool's hosts get beyond {@link Cluster#system()}. */
+    public OperatingSystem system() {
+        return values.system;
     }
 
     /** The name of the pool. */

@@ -54,6 +54,13 @@ final class PoolSettings {
                     MapCodec.FLAGS,
                     Pool::kubeletArgs,
                     Pool::kubeletArgs)
+            .key(
+                    "system",
+                    "{modules: [dm_crypt]}",
+                    "What the pool's hosts get beyond the cluster's system.",
+                    new SectionCodec<>(SystemSettings.OF_POOL),
+                    Pool::system,
+                    Pool::system)
             .optional(
                     "maxUnavailable",
                     "25%",

@@ -4,11 +4,65 @@ import static io.kha.internal.definition.Scalars.SWITCH;
 
 import io.kha.OperatingSystem;
 import io.kha.internal.util.Shown;
+import java.util.List;
 
 /** The keys for the hosts' operating system. */
 final class SystemSettings {
-    static final Section<OperatingSystem, OperatingSystem> SYSTEM = Section.of(OperatingSystem::asFound)
+    private static final Codec<List<String>> NAMES = new ListCodec<>(Scalars.TEXT);
+
+    /** The keys that a pool has too. */
+    static final Section<OperatingSystem, OperatingSystem> OF_POOL = Section.of(OperatingSystem::asFound)
             .key(
+                    "packages",
+                    "[cryptsetup]",
+                    "Packages that have the same name in the families of Debian and of RHEL.",
+                    NAMES,
+                    OperatingSystem::packages,
+                    (system, names) -> system.packages(names.toArray(String[]::new)))
+            .key(
+                    "debianPackages",
+                    "[nfs-common]",
+                    "Further packages for hosts of the Debian family.",
+                    NAMES,
+                    OperatingSystem::debianPackages,
+                    (system, names) -> system.debianPackages(names.toArray(String[]::new)))
+            .key(
+                    "rhelPackages",
+                    "[nfs-utils]",
+                    "Further packages for hosts of the RHEL family.",
+                    NAMES,
+                    OperatingSystem::rhelPackages,
+                    (system, names) -> system.rhelPackages(names.toArray(String[]::new)))
+            .key(
+                    "services",
+                    "[iscsid]",
+                    "Units of systemd that run, now and after each boot.",
+                    NAMES,
+                    OperatingSystem::services,
+                    (system, names) -> system.services(names.toArray(String[]::new)))
+            .key(
+                    "modules",
+                    "[dm_crypt]",
+                    "Kernel modules that are loaded, now and at each boot.",
+                    NAMES,
+                    OperatingSystem::modules,
+                    (system, names) -> system.modules(names.toArray(String[]::new)))
+            .key(
+                    "sysctl",
+                    "{vm.max_map_count: 262144}",
+                    "Kernel settings that are set, now and at each boot.",
+                    new MapCodec<>(Scalars.TEXT, name -> name + ": 1"),
+                    OperatingSystem::sysctl,
+                    OperatingSystem::sysctl)
+            .key(
+                    "ports",
+                    "[443/tcp, 30000-32767/udp]",
+                    "Ports that a running firewalld opens to all.",
+                    NAMES,
+                    OperatingSystem::ports,
+                    (system, names) -> system.ports(names.toArray(String[]::new)));
+
+    static final Section<OperatingSystem, OperatingSystem> SYSTEM = OF_POOL.key(
                     "repositories",
                     "{docker-ce.repo: {file: docker-ce.repo}}",
                     "Files with package repositories that the hosts get, by their names there: .repo for dnf and yum, .list or .sources for apt.",
