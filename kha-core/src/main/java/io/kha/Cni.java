@@ -33,6 +33,7 @@ public final class Cni {
         Kind kind = Kind.NONE;
         String podSubnet = "";
         OptionalInt nodePrefix = OptionalInt.empty();
+        Optional<Integer> mtu = Optional.empty();
         Optional<String> image = Optional.empty();
         Optional<String> pluginImage = Optional.empty();
         String backend = "vxlan";
@@ -44,7 +45,7 @@ public final class Cni {
         }
 
         List<Object> all() {
-            return List.of(kind, podSubnet, effectivePrefix(), image, pluginImage, backend, manifest, chart);
+            return List.of(kind, podSubnet, effectivePrefix(), mtu, image, pluginImage, backend, manifest, chart);
         }
     }
 
@@ -164,6 +165,16 @@ public final class Cni {
     /** Sets the prefix length of each node's part of the pods' network. */
     public Cni nodePrefix(int nodePrefix) {
         return with(v -> v.nodePrefix = OptionalInt.of(nodePrefix));
+    }
+
+    /** Sets the MTU of pods, in bytes. Only for {@link #bridge}. Pods that run keep theirs until they are made anew. */
+    public Cni mtu(int mtu) {
+        return with(v -> v.mtu = Optional.of(mtu));
+    }
+
+    /** The MTU of pods on the bridge; empty for the default, the smallest of the nodes' interfaces. */
+    public Optional<Integer> mtu() {
+        return values.mtu;
     }
 
     /** The kind of network. */

@@ -255,6 +255,19 @@ public final class Kubeadm {
         return values.schedulerConfig;
     }
 
+    /**
+     * Sets whether apiservers use the hosts' proxy, for issuers of tokens and other servers with a name outside the cluster and the proxy's
+     * exceptions. Needs Kubernetes 1.22, and with kubeadm a proxy without a password.
+     */
+    public Kubeadm apiserverProxy(boolean used) {
+        return with(v -> v.apiserverProxy = used);
+    }
+
+    /** Whether apiservers use the hosts' proxy. The default is false. */
+    public boolean hasApiserverProxy() {
+        return values.apiserverProxy;
+    }
+
     /** kubeadm's patches, by their names. The default is none. */
     public Map<String, String> patches() {
         return values.patches;

@@ -21,6 +21,7 @@ final class KubeadmValues extends Copyable<KubeadmValues> {
     Map<Kubeadm.Component, Map<String, ConfigFile>> files = Map.of();
     Map<String, String> patches = Map.of();
     Optional<Oidc> oidc = Optional.empty();
+    boolean apiserverProxy;
     String authenticationConfig = "";
     String admissionConfig = "";
     String schedulerConfig = "";
@@ -40,6 +41,7 @@ final class KubeadmValues extends Copyable<KubeadmValues> {
                 files,
                 patches,
                 oidc,
+                apiserverProxy,
                 authenticationConfig,
                 admissionConfig,
                 schedulerConfig,

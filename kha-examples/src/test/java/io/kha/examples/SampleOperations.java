@@ -76,7 +76,7 @@ final class SampleOperations {
                 .workers(WORKER)
                 .etcd(Etcd.external().programs(folder))
                 .endpoint(Endpoint.vip("10.0.0.10"))
-                .network(Cni.bridge("10.244.0.0/16"))
+                .network(Cni.bridge("10.244.0.0/16").mtu(1400))
                 .programs(Programs.apt(
                         a -> a.uri("https://packages.example.org/k8s").key(key))));
     }

@@ -3,6 +3,7 @@ package io.kha.k8s;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kha.Binaries;
+import io.kha.Cni;
 import io.kha.ConfigFile;
 import io.kha.Etcd;
 import io.kha.HttpProxy;
@@ -78,6 +79,7 @@ class RecordedHostPlansTest extends WithRecordedPlans {
         refusal(
                 "host/address",
                 AlteredAnswers.plan(fleet, cluster, (read, text) -> text.replace("10.0.0.11/", "10.0.0.12/")));
+        refusal("network/fit", planWith(c -> c.network(Cni.bridge(PODS).mtu(9000))));
         fleet.host("w1").write("/etc/machine-id", fleet.host("m1").text("/etc/machine-id"));
         refusal("host/facts", kha.plan(cluster));
     }

@@ -9,6 +9,7 @@ import io.kha.Kubeadm;
 import io.kha.Kubeadm.Component;
 import io.kha.Oidc;
 import io.kha.Problem;
+import io.kha.internal.render.ApiserverProxy;
 import io.kha.internal.render.AuditLog;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.KubeadmDocuments;
@@ -114,7 +115,7 @@ public final class FoundFiles {
 
     /** Without flags. */
     private Kubeadm settings() {
-        var kubeadm = found.kubeadm().patches(patches());
+        var kubeadm = patched();
         for (var program : ControlPlaneFiles.PROGRAMS) {
             kubeadm = withFiles(kubeadm.extraArgs(program, Map.of()), program);
         }
@@ -148,8 +149,8 @@ public final class FoundFiles {
     }
 
     /** A master may have the patches of several definitions. Its manifests tell which are in force. */
-    private Map<String, String> patches() {
-        var all = new ArrayList<Map<String, String>>(List.of(Map.of()));
+    private Kubeadm patched() {
+        var all = new ArrayList<>(List.of(found.kubeadm()));
         for (var folder : files.keySet().stream()
                 .filter(path -> path.startsWith(PATCHES))
                 .map(path -> path.substring(0, path.lastIndexOf('/')))
@@ -159,15 +160,20 @@ public final class FoundFiles {
             names(folder).stream()
                     .filter(name -> !name.endsWith(Patches.OWN))
                     .forEach(name -> patches.put(name, text(folder + "/" + name)));
-            all.add(patches);
+            boolean proxy = names(folder).contains(ApiserverProxy.PATCH)
+                    && found.system()
+                            .proxy()
+                            .filter(its -> its.password().isEmpty())
+                            .isPresent();
+            all.add(found.kubeadm().patches(patches).apiserverProxy(proxy));
         }
         return all.stream()
                 .min(Comparator.comparingLong(this::otherwisePatched))
                 .orElseThrow();
     }
 
-    private long otherwisePatched(Map<String, String> patches) {
-        var patched = found.with(c -> c.kubeadm(k -> k.patches(patches)));
+    private long otherwisePatched(Kubeadm kubeadm) {
+        var patched = found.with(c -> c.kubeadm(kubeadm));
         return Patches.TARGETS.stream()
                 .filter(pod -> Patches.differ(master.text(StaticPod.file(pod).path()), patched, pod))
                 .count();

@@ -3,6 +3,7 @@ package io.kha.internal.checks;
 import io.kha.HttpProxy;
 import io.kha.Secret;
 import io.kha.internal.model.Draft;
+import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.GivenText;
 import io.kha.internal.util.Ip;
@@ -21,6 +22,9 @@ final class AccessCheck implements Check {
     @Override
     public void check(Draft draft, Findings findings) {
         draft.system().proxy().ifPresent(proxy -> proxy("system.proxy", proxy, findings));
+        if (draft.kubeadm().hasApiserverProxy()) {
+            apiserverProxy(draft, findings);
+        }
         draft.images().logins().forEach((registry, login) -> {
             var where = registry.contains("@") ? LOGIN : LOGIN + "." + Shown.plain(registry);
             registry(where, registry, draft, findings);
@@ -29,6 +33,21 @@ final class AccessCheck implements Check {
                 findings.error(where + ".password", "the password is not UTF-8", GivenText.REMEDY);
             }
         });
+    }
+
+    private static void apiserverProxy(Draft draft, Findings findings) {
+        var where = "kubeadm.apiserverProxy";
+        var proxy = draft.system().proxy();
+        if (proxy.isEmpty()) {
+            findings.error(where, "the hosts have no proxy", "set system.proxy, or remove this setting");
+        } else if (draft.version().filter(v -> !new Release(v).takesPatches()).isPresent()) {
+            findings.error(where, "the setting needs Kubernetes 1.22 or later", "remove it");
+        } else if (draft.binaries() == null && proxy.get().password().isPresent()) {
+            findings.error(
+                    where,
+                    "the proxy's password would be in the apiservers' pods, for all who may read pods in kube-system",
+                    "let the proxy admit the hosts without a login, or let masters reach the issuer directly");
+        }
     }
 
     static void proxy(String where, HttpProxy proxy, Findings findings) {

@@ -38,6 +38,7 @@ final class NetworkCheck implements Check {
             pods.filter(p -> cni.kind() != Cni.Kind.BRIDGE && draft.binaries() == null)
                     .ifPresent(p -> defaultShares(p, draft, findings));
             settings(cni, findings);
+            cni.mtu().ifPresent(mtu -> mtu(mtu, cni, draft, findings));
             manifest(cni, findings);
         }
         var services = network("serviceSubnet", draft.serviceSubnet(), "10.96.0.0/12", findings);
@@ -140,6 +141,17 @@ final class NetworkCheck implements Check {
                     "network.backend",
                     Shown.quoted(cni.backend()) + " is not a flannel backend that kha supports",
                     "use vxlan or host-gw");
+        }
+    }
+
+    private static void mtu(int mtu, Cni cni, Draft draft, Findings findings) {
+        int least = cni.podSubnet().contains(":") || draft.dualStack() != null ? 1280 : 576;
+        if (cni.kind() != Cni.Kind.BRIDGE) {
+            findings.error(
+                    "network.mtu", "the MTU is a setting of the bridge, but the network is another", "remove it");
+        } else if (mtu < least || mtu > 65_535) {
+            findings.error(
+                    "network.mtu", "pods cannot have an MTU of " + mtu, "give a number from " + least + " to 65535");
         }
     }
 

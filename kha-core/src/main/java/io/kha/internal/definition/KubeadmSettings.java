@@ -107,6 +107,13 @@ final class KubeadmSettings {
                     Kubeadm::schedulerConfig,
                     Kubeadm::schedulerConfig)
             .key(
+                    "apiserverProxy",
+                    "true",
+                    "Whether apiservers use system.proxy, as for an issuer of tokens that masters do not reach directly. Default: false.",
+                    Scalars.SWITCH,
+                    Kubeadm::hasApiserverProxy,
+                    Kubeadm::apiserverProxy)
+            .key(
                     "patches",
                     "{kube-apiserver.yaml: {file: kube-apiserver.yaml}}",
                     "kubeadm's patches of the control plane's static pods, by the names of their files: TARGET[SUFFIX][+strategic|+merge|+json].yaml.",

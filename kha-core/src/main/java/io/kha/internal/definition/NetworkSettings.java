@@ -76,9 +76,16 @@ final class NetworkSettings {
                     is(Cni.Kind.FLANNEL))
             .or(
                     of(
-                            "bridge",
-                            "The bridge plugin and routes between the hosts, which must share a network. Needs no download.",
-                            Cni::bridge),
+                                    "bridge",
+                                    "The bridge plugin and routes between the hosts, which must share a network. Needs no download.",
+                                    Cni::bridge)
+                            .optional(
+                                    "mtu",
+                                    "1400",
+                                    "The MTU of pods. Default: the smallest of the nodes' interfaces.",
+                                    NUMBER,
+                                    Cni::mtu,
+                                    Cni::mtu),
                     is(Cni.Kind.BRIDGE))
             .or(MANIFEST, cni -> Optional.of(cni).filter(c -> c.manifest().isPresent()))
             .or(CHART, cni -> Optional.of(cni).filter(c -> c.chart().isPresent()))

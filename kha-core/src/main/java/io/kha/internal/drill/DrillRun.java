@@ -149,8 +149,7 @@ public final class DrillRun {
         int times = what.kind().equals("pod") && !part.equals(Drill.ETCD)
                 ? drill.cluster().masters().size() - 1
                 : 1;
-        var leader = leader(what.component())
-                .orElseThrow(() -> new KhaException("no host leads " + what.component() + ", so nothing was stopped"));
+        var leader = leader(what.component()).orElseThrow(() -> withoutLeader(what.component()));
         for (int i = 0; i < times; i++) {
             var from = leader;
             var at = stop(part, what, from);
@@ -166,6 +165,18 @@ public final class DrillRun {
             events.add(act -> act.failover(from, at, next.get(), after));
             leader = next.get();
         }
+    }
+
+    private KhaException withoutLeader(String component) {
+        var unknown = leaders.stream()
+                .reduce((earlier, later) -> later)
+                .filter(last -> !last.leader(component).known())
+                .map(last -> String.join("; ", last.unknown()))
+                .orElse("");
+        return new KhaException(
+                unknown.isEmpty()
+                        ? "no host leads " + component + ", so nothing was stopped"
+                        : "kha cannot tell which host leads " + component + ", so nothing was stopped: " + unknown);
     }
 
     /** Stops a part on a host. Returns when it had stopped. */

@@ -96,6 +96,7 @@ import io.kha.internal.recipe.kubeadm.StackedJoin;
 import io.kha.internal.recipe.network.BridgeNetwork;
 import io.kha.internal.recipe.network.DockerBridge;
 import io.kha.internal.recipe.network.FlannelNetworkStored;
+import io.kha.internal.recipe.network.NetworkFits;
 import io.kha.internal.recipe.network.RoutesRemoved;
 import io.kha.internal.recipe.node.ImagesLoaded;
 import io.kha.internal.recipe.node.KubeletDriver;
@@ -257,6 +258,7 @@ public final class StandardRecipe {
         steps.on(Where.when(KubeletServing::isAdded, MASTERS), new KubeletsKnown());
         var facts = steps.on(HOSTS, new HostFacts());
         steps.on(HOSTS, new HostAddress());
+        steps.on(NODES, new NetworkFits());
         steps.on(MASTERS, new FoundingAllowed());
         steps.on(MEMBERS, new EtcdDataChecked(false));
         var claimed = steps.on(HOSTS, new HostClaim(false)).after(facts, adopted);

@@ -2,6 +2,7 @@ package io.kha.internal.render;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The configuration of the bridge plugin on a node. */
 public final class BridgeCni {
@@ -11,7 +12,7 @@ public final class BridgeCni {
     private BridgeCni() {}
 
     /** Connects pods to a bridge and gives them addresses from the node's subnet of each family. */
-    public static String conflist(List<String> nodeSubnets) {
+    public static String conflist(List<String> nodeSubnets, Optional<Integer> mtu) {
         var ranges = nodeSubnets.stream().map(subnet -> List.of(Map.of("subnet", subnet)));
         var routes = nodeSubnets.stream().map(subnet -> Map.of("dst", subnet.contains(":") ? "::/0" : "0.0.0.0/0"));
         var ipam = new Tree()
@@ -23,6 +24,7 @@ public final class BridgeCni {
                 .set("bridge", "cni0")
                 .set("isGateway", true)
                 .set("hairpinMode", true)
+                .set("mtu", mtu)
                 .set("ipam", ipam);
         var ports = new Tree().set("type", "portmap").set("capabilities", Map.of("portMappings", true));
         return Yaml.json(new Tree()

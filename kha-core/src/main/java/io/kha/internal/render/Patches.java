@@ -31,6 +31,9 @@ public final class Patches {
         cluster.kubeadm()
                 .patches()
                 .forEach((name, text) -> patches.put(name, ConfigFile.text(text).mode("0600")));
+        ApiserverProxy.patch(cluster)
+                .ifPresent(text ->
+                        patches.put(ApiserverProxy.PATCH, ConfigFile.text(text).mode("0600")));
         patches.keySet().removeIf(name -> !name.startsWith(target));
         return patches;
     }
@@ -71,7 +74,9 @@ public final class Patches {
 
     /** The cluster for kubeadm's phases of add-ons. Given a folder of patches, they print no valid YAML. */
     public static Cluster without(Cluster cluster) {
-        return cluster.kubeadm().patches().isEmpty() ? cluster : cluster.with(c -> c.kubeadm(k -> k.patches(Map.of())));
+        return folder(cluster).isEmpty()
+                ? cluster
+                : cluster.with(c -> c.kubeadm(k -> k.patches(Map.of()).apiserverProxy(false)));
     }
 
     static Map<String, ConfigFile> files(Cluster cluster) {

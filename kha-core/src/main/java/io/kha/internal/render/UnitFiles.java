@@ -89,6 +89,7 @@ public final class UnitFiles {
         } else {
             flags.entrySet().forEach(flag -> arguments.add(SystemdText.argument("--" + flag)));
         }
+        var proxy = ApiserverProxy.of(cluster).filter(any -> program == UnitProgram.APISERVER);
         var values = Map.of(
                 "name",
                 program.toString(),
@@ -100,6 +101,12 @@ public final class UnitFiles {
                 arguments,
                 "environmentFiles",
                 List.copyOf(files.keySet()),
+                "proxy",
+                proxy
+                        .map(used -> Map.of(
+                                "file", ProxyFiles.PACKAGES, "exceptions", ApiserverProxy.exceptions(used, cluster)))
+                        .stream()
+                        .toList(),
                 "runtime",
                 cluster.runtime().unit(),
                 "http2",

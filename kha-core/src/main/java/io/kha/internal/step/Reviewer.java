@@ -27,6 +27,7 @@ public interface Reviewer {
         FILES_TO_SEND,
         ROTATION,
         FILES_OF_FLAGS,
+        NETWORK,
         OTHER_INSTALLERS,
         LEFTOVERS,
         IMAGES,

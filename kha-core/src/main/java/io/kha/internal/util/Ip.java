@@ -64,6 +64,14 @@ public final class Ip {
                 && !DASHED_RANGE.matcher(text).matches();
     }
 
+    /** The name or the address in a URL, or in a text such as {@code 10.0.0.2:53} or {@code registry.example.org/k8s}. */
+    public static String host(String server) {
+        var authority = server.replaceFirst("^\\w+://", "").replaceFirst("(?s)/.*", "");
+        return address(authority).isPresent()
+                ? authority
+                : authority.replaceFirst(":[0-9]*$", "").replaceAll("[\\[\\]]", "");
+    }
+
     /** An address fit for a URL: IPv6 in brackets. */
     public static String bracketed(String address) {
         return address.contains(":") ? "[" + address + "]" : address;

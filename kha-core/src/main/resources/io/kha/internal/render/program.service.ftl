@@ -11,6 +11,10 @@ Type=notify
 <#list environmentFiles as file>
 EnvironmentFile=${file}
 </#list>
+<#list proxy as each>
+EnvironmentFile=-${each.file}
+Environment=NO_PROXY=${each.exceptions}
+</#list>
 <#if !http2>
 # Over HTTP/2 this release waits for a dead apiserver for minutes (kubernetes#48638).
 Environment=DISABLE_HTTP2=true

@@ -90,6 +90,7 @@ final class GivenCluster {
             case "vip" -> c.endpoint(Endpoint.vip(text).on("eth0"));
             case "vip-anywhere" -> c.endpoint(Endpoint.vip(text));
             case "network" -> c.network(Cni.flannel("10.244.0.0/16"));
+            case "mtu" -> c.network(Cni.bridge("10.244.0.0/16").mtu(node.asInt()));
             case "own-network" -> c.network(Cni.none(text));
             case "shares" -> {
                 var words = text.split(" ");

@@ -24,6 +24,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -314,7 +315,8 @@ class InjectionTest {
                 .toList();
         assertFalse(scripts.isEmpty());
         shell.lend("grep", "sed");
-        var bridge = Files.writeString(folder.resolve("bridge"), BridgeCni.conflist(List.of("10.0.0.0/24")));
+        var bridge = Files.writeString(
+                folder.resolve("bridge"), BridgeCni.conflist(List.of("10.0.0.0/24"), Optional.empty()));
         for (var script : scripts) {
             var local = script.replace("/run/", "") // its lock goes into the test's folder
                     .replace(BridgeCni.PATH, bridge.toString());

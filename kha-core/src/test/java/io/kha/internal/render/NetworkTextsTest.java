@@ -12,6 +12,7 @@ import io.kha.internal.model.IpFamily;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class NetworkTextsTest {
@@ -61,8 +62,8 @@ class NetworkTextsTest {
 
     @Test
     void theBridgeHasTheNodesShare() {
-        var conflist =
-                Samples.read(BridgeCni.conflist(List.of("10.244.11.0/24"))).get(0);
+        var conflist = Samples.read(BridgeCni.conflist(List.of("10.244.11.0/24"), Optional.empty()))
+                .get(0);
         assertEquals("kha", conflist.get("name"));
         assertTrue(conflist.toString().contains("ranges=[[{subnet=10.244.11.0/24}]]"), conflist.toString());
     }

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -164,7 +165,7 @@ class RoutesRunTest {
     /** The program as on m1, whose bridge has its configuration in the test's folder. */
     private String ofFirstMaster(Map<IpFamily, Map<Host, String>> shares) throws IOException {
         var own = shares.values().stream().map(all -> all.get(Samples.M1)).toList();
-        var bridge = Files.writeString(folder.resolve("bridge"), BridgeCni.conflist(own));
+        var bridge = Files.writeString(folder.resolve("bridge"), BridgeCni.conflist(own, Optional.empty()));
         return PodRoutes.script(shares).replace(BridgeCni.PATH, bridge.toString());
     }
 }

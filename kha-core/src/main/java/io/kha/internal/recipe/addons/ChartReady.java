@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.Problem;
 import io.kha.internal.model.InitializedNodes;
 import io.kha.internal.model.ObjectConditions;
 import io.kha.internal.model.ReleaseWorkloads;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.network.TakenPorts;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
@@ -22,6 +24,7 @@ import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** {@code chart-ready/NAME}: waits until the Deployments, StatefulSets and DaemonSets of a release have their pods. */
@@ -98,11 +101,27 @@ final class ChartReady extends NamedStep {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        var lacking =
-                ChartState.difference(chart, fleet).isPresent() ? List.of("after Helm has run") : lacking(chart, fleet);
+        boolean due = ChartState.difference(chart, fleet).isPresent();
+        var lacking = due ? List.of("after Helm has run") : lacking(chart, fleet);
+        var taken = due ? Optional.<Decision>empty() : takenPort(fleet, lacking.isEmpty());
+        if (taken.isPresent()) {
+            return taken.get();
+        }
         return lacking.isEmpty() || !nodesTakePods(fleet)
                 ? Decision.satisfied()
                 : Decision.change(String.join("; ", lacking), List.copyOf(waits(chart)));
+    }
+
+    /** A chart's objects are known only from its release, so this comes after Helm has run, and before the wait for its pods. */
+    private Optional<Decision> takenPort(Fleet fleet, boolean ready) {
+        var objects = Revision.last(Revision.of(chart, fleet)).stream().flatMap(Revision::documents);
+        return TakenPorts.of("add-on " + chart.name(), objects, ready, fleet.cluster()).stream()
+                .filter(problem -> problem.severity() == Problem.Severity.ERROR)
+                .findFirst()
+                .map(problem -> Decision.refused(
+                        problem.where(),
+                        problem.what(),
+                        problem.remedy() + " by the chart's values, and apply at once: Helm has installed them"));
     }
 
     @Override

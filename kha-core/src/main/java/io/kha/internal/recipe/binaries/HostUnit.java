@@ -8,11 +8,13 @@ import io.kha.internal.recipe.base.Settled;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.render.ApiserverProxy;
 import io.kha.internal.render.DigestDropIn;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.render.HardenedFiles;
 import io.kha.internal.render.HostFileReaders;
 import io.kha.internal.render.NodeFlags;
+import io.kha.internal.render.ProxyFiles;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
 import io.kha.step.Fleet;
@@ -76,6 +78,11 @@ public record HostUnit(UnitProgram program, Host host, Cluster cluster, Inventor
         return UnitCertificates.of(program, host, cluster).stream().map(leaf -> Read.file(leaf.certificate()));
     }
 
+    private Stream<Read.File> proxy() {
+        return ApiserverProxy.of(cluster).filter(any -> program == UnitProgram.APISERVER).stream()
+                .map(any -> Read.file(ProxyFiles.PACKAGES));
+    }
+
     private Service service(String path, NodeFlags.Found found, List<String> uses) {
         return new Service(program.unit(), UnitFiles.of(program, path, cluster, host, found), List.of(), uses);
     }
@@ -90,6 +97,7 @@ public record HostUnit(UnitProgram program, Host host, Cluster cluster, Inventor
         if (program == UnitProgram.KUBELET) {
             reads.addAll(List.of(RESOLVED, RuntimeReady.driver(cluster)));
         }
+        proxy().forEach(reads::add);
         if (program == UnitProgram.FLANNELD) {
             reads.add(Read.text(Flanneld.SUBNET));
         }
@@ -117,6 +125,7 @@ public record HostUnit(UnitProgram program, Host host, Cluster cluster, Inventor
                 .forEach(file ->
                         uses.add(Objects.requireNonNull(cluster.system().files().get(file))
                                 .fingerprint(cluster.name())));
+        proxy().forEach(file -> uses.add(seen.get(file).sha256()));
         var found = NodeFlags.Found.NOTHING;
         if (program == UnitProgram.KUBELET) {
             found = new NodeFlags.Found(

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks, for the bridge network, that every node has routes to the pods of all others. Other programs on the host can delete routes. */
+/** Checks, for the bridge network, that every node has routes to the pods of all others, and that its pods have no larger MTU than the nodes. */
 public final class BridgeCheck extends NamedCheck implements NeedsControlPlane {
     public BridgeCheck() {
         super("network/routes", Where.when(BridgeNetwork::wanted, Where::nodes));
@@ -24,7 +24,8 @@ public final class BridgeCheck extends NamedCheck implements NeedsControlPlane {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return Lists.with(BridgeNetwork.routeReads(scope.cluster()), new Read.Unit(PodRoutes.UNIT));
+        return Lists.concat(
+                BridgeNetwork.routeReads(scope.cluster()), BridgeMtu.READS, List.of(new Read.Unit(PodRoutes.UNIT)));
     }
 
     @Override
@@ -36,8 +37,10 @@ public final class BridgeCheck extends NamedCheck implements NeedsControlPlane {
         var families = IpFamily.of(fleet.cluster()).stream()
                 .map(family -> new NodeRoutes(family, BridgeNetwork.known(fleet, family)))
                 .toList();
+        int mtu = BridgeMtu.wanted(fleet).orElse(BridgeMtu.USUAL);
         for (var node : fleet.answering(Where.nodes(fleet.cluster()))) {
             var seen = fleet.seen(node);
+            mtu(seen, mtu).ifPresent(findings::add);
             var lost = families.stream()
                     .flatMap(wanted -> routes(seen, wanted, families.size() > 1).stream())
                     .toList();
@@ -52,6 +55,21 @@ public final class BridgeCheck extends NamedCheck implements NeedsControlPlane {
             }
         }
         return findings;
+    }
+
+    private Optional<Finding> mtu(Seen node, int mtu) {
+        var name = node.host().name();
+        var lost = ", but the network carries " + mtu + ", so large packets may be lost";
+        return BridgeMtu.configured(node)
+                .filter(has -> has > mtu)
+                .map(has -> warning(name, "pods get an MTU of " + has + lost, "apply a plan"))
+                .or(
+                        () -> BridgeMtu.exceeded(node, mtu)
+                                .map(
+                                        has -> warning(
+                                                name,
+                                                "pods still run with an MTU of " + has + lost,
+                                                "have the node's pods made anew: drain the node and reboot it, or restart their workloads")));
     }
 
     private Optional<Finding> routes(Seen seen, NodeRoutes wanted, boolean both) {

@@ -62,7 +62,7 @@ public final class BridgeNetwork extends NamedStep {
         if (!wanted(scope.cluster())) {
             return List.of();
         }
-        return Lists.concat(routeReads(scope.cluster()), KEEPER.reads());
+        return Lists.concat(routeReads(scope.cluster()), KEEPER.reads(), BridgeMtu.READS);
     }
 
     /** The reads for {@link #known} and {@link NodeRoutes#missing}. */
@@ -151,7 +151,8 @@ public final class BridgeNetwork extends NamedStep {
             }
             own.add(share);
         }
-        var ops = new ArrayList<Op>(NeededOps.text(seen, BridgeCni.PATH, BridgeCni.conflist(own)));
+        var mtu = BridgeMtu.wanted(fleet);
+        var ops = new ArrayList<Op>(NeededOps.text(seen, BridgeCni.PATH, BridgeCni.conflist(own, mtu)));
         ops.addAll(NeededOps.file(seen, PodRoutes.SCRIPT, "0755", table.script()));
         var keeper = KEEPER.ops(seen);
         ops.addAll(keeper);
@@ -166,7 +167,7 @@ public final class BridgeNetwork extends NamedStep {
                     IpFamily.of(cluster).stream()
                             .collect(Collectors.toMap(BridgeNetwork::routes, family -> Op.Unsettled.UNSETTLED))));
         }
-        return Decision.of("the bridge or its routes are missing or differ", ops);
+        return Decision.of("the bridge or its routes are missing or differ" + BridgeMtu.change(seen, mtu), ops);
     }
 
     /** Whether the kernel may have routes to hosts that have left. */

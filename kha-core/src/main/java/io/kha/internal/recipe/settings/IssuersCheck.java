@@ -4,7 +4,10 @@ import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Kubeadm.Component;
 import io.kha.internal.recipe.base.NamedCheck;
+import io.kha.internal.remedy.Remedy;
+import io.kha.internal.render.ApiserverProxy;
 import io.kha.internal.render.ControlPlaneFiles;
+import io.kha.internal.render.ProxyFiles;
 import io.kha.internal.render.TokenIssuer;
 import io.kha.internal.util.Shown;
 import io.kha.internal.util.YamlTrees;
@@ -22,11 +25,19 @@ public final class IssuersCheck extends NamedCheck {
         super("settings/issuers", cluster -> TokenIssuer.of(cluster).isEmpty() ? List.of() : cluster.masters());
     }
 
-    /** Without a proxy, as the apiserver asks. */
+    private static boolean byProxy(TokenIssuer issuer, Cluster cluster) {
+        return cluster.kubeadm().hasApiserverProxy() && ApiserverProxy.wouldCarry(issuer, cluster);
+    }
+
+    /** The way that the apiserver takes. The proxy comes from its file, because it may have a password. */
     private static Read.Command question(TokenIssuer issuer, Cluster cluster) {
-        var argv = new ArrayList<>(
-                List.of("curl --disable --silent --show-error --fail --location --globoff --noproxy * --max-time 5"
-                        .split(" ")));
+        var argv = new ArrayList<String>();
+        boolean byProxy = byProxy(issuer, cluster);
+        if (byProxy) {
+            argv.addAll(List.of("sh", "-c", "set -a; . \"$1\"; shift; exec \"$@\"", "by-proxy", ProxyFiles.PACKAGES));
+        }
+        argv.addAll(List.of("curl --disable --silent --show-error --fail --location --globoff".split(" ")));
+        argv.addAll(List.of("--noproxy", byProxy ? "localhost" : "*", "--max-time", "5"));
         if (!issuer.ca().isEmpty()) {
             var folder = ControlPlaneFiles.folder(cluster, Component.APISERVER).orElseThrow();
             argv.addAll(List.of("--cacert", folder + "/" + issuer.caFile()));
@@ -47,26 +58,37 @@ public final class IssuersCheck extends NamedCheck {
         var findings = new ArrayList<Finding>();
         for (var issuer : TokenIssuer.of(fleet.cluster())) {
             for (var master : fleet.answering(fleet.cluster().masters())) {
-                finding(master.name(), issuer, fleet.seen(master).get(question(issuer, fleet.cluster())))
+                finding(
+                                master.name(),
+                                issuer,
+                                fleet.cluster(),
+                                fleet.seen(master).get(question(issuer, fleet.cluster())))
                         .ifPresent(findings::add);
             }
         }
         return findings;
     }
 
-    private Optional<Finding> finding(String master, TokenIssuer issuer, CommandAnswer answer) {
+    private static String remedy(TokenIssuer issuer, Cluster cluster) {
+        boolean byProxy = byProxy(issuer, cluster);
+        return "check that the issuer runs, that masters reach it " + (byProxy ? "through the" : "without a")
+                + " proxy, and that the definition has its authority"
+                + (!byProxy && ApiserverProxy.wouldCarry(issuer, cluster)
+                        ? "; if they need the proxy, set " + Remedy.APISERVER_PROXY.in(cluster)
+                        : "");
+    }
+
+    private Optional<Finding> finding(String master, TokenIssuer issuer, Cluster cluster, CommandAnswer answer) {
         if (answer.exit() == CommandAnswer.NO_PROGRAM) {
             return Optional.of(
                     warning(master, "the issuer " + issuer.url() + " was not asked", "install curl on the host"));
         }
         if (!answer.ok()) {
-            return Optional.of(
-                    warning(
-                            master,
-                            "the host does not get " + issuer.discovery() + ", so logins may fail there: "
-                                    + Shown.plain(
-                                            answer.err().lines().findFirst().orElse("")),
-                            "check that the issuer runs, that masters reach it without a proxy, and that the definition has its authority"));
+            return Optional.of(warning(
+                    master,
+                    "the host does not get " + issuer.discovery() + ", so logins may fail there: "
+                            + Shown.plain(answer.err().lines().findFirst().orElse("")),
+                    remedy(issuer, cluster)));
         }
         var named = YamlTrees.ifReadable(answer.out()).stream()
                 .map(document -> document.path("issuer").asText())

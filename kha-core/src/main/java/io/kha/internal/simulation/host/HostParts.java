@@ -152,6 +152,7 @@ public final class HostParts {
 
     private void bare(String name) {
         text("/etc/hostname", name + "\n");
+        text("/etc/resolv.conf", "nameserver 192.0.2.53\nnameserver 2001:db8:53::53\n");
         text("/etc/hosts", "127.0.0.1 localhost\n127.0.1.1 " + name + "\n");
         text(
                 "/etc/machine-id",

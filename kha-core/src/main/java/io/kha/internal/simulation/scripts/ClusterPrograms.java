@@ -92,6 +92,11 @@ public final class ClusterPrograms {
                 new CommandAnswer(
                         HostParts.of(host).runs.state("helm").status() == RunState.Status.RUNNING ? 1 : 0, "", "");
             case RunningPods.NAME -> Program.ok(HostParts.of(host).pods.running(host));
+            case "host-routes" -> HostNetwork.routes(host, argv.get(4));
+            case "by-proxy" ->
+                host.file(argv.get(4)).isFile()
+                        ? FleetParts.of(fleet).runProgram(host, argv.subList(5, argv.size()), input)
+                        : Program.failed(2, "by-proxy: 1: .: cannot open " + argv.get(4) + ": No such file\n");
             case "etcd-pod" -> KubeadmEtcd.etcdctl(host, argv, input);
             case "etcd-log" -> Snapshots.log(host, argv.get(4));
             case "etcd-v2" -> EtcdReleases.v2(host, argv.get(4));
@@ -237,11 +242,13 @@ public final class ClusterPrograms {
 
     private static CommandAnswer ip(SimulatedFleet fleet, SimulatedHost host, List<String> argv) {
         var device = FleetParts.of(fleet).networkInterface;
+        if (argv.equals(List.of("ip", "-o", "link", "show"))) {
+            return Program.ok(HostNetwork.link(host));
+        }
         if (argv.subList(1, argv.size() - 1).equals(List.of("-o", "link", "show", "dev"))) {
             var asked = argv.get(argv.size() - 1);
             return asked.equals(device)
-                    ? Program.ok(
-                            "2: " + device + ": <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 state UP mode DEFAULT\n")
+                    ? Program.ok(HostNetwork.link(host))
                     : Program.failed(1, "Device \"" + asked + "\" does not exist.\n");
         }
         if (argv.equals(List.of("ip", "-6", "route", "show", "proto", "ra"))) {

@@ -162,6 +162,7 @@ public final class ApiRecipe {
                 new FlannelHealthy(),
                 new FlannelSubnets(),
                 new PodsReached(),
+                new PortsLeftFree(),
                 new BothFamilies(),
                 new DnsAsDefined(),
                 new DnsPods(),

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -51,8 +52,9 @@ final class Leaders extends ApiCheck {
                 findings.error("", component + " has no leader", logs);
                 continue;
             }
-            var leader = host(leadership, fleet);
-            if (leader.isEmpty()
+            var possible = hosts(leadership, fleet);
+            var leader = possible.stream().findFirst().filter(any -> possible.size() == 1);
+            if (possible.isEmpty()
                     && fleet.answering(cluster.masters()).size()
                             == cluster.masters().size()) {
                 findings.warning(
@@ -69,11 +71,15 @@ final class Leaders extends ApiCheck {
             }
             var pods = Pods.of(api);
             var standby = cluster.masters().stream()
-                    .filter(m -> !host(leadership, fleet).equals(Optional.of(m)))
-                    .anyMatch(m -> pods.named(component + "-" + m.name())
+                    .filter(m -> !leader.equals(Optional.of(m)))
+                    .filter(m -> pods.named(component + "-" + m.name())
                             .filter(Pods::ready)
-                            .isPresent());
-            if (!standby && !units && cluster.masters().size() > 1) {
+                            .isPresent())
+                    .count();
+            // If the leader is not known, one of these may be the leader itself.
+            if (standby < (possible.size() > 1 ? 2 : 1)
+                    && !units
+                    && cluster.masters().size() > 1) {
                 findings.error(
                         "",
                         component + " has no other process that could take over",
@@ -82,23 +88,21 @@ final class Leaders extends ApiCheck {
         }
     }
 
-    /** The master on which the leading process runs. */
-    static Optional<Host> host(Leadership leadership, Fleet fleet) {
+    /** The masters on which the leading process may run: several if they have the same host name. */
+    static List<Host> hosts(Leadership leadership, Fleet fleet) {
         var process = leadership.process().toLowerCase(Locale.ROOT);
-        var masters = fleet.cluster().masters();
         // Either name may be fully qualified, and masters in different domains may have the same first part.
-        return masters.stream()
-                .filter(m -> names(m, fleet).anyMatch(process::equals))
-                .findFirst()
-                .or(() -> masters.stream()
-                        .filter(m -> names(m, fleet)
+        return Stream.<Predicate<Host>>of(
+                        m -> ownName(m, fleet).equals(process), m -> m.name().equals(process), m -> Stream.of(
+                                        ownName(m, fleet), m.name())
                                 .anyMatch(n -> process.startsWith(n + ".") || n.startsWith(process + ".")))
-                        .findFirst());
+                .map(named -> fleet.cluster().masters().stream().filter(named).toList())
+                .filter(found -> !found.isEmpty())
+                .findFirst()
+                .orElse(List.of());
     }
 
-    /** The names of a host and of its node. */
-    private static Stream<String> names(Host host, Fleet fleet) {
-        var own = fleet.answers(host) ? fleet.seen(host).get(HOST_NAME).toLowerCase(Locale.ROOT) : host.name();
-        return Stream.of(own, host.name());
+    private static String ownName(Host host, Fleet fleet) {
+        return fleet.answers(host) ? fleet.seen(host).get(HOST_NAME).toLowerCase(Locale.ROOT) : host.name();
     }
 }

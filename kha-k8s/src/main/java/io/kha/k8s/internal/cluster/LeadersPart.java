@@ -56,7 +56,9 @@ final class LeadersPart extends ApiPart {
         for (var component : Leaders.ELECTED) {
             var name = component.substring("kube-".length()); // as in Leader
             var leadership = Leadership.of(component, seen, fleet.cluster());
-            var leader = Leaders.host(leadership, fleet).map(Host::name).orElse(leadership.process());
+            var possible =
+                    Leaders.hosts(leadership, fleet).stream().map(Host::name).toList();
+            var leader = possible.isEmpty() ? leadership.process() : String.join(" or ", possible);
             var silent = now(fleet).map(now -> Duration.between(leadership.renewed(), now));
             if (leadership.holder().isEmpty()) {
                 status.nobodyLeads(name, "");
@@ -65,6 +67,8 @@ final class LeadersPart extends ApiPart {
                         name,
                         "the last leader, " + leader + ", has not renewed its lease since "
                                 + leadership.renewed().truncatedTo(ChronoUnit.SECONDS));
+            } else if (possible.size() > 1) {
+                status.unknown("the " + name + "'s leader is " + leader + ", which have the same host name");
             } else {
                 status.leads(name, leader, leadership.since().orElse(null)).leaderChanged(name, leadership.changes());
             }

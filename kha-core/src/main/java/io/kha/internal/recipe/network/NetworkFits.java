@@ -1,0 +1,140 @@
+package io.kha.internal.recipe.network;
+
+import io.kha.Host;
+import io.kha.Problem;
+import io.kha.internal.recipe.base.HostAddresses;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
+import io.kha.internal.render.ApiserverProxy;
+import io.kha.internal.render.TokenIssuer;
+import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reviewer;
+import io.kha.internal.step.StepId;
+import io.kha.internal.step.Trait;
+import io.kha.internal.util.Lists;
+import io.kha.internal.util.Shown;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Read;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/**
+ * Holds the cluster's network against the nodes': MTU, name servers, addresses, routes, ports and host names. Most of that is told by the
+ * review, because the whole plan decides how grave it is: a cluster that runs, or is restored, cannot choose other networks.
+ */
+public final class NetworkFits extends NamedStep implements Reviewer {
+    private static final Read.Sysctl HOST_NAME = new Read.Sysctl("kernel.hostname");
+
+    public NetworkFits() {
+        super(StepId.NETWORK_FIT, "the cluster's network fits the host");
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var cluster = scope.cluster();
+        return Lists.concat(
+                Lists.with(Roles.reads(), HostAddresses.READ, Overlaps.ROUTES, HOST_NAME),
+                NameServers.reads(scope.host(), cluster),
+                cluster.network().mtu().isPresent() ? BridgeMtu.READS : List.of());
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        return fleet.cluster()
+                .network()
+                .mtu()
+                .flatMap(mtu -> BridgeMtu.ofNode(seen, fleet)
+                        .filter(own -> own < mtu)
+                        .<Decision>map(own -> Decision.refused(
+                                seen.host().name(),
+                                "pods are to get an MTU of " + mtu + ", but the host's interface has " + own,
+                                "set " + Remedy.MTU.in(fleet) + " to " + own + " or less, or remove it")))
+                .orElseGet(Decision::satisfied);
+    }
+
+    @Override
+    public Review review() {
+        return new Review(Topic.NETWORK, NetworkFits::problems);
+    }
+
+    private static List<Problem> problems(Draft plan) {
+        try {
+            return known(plan);
+        } catch (UnknownRead u) {
+            return List.of(Problem.warning(
+                    u.host().name(),
+                    "the hosts' networks and name servers were not checked: " + u.getMessage(),
+                    "plan again"));
+        }
+    }
+
+    private static List<Problem> known(Draft plan) {
+        var fleet = plan.fleet();
+        var nodes = fleet.answering(Where.nodes(fleet.cluster()));
+        var bare = nodes.stream()
+                .filter(node -> !fleet.seen(node).get(Roles.KUBELET).exists())
+                .toList();
+        boolean founding = bare.size() == nodes.size()
+                && ControlPlane.allAnswer(fleet)
+                && !Trait.ENDS_RESTORE.isIn(plan.recipe())
+                && ControlPlane.existingEtcd(fleet).isEmpty();
+        boolean awaitsDns = StepId.DNS_READY.isAmong(plan.steps());
+        return Lists.concat(
+                Overlaps.problems(fleet, bare, founding),
+                NameServers.problems(fleet, awaitsDns ? nodes : bare, founding && awaitsDns),
+                TakenPorts.refusals(plan),
+                hostNames(fleet),
+                issuers(plan, founding));
+    }
+
+    private static List<Problem> hostNames(Fleet fleet) {
+        return fleet.answering(fleet.cluster().masters()).stream()
+                .collect(Collectors.groupingBy(
+                        master -> fleet.seen(master).get(HOST_NAME).toLowerCase(Locale.ROOT),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .entrySet()
+                .stream()
+                .filter(named -> named.getValue().size() > 1 && !named.getKey().isEmpty())
+                .map(
+                        named -> Problem.warning(
+                                names(named.getValue()),
+                                "these masters have the same host name, " + Shown.quoted(named.getKey())
+                                        + ", so a status and a drill cannot tell which scheduler and controller-manager lead",
+                                "give each its own with `hostnamectl set-hostname`; a master that runs already needs a reboot then"))
+                .toList();
+    }
+
+    /** Only when apiservers start or change: masters may well reach an issuer directly. */
+    private static List<Problem> issuers(Draft plan, boolean founding) {
+        var cluster = plan.fleet().cluster();
+        if (cluster.kubeadm().hasApiserverProxy()
+                || !(founding
+                        || StepId.SETTINGS_CONTROL_PLANE.isAmong(plan.steps())
+                        || StepId.BINARIES_CONTROL_PLANE_SET.isAmong(plan.steps()))) {
+            return List.of();
+        }
+        return TokenIssuer.of(cluster).stream()
+                .filter(issuer -> ApiserverProxy.wouldCarry(issuer, cluster))
+                .map(issuer -> Problem.warning(
+                        "kubeadm",
+                        "the hosts have a proxy, but apiservers ask the issuer " + issuer.url() + " without it",
+                        "set " + Remedy.APISERVER_PROXY.in(cluster)
+                                + "; or, if masters reach the issuer directly, add its name to the proxy's noProxy"))
+                .toList();
+    }
+
+    /** Hosts for a message, which stays short in a large cluster. */
+    static String names(List<Host> hosts) {
+        return hosts.stream().limit(3).map(Host::name).collect(Collectors.joining(", "))
+                + (hosts.size() > 3 ? " and " + (hosts.size() - 3) + " more" : "");
+    }
+}

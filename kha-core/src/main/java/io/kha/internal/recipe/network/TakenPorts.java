@@ -1,0 +1,117 @@
+package io.kha.internal.recipe.network;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.CloudProvider;
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.Manifests;
+import io.kha.Problem;
+import io.kha.internal.nodes.ServedPorts;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.step.Reviewer.Draft;
+import io.kha.internal.step.StepId;
+import io.kha.internal.util.Lists;
+import io.kha.internal.util.Shown;
+import io.kha.internal.util.YamlTrees;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the workloads of add-ons whose pods take a port of the endpoint or the control plane. */
+public final class TakenPorts {
+    private TakenPorts() {}
+
+    private static Optional<String> taken(JsonNode pod, Host node, Cluster cluster) {
+        boolean ofHost = pod.path("hostNetwork").asBoolean();
+        return Stream.of("containers", "initContainers")
+                .flatMap(list -> Lists.stream(pod.path(list)))
+                .flatMap(container -> Lists.stream(container.path("ports")))
+                .filter(port -> port.path("protocol").asText("TCP").equals("TCP"))
+                .flatMap(port -> ServedPorts.named(
+                        port.path(ofHost ? "containerPort" : "hostPort").asInt(),
+                        port.path("hostIP").asText(""),
+                        ofHost,
+                        node,
+                        cluster)
+                        .stream())
+                .findFirst();
+    }
+
+    /**
+     * The workloads among these objects that take such a port. An error if the definition shows that their pods may get to such a node, and a
+     * warning if that depends on other labels.
+     *
+     * @param ready whether the pods run and are ready; then only a hostPort counts that no choice of nodes avoids
+     */
+    public static List<Problem> of(String where, Stream<JsonNode> objects, boolean ready, Cluster cluster) {
+        return objects.flatMap(object -> object.has("items") ? Lists.stream(object.path("items")) : Stream.of(object))
+                .flatMap(object -> problem(where, object, ready, cluster).stream())
+                .toList();
+    }
+
+    private static Optional<Problem> problem(String where, JsonNode object, boolean ready, Cluster cluster) {
+        var kind = object.path("kind").asText();
+        var pod = object.at(
+                switch (kind) {
+                    case "Pod" -> "/spec";
+                    case "CronJob" -> "/spec/jobTemplate/spec/template/spec";
+                    default -> "/spec/template/spec";
+                });
+        if (pod.findValue("hostPort") == null && !pod.path("hostNetwork").asBoolean()) {
+            return Optional.empty();
+        }
+        var scheduling = new Scheduling(pod, cluster);
+        var possible = Where.nodes(cluster).stream().filter(scheduling::allows).toList();
+        var serving = possible.stream()
+                .filter(node -> taken(pod, node, cluster).isPresent())
+                .toList();
+        boolean all = serving.size() == possible.size();
+        if (ready && (pod.path("hostNetwork").asBoolean() || !(all || kind.equals("DaemonSet")))) {
+            return Optional.empty();
+        }
+        boolean sure = all || !scheduling.isOpen();
+        return serving.stream()
+                .findFirst()
+                .flatMap(node -> taken(pod, node, cluster))
+                .map(port -> {
+                    var what = "the pods of " + Shown.plain(kind + " " + ApiLists.name(object))
+                            + (sure ? " take " : " may take ") + port + " on " + NetworkFits.names(serving);
+                    return sure
+                            ? Problem.error(where, what, ServedPorts.REMEDY)
+                            : Problem.warning(where, what, ServedPorts.REMEDY);
+                });
+    }
+
+    /** Only of manifests that the plan applies: verify tells of pods that are there. */
+    static List<Problem> refusals(Draft plan) {
+        var cluster = plan.fleet().cluster();
+        var problems = new ArrayList<Problem>();
+        for (var addon : cluster.addons().all()) {
+            if (addon instanceof Manifests manifests) {
+                var step = StepId.MANIFESTS.ofAddon(addon.name());
+                problems.addAll(applied(plan, step, "add-on " + addon.name(), manifests.text()));
+            }
+        }
+        var network = cluster.network().manifest().orElse("");
+        var cloud = cluster.cloudProvider().flatMap(CloudProvider::controller).orElse("");
+        return Lists.concat(
+                problems,
+                applied(plan, StepId.NETWORK_MANIFEST.id(), "network.manifest", network),
+                applied(plan, StepId.CLOUD_CONTROLLER.id(), "cloudProvider", cloud));
+    }
+
+    /** The step of a manifest refuses one that cannot be read. */
+    private static List<Problem> applied(Draft plan, String step, String where, String manifest) {
+        return (manifest.contains("hostPort") || manifest.contains("hostNetwork"))
+                        && plan.steps().stream()
+                                .anyMatch(planned -> planned.id().equals(step))
+                ? of(
+                        where,
+                        YamlTrees.ifReadable(manifest).stream(),
+                        false,
+                        plan.fleet().cluster())
+                : List.of();
+    }
+}

@@ -1,0 +1,68 @@
+package io.kha.k8s.internal.cluster;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.nodes.ServedPorts;
+import io.kha.k8s.internal.json.Doc;
+import io.kha.k8s.internal.json.Pods;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** {@code network/ports}: no pod has a port of the endpoint or the control plane, whoever has made it. */
+final class PortsLeftFree extends ApiCheck {
+    private static final String PODS = "/api/v1/pods";
+
+    @Override
+    public String id() {
+        return "network/ports";
+    }
+
+    @Override
+    List<String> paths(Cluster cluster) {
+        return List.of(PODS);
+    }
+
+    @Override
+    void find(Seen api, Fleet fleet, Findings findings) {
+        var nodes = Stream.concat(fleet.cluster().masters().stream(), fleet.cluster().workers().stream())
+                .collect(Collectors.toMap(Host::name, node -> node));
+        for (var pod : Doc.list(api, PODS)) {
+            var node = nodes.get(pod.text("spec", "nodeName"));
+            if (node == null || Pods.ended(pod) || pod.has("metadata", "annotations", "kubernetes.io/config.mirror")) {
+                continue;
+            }
+            var name = "the pod " + pod.text("metadata", "namespace") + "/" + pod.name();
+            boolean ofHost = pod.text("spec", "hostNetwork").equals("true");
+            taken(pod, ofHost, node, fleet.cluster()).ifPresent(port -> {
+                if (ofHost) {
+                    findings.warning(
+                            node.name(),
+                            name + " wants " + port + ", and only one of them can listen there",
+                            ServedPorts.REMEDY);
+                } else {
+                    findings.error(
+                            node.name(),
+                            name + " has " + port + " as a hostPort, and gets its connections",
+                            ServedPorts.REMEDY + "; if the pod stays because its node has lost the API, run"
+                                    + " `iptables -t nat -F CNI-HOSTPORT-DNAT && systemctl restart kubelet` there,"
+                                    + " and delete the node's other pods with a hostPort");
+                }
+            });
+        }
+    }
+
+    private static Optional<String> taken(Doc pod, boolean ofHost, Host node, Cluster cluster) {
+        return Stream.of("containers", "initContainers")
+                .flatMap(list -> pod.at("spec", list).items().stream())
+                .flatMap(container -> container.at("ports").items().stream())
+                .filter(port -> List.of("", "TCP").contains(port.text("protocol")))
+                .flatMap(port -> ServedPorts.named(
+                        port.number(ofHost ? "containerPort" : "hostPort"), port.text("hostIP"), ofHost, node, cluster)
+                        .stream())
+                .findFirst();
+    }
+}
